@@ -17,8 +17,8 @@ import {downloadFile, formatDownloadFileName} from "./files.js";
 const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
 
 /**
- * Registers the plan that the page uses to explain clicked numbers and to build downloads, and returns the plan. A page
- * with several plans gives each a `name`, and wraps each plan's numbers in an element with `data-plan="<name>"`.
+ * Registers a plan as the source of the page's downloads and of the formulas shown for clicked numbers. Returns the
+ * plan. A page with several plans gives each a `name`, and wraps each plan's numbers in `data-plan="<name>"`.
  */
 export function registerPagePlan(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
   registeredPlans.set(name, {plan, catalog, explain: explainPath});

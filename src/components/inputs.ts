@@ -20,7 +20,7 @@ import {listProviderVersionOptions} from "../lib/scenario/scenario.js";
 import {upperFirst} from "../lib/text/format.js";
 import {type ElementChild, el} from "./dom.js";
 
-/** A labeled control for one setting. Calling `show` updates it to match the scenario. */
+/** A labeled form control for one scenario setting. Its `show` method displays the setting's current value. */
 export interface FieldInput extends HTMLElement {
   show(context: SettingFormData): void;
 }

@@ -44,8 +44,8 @@ export function watchBaselinePlan(): AsyncGenerator<Promise<LivePlan>> {
 }
 
 /**
- * The result of a background calculation, with the plan that it was computed for. The result is outdated if its `input`
- * is no longer the page's current scenario.
+ * The result of a slow calculation, such as a growth forecast, with the plan that it was computed for. The result is
+ * outdated if `input` is no longer the page's current scenario.
  */
 export interface BackgroundResult<Value> extends LivePlan {
   readonly value: Value;

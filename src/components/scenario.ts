@@ -61,7 +61,8 @@ export function createScenarioInput(
   }
 
   /**
-   * Shows the errors found in a share link or scenario file. If it was ambiguous, a button offers each other meaning.
+   * Shows the errors found in a share link or scenario file. If the link or file can be parsed in several ways, it also
+   * shows a button to load each alternative.
    */
   function report({problems, readings = []}: ParsedScenarioQuery): void {
     const offers = readings.map(({input, note, buttonLabel}) => {
@@ -136,8 +137,8 @@ export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Val
 }
 
 /**
- * Creates a generator for an Observable cell. Once the page's scenario store exists, it calls `subscribe`, and then
- * yields each value that `subscribe` passes to `notify`.
+ * Creates a generator that feeds an Observable cell from the page's scenario store. `subscribe` is called once the
+ * store exists, and the generator yields each value that `subscribe` passes to `notify`.
  */
 export function observeScenario<Value>(
   subscribe: (store: ScenarioStore, notify: (value: Value) => void) => void

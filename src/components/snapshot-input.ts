@@ -31,8 +31,8 @@ const STORAGE_KEY = "measured";
 const MAX_STORED_CHARACTERS = 1_000_000;
 
 /**
- * Scenario changes that clear the settings detected from one specific cluster, because the next snapshot might not
- * overwrite all of them.
+ * Scenario changes that clear the settings detected from a previous cluster snapshot, such as the machine count and
+ * platform. Without them, a setting that the next snapshot lacks would keep its old value.
  */
 const clusterSpecificResets = {
   machines: undefined,

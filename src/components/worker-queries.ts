@@ -22,8 +22,8 @@ const dataUrls = {
 };
 
 /**
- * Creates a request queue for a Web Worker that runs the queries in src/lib/queries/protocol.ts. It starts on first
- * use.
+ * Creates a request queue for a Web Worker that runs the queries in src/lib/queries/protocol.ts. The Web Worker starts
+ * with the first request.
  */
 export function createWorkerQueue(): WorkerQueue {
   return new WorkerQueue(() => {

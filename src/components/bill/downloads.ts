@@ -23,7 +23,10 @@ export function createDisplayedBomExportButton({scope, today: live}: DisplayedBo
   );
 }
 
-/** Downloads the "Reserve now" BOM as CSV, using a fresh growth forecast in case the one on screen is outdated. */
+/**
+ * Downloads the "Reserve now" BOM (hardware that also covers growth) as CSV. It requests a fresh growth forecast,
+ * because the forecast on screen may be outdated.
+ */
 async function exportReservedBom(live: LivePlan): Promise<void> {
   const forecast = await requestForecastForExport(live.input);
   if (!forecast.reserve) return downloadBomCsv(live);

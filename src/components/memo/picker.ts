@@ -18,7 +18,7 @@ import {type DecisionMemoState, isLayoutComparisonEnabled, setLayoutComparisonEn
 interface ComparableScenario {
   readonly name: string;
   readonly input: ScenarioInput;
-  /** Other possible meanings of the scenario, if an older version of Headroom saved it in an ambiguous format. */
+  /** Alternative ways to parse the scenario, if an older version of Headroom saved it in an ambiguous format. */
   readonly readings: readonly ScenarioInterpretation[];
   /** The scenario's entry in browser storage, or `undefined` if the scenario exists only in the URL. */
   readonly saved?: SavedScenario;

@@ -34,7 +34,7 @@ export interface ScaleMapGrid {
 export interface CalculatedScaleMaps {
   readonly whole: ScaleMapGrid;
   readonly closeUp: ScaleMapGrid;
-  /** The fleet sizes for which plans were computed to color the two maps. */
+  /** The fleet sizes for which plans were computed to color the full and zoomed-in scale maps. */
   readonly fleets: readonly FleetPoint[];
   readonly isComplete: boolean;
 }

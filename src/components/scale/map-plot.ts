@@ -105,8 +105,8 @@ function machineTicks({kind, axes, height}: MapGeometry): number[] | number {
 }
 
 /**
- * Returns the map cells that need a dividing line, because the neighbor `columns` and `rows` away has the same color
- * but a different label.
+ * Returns the map cells that need a dividing line, because their neighbor has the same color but a different label.
+ * `columns` and `rows` give the neighbor's offset: 1 and 0 select the next column.
  */
 function findDividerCells(cells: readonly ScaleMapCell[], columns: number, rows: number): ScaleMapCell[] {
   const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));

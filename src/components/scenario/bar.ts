@@ -89,8 +89,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   const {catalog} = store;
   let isLinked = true;
   /**
-   * The fleet from which the machine count is scaled. The cluster slider never updates it, so rounding cannot
-   * accumulate.
+   * The scenario that supplies the machines-per-cluster ratio while the two sliders are locked together. Moving the
+   * cluster slider does not update it, so rounding errors cannot accumulate.
    */
   let anchor = completeScenario(store.value, catalog);
   let isScaling = false;
@@ -109,8 +109,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   }
 
   /**
-   * Redraws the slider's zones (ranges with the same number of management clusters) when a drag ends, because a slider
-   * clears them when its range changes. Settling the store triggers the same redraw.
+   * Handles the end of a slider drag by redrawing the zones (ranges of fleet sizes that need the same number of
+   * management clusters), directly or through the "settle" event. A slider clears its zones when its range changes.
    */
   function onRelease(): void {
     if (store.isSettled) updateZones();
@@ -168,8 +168,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   for (const {element} of [clusters, machines]) element.addEventListener("input", pinDraft, {capture: true});
 
   /**
-   * Makes the current scenario the baseline at the start of a drag. That redraws the slider at its old value, so the
-   * dragged value is then restored.
+   * Makes the current scenario the baseline when a slider drag starts. Setting the baseline resets the slider to its
+   * value before the drag, so this function then puts the dragged value back.
    */
   function pinBeforeDrag(slider: HTMLInputElement): void {
     const dragged = slider.value;

@@ -37,8 +37,9 @@ interface SliderOptions {
 }
 
 /**
- * The minimum fraction of the slider's track that a zone must cover to get a full, short or number-only label. A zone
- * is a range with the same number of management clusters. Only the widest zone's label names the unit.
+ * The minimum fraction of a slider's track that a zone must cover to get a full, short or number-only label. A zone is
+ * a range of fleet sizes that all need the same number of management clusters. Only the widest zone's label names the
+ * unit.
  */
 const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 

@@ -109,7 +109,7 @@ export class ScenarioStore {
     if (message) this.settle();
   }
 
-  /** Skips the rest of the debounce delay: records an undo step and fires the "settle" event now. */
+  /** Ends the debounce delay of a pending scenario change: records an undo step and fires the "settle" event now. */
   settle(): void {
     if (this.isSettled) return;
     clearTimeout(this.#timer);

@@ -34,7 +34,7 @@ export interface HardwareSize {
   readonly storageGB: number;
 }
 
-/** The fleet, its hardware and its cost in one month of a forecast. */
+/** The fleet size, and the management plane's hardware and cost, in one month of a growth forecast. */
 export interface MonthlyHardwareAndCost {
   /** The first day of the forecast month, as an ISO date in UTC. */
   readonly date: string;
@@ -184,7 +184,7 @@ export interface GrowthAction {
   readonly path: string;
 }
 
-/** An action before its text is formatted. The message templates are looked up by `id`, which defaults to `kind`. */
+/** An action plan step before its text is formatted. `id`, or else `kind`, selects the message templates. */
 interface Task {
   readonly kind: GrowthAction["kind"];
   readonly id?: string;
@@ -259,12 +259,13 @@ export function formatActionDeadline({date}: Pick<GrowthAction, "date">, today: 
   return isDueNow(date, today) ? "Now" : `By ${formatForecastDate(date)}`;
 }
 
-/** Returns the deadline for an action that has no lead time. */
+/** Returns the deadline for an action that takes effect at once: the last day to act is `date` itself. */
 const withoutLeadTime = (date: string) => ({date, orderBy: date, late: false});
 const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 
 /**
- * Returns the task to provision the initial cloud instances, which the forecast's list of purchases does not include.
+ * Returns the action plan step that provisions the initial cloud instances, which `forecast.purchases` omits. The list
+ * is empty if the forecast already has a purchase in month 0.
  */
 function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];

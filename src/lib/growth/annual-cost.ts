@@ -11,9 +11,9 @@ import type {GrowthForecastMonth} from "./inventory.js";
 import {type CostSummary, findExtraHostPurchase, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";
 
-/** The parts of the TCO. `later` is for servers and commitments that are paid for after the start. */
+/** The components that add up to the TCO. `later` is for servers and commitments paid for after month 0. */
 export const tcoParts = ["upfront", "later", "recurring", "depreciation"] as const;
-/** The name of one part of the TCO. */
+/** The name of one component of the TCO, such as "upfront" or "recurring". */
 export type TcoPart = (typeof tcoParts)[number];
 
 /** The cost of one calendar year in USD, split into the parts of the TCO. */

@@ -19,7 +19,8 @@ import {formatForecastDate} from "./dates.js";
 import {computeCurrentHeadroom, type HeadroomForecast, type HeadroomRow} from "./headroom/table.js";
 
 /**
- * Returns a description of each of two node configurations. Workers or control plane nodes are omitted if they match.
+ * Returns two descriptions, of the nodes in `a` and in `b`. If only the workers or only the control plane nodes differ,
+ * the descriptions cover only those nodes.
  */
 export function describeNodeDifference(
   a: Scenario["ownNodes"],

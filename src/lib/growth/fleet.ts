@@ -75,9 +75,8 @@ export function computeDeliveryDate({priceBook, leadMonths, leadDays}: Scenario,
 }
 
 /**
- * Returns the earliest date on which the fleet can start: the delivery date if it waits for new servers, or else today.
- * A scenario with a target size or milestones always starts from today, and its first purchase covers the growth until
- * delivery.
+ * Returns the earliest start date of a forecast: the delivery date if the scenario waits for new servers, or else
+ * today. A scenario with a target size or milestones never waits; its first purchase covers growth until delivery.
  */
 function findEarliestStart(scenario: Scenario, today: string): string {
   const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
@@ -163,7 +162,7 @@ export function isFleetNoLarger(fleet: Pick<MonthlyFleetSize, "clusters" | "mach
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
-/** The scenario fields that change as a fleet grows. */
+/** The scenario fields that change as a fleet grows: cluster count, machine count and cluster profiles. */
 export type FleetSize = Pick<MonthlyFleetSize, "clusters" | "machines" | "classes">;
 
 /** Returns a copy of a scenario with another fleet size. */

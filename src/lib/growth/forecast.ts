@@ -55,8 +55,8 @@ import {
 } from "./purchases.js";
 
 /**
- * The monthly plans, purchases and payments of a growing fleet. `limits` and the properties below it are computed
- * lazily.
+ * The monthly plans, purchases and payments of a growing fleet. `limits` and every property declared after `limits` are
+ * computed on first use.
  */
 export interface GrowthForecast {
   readonly growth: GrowthForecastInputs;
@@ -66,8 +66,8 @@ export interface GrowthForecast {
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
   readonly planFleet: FleetPlanner;
   /**
-   * A faster `planFleet` that skips checking whether the VMs fit the server model. The cost in its result is
-   * unreliable.
+   * Plans a fleet faster than `planFleet`, by not checking that the VMs fit the server model. Use the resulting plan
+   * only for sizing, because its cost is unreliable.
    */
   readonly sizeFleet: FleetPlanner;
   readonly orders: readonly HardwarePurchaseOrder[];
@@ -90,7 +90,9 @@ export interface GrowthForecast {
 /** Returns the plan for a fleet of the given size. */
 type FleetPlanner = (fleet: FleetSize) => Plan;
 
-/** The order deadline for the hardware that a design change needs, which an earlier purchase may already include. */
+/**
+ * The deadline to order the hardware for a change such as a new management cluster, and the purchase that covers it.
+ */
 interface PurchaseDeadline extends OrderDeadline {
   /** The sequence number of the purchase that provides the hardware, or `null` if existing capacity is enough. */
   readonly purchase: number | null;
@@ -118,8 +120,8 @@ interface FirstScaleOut extends OrderDeadline {
   /** The IDs of the limits that would be exceeded without the increase. */
   readonly limits: readonly string[];
   /**
-   * A sentence that explains why the existing management clusters cannot be enlarged instead. It is "" unless their
-   * size is a cause of the increase.
+   * A sentence that explains why the existing management clusters cannot be enlarged instead of adding more. It is ""
+   * unless management cluster size is one reason for adding more.
    */
   readonly size: string;
 }
@@ -142,7 +144,7 @@ export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today:
   return forecastThroughMonth(growth.settings.horizon, growth, catalog);
 }
 
-/** Forecasts the months up to and including `last`, as if the planning horizon ended there. */
+/** Returns a growth forecast for months 0 through `last`, as if month `last` were the planning horizon. */
 export function forecastThroughMonth(last: number, growth: GrowthForecastInputs, catalog: Catalog): GrowthForecast {
   const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
   const planners = createFleetPlanners(growth.scenario, catalog);

@@ -98,7 +98,7 @@ function byUrgency(a: LimitTimeline, b: LimitTimeline): number {
 
 const monthForSorting = (deadline: OrderDeadline | undefined) => deadline?.month ?? Number.MAX_SAFE_INTEGER;
 
-/** The point at which a forecast reaches a limit. */
+/** When a growing fleet exceeds a scaling limit, or would exceed it without more management clusters. */
 interface LimitBreach {
   /** The month in which the limit is reached, or `undefined` if it never is. */
   readonly over: OrderDeadline | undefined;

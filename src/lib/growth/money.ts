@@ -115,7 +115,8 @@ export function listExtraPurchasedHardware({begun, plan: {cost}}: GrowthForecast
 }
 
 /**
- * Returns the depreciation in whole USD, as the rounded TCO minus the rounded payments so that displayed totals add up.
+ * Returns the depreciation of existing hosts in whole USD. It is computed as the rounded TCO minus the rounded
+ * payments, so that the displayed amounts add up.
  */
 export function roundDepreciation({total, tco}: Pick<CostSummary, "total" | "tco">): number {
   return Math.round(tco) - Math.round(total);

@@ -18,7 +18,10 @@ export type InitialReservation = {
   readonly memoryGiB: number;
 };
 
-/** Returns the first purchase or reservation, or `undefined` if it is no larger than what is required today. */
+/**
+ * Describes the hardware to reserve or order now, and the last month of growth that it covers. Returns `undefined` if
+ * that hardware is no more than today's fleet requires.
+ */
 export function describeInitialReservation({
   purchases,
   months,

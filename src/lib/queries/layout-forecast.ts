@@ -48,7 +48,8 @@ export interface LayoutForecasts {
   /** The current layout, followed by the other viable layouts. */
   readonly columns: readonly LayoutComparisonColumn[];
   /**
-   * The same fleet sized by the method that the plan does not use: the NKP scaling guide, or else calculated sizing.
+   * The comparison column for the sizing method that the plan does not use: the NKP scaling guide if the plan uses
+   * calculated sizing, and vice versa.
    */
   readonly otherSizing: LayoutComparisonColumn;
   readonly clusters: number;
@@ -62,9 +63,7 @@ export interface LayoutForecasts {
   readonly sentence: string;
 }
 
-/**
- * A layout that was considered for the comparison table. `column` is set only if it is viable or the current layout.
- */
+/** A layout considered for the comparison table. `column` is set only for a viable layout or the current one. */
 interface LayoutCandidate extends Pick<LayoutComparisonColumn, "name" | "fault"> {
   readonly column?: LayoutComparisonColumn;
 }

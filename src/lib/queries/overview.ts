@@ -30,8 +30,8 @@ export interface OverviewForecast extends Pick<HeadroomForecast, "enough" | "mon
   readonly addedPurchase: UpfrontGrowthPurchase | undefined;
   readonly reserve: InitialReservation | undefined;
   /**
-   * The scenario and server model of the largest fleet that `reserve` supports. A page uses them to build that fleet's
-   * BOM.
+   * The scenario and server model of the largest fleet that the initial reservation (`reserve`) supports. They are the
+   * inputs to the "Reserve now" BOM.
    */
   readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
   readonly actions: readonly GrowthAction[];
@@ -68,9 +68,9 @@ export interface OverviewDetails {
   readonly managed: ManagedControlPlaneCostEstimate | undefined;
   readonly compact: CompactTopologyCostEstimate | undefined;
   readonly canary: CanaryClusterCostEstimate | undefined;
-  /** Which platform is assumed; `undefined` if the user chose one. */
+  /** Text that says which platform, such as NKP, the plan assumes, or `undefined` if the user chose a platform. */
   readonly platform: string | undefined;
-  /** Which failures the management plane tolerates. */
+  /** Text that says which failures the management plane tolerates. */
   readonly resilience: string;
 }
 

@@ -56,9 +56,7 @@ interface DatedQuery {
 /** The name of a calculation that the planning Web Worker can run. */
 export type PlannerQueryKind = PlannerQuery["about"];
 
-/**
- * The simulation results that the Web Worker returns. They omit the plan and parameters, which the page already has.
- */
+/** The Monte Carlo report that the Web Worker returns. It omits the plan and parameters, which the page already has. */
 export type RiskSummary = Omit<RiskReport, "plan" | "parameters">;
 
 /** The result type of each kind of Web Worker query. */

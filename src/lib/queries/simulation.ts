@@ -21,7 +21,7 @@ export interface ScenarioSimulation {
    * Returns the plans at each parameter's low and high value, for the tornado chart. They are computed on first use.
    */
   readonly ends: () => ParameterExtremePlans;
-  /** The user's distributions that apply to the plan. */
+  /** The parameter distributions that the user entered and that are valid for the plan. */
   readonly marks: DistributionOverrides;
   /** A message for each of the user's distributions that was ignored. */
   readonly problems: readonly string[];

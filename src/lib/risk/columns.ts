@@ -14,20 +14,20 @@ import type {SimulationParameter, UncertainField} from "./parameters.js";
 export type SampledValue = number | SampleColumn;
 
 /**
- * The most operands that a branch can have before its results are cached. Branches with more operands select instance
- * types or pack hosts, which is slow.
+ * The most operands for which a conditional branch in the model is evaluated without a cache. Branches with more
+ * operands select instance types or pack hosts, which is slow enough to be worth caching.
  */
 const MAX_UNCACHED_OPERANDS = 6;
 
 /**
- * One vectorized evaluation of the model over a batch of simulations. If they branch differently, the largest group
- * continues and the others are deferred to later runs.
+ * One vectorized evaluation of the model over a batch of Monte Carlo simulations. Where the simulations take different
+ * conditional branches, the largest group continues and the rest are deferred to later runs.
  */
 export interface VectorizedModelRun {
   readonly evaluator: Evaluator<SampledValue>;
   /**
-   * Returns the batch indexes of the simulations that are still in this run, having always taken the most common
-   * branch.
+   * Returns the batch indexes of the simulations that have not been deferred, because they followed the majority at
+   * every conditional branch.
    */
   readonly active: () => Int32Array;
   /** Returns the batch indexes of the simulations that must be run again, grouped by the branch that they took. */

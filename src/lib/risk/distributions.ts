@@ -134,15 +134,15 @@ function pertQuantiles({low, likely, high}: PertDistribution, probabilities: Flo
 }
 
 /**
- * The boundaries of the intervals that divide 0 to 1. They are closer together near 0 and 1, where the density can be
- * steep.
+ * The points from 0 to 1 at which the PERT density is tabulated. They are closer together near 0 and 1, where the
+ * density can be steep.
  */
 const boundaries = Float64Array.from(
   {length: DENSITY_INTERVALS + 1},
   (_, index) => Math.sin((Math.PI * index) / (2 * DENSITY_INTERVALS)) ** 2
 );
 
-/** The logarithm of each boundary x. The boundaries are symmetric, so reading backward gives the logarithm of 1 - x. */
+/** Holds log(x) for each x in `boundaries`. Those points are symmetric, so reading backward gives log(1 - x). */
 const logBoundaries = boundaries.map(Math.log);
 
 /** Tabulates the PERT density x^p (1 - x)^q and its cumulative probability at each interval boundary. */
@@ -172,8 +172,8 @@ function logOfPower(power: number, log: number): number {
 }
 
 /**
- * Returns how far into an interval, from 0 to 1, the cumulative probability reaches `probability`. The density is
- * linear between `from` and `to`.
+ * Returns the position, from 0 to 1, within one interval of the tabulated density at which the area under the density
+ * reaches `probability`. The density is linear, with height `from` at position 0 and `to` at position 1.
  */
 function solveWithinInterval(probability: number, from: number, to: number): number {
   const slope = to - from;

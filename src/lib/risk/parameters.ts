@@ -19,7 +19,7 @@ import {
 import type {FleetSizingResults} from "../sizing/fleet/size-fleet.js";
 import {type Distribution, isSingleValued} from "./distributions.js";
 
-/** The kinds of simulation parameter. A parameter's ID begins with its kind. */
+/** The kinds of parameter that a simulation can vary. The kind prefixes a parameter's ID, as in "input/clusters". */
 export const simulationParameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
 type ParameterKind = (typeof simulationParameterKinds)[number];
 

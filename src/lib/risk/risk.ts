@@ -67,7 +67,8 @@ export interface RiskReport {
   /** The probability of a management cluster count other than the plan's. */
   readonly otherManagementClusters: number;
   /**
-   * For each limit class, such as hard, the probability that its limits require more management clusters than planned.
+   * Maps each class of limit, such as "hard", to the probability that staying within limits of that class requires more
+   * management clusters than planned.
    */
   readonly needMore: Readonly<Record<LimitClass, number>>;
   /** The fraction of simulations whose cost omits an item that has no price. */

@@ -169,15 +169,16 @@ function runSimulations<Results>(
 }
 
 /**
- * The evaluator for a single simulation. It is the plain number evaluator, because each sampled value is then one
- * number.
+ * Evaluates the model's formulas for one simulation at a time. Each sampled value is then a plain number, so
+ * `numberEvaluator` is enough.
  */
 const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<SampledValue>;
 const applyInNumbers = (formula: Formula, operands: readonly SampledValue[]) =>
   formula.apply(...(operands as readonly number[]));
 
 /**
- * Copies one parameter's values for a group of simulations into `target`, or returns one number if they are all equal.
+ * Copies one parameter's values for the simulations in `group` into `target`, and returns `target`. If the values are
+ * all equal, it returns that single number instead.
  */
 function gatherColumn(values: Float64Array, group: Int32Array, target: SampleColumn): SampledValue {
   for (let position = 0; position < group.length; position++)

@@ -31,11 +31,11 @@ import {
   isInventoryInsufficient
 } from "../inventory.js";
 
-/** The usage and capacity of one resource or limit. */
+/** The usage and capacity of one resource, such as host memory, or of one scaling limit. */
 export interface ResourceGauge {
   /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
-  /** The region or resource that distinguishes gauges with the same ID. */
+  /** A qualifier, such as a region name, that distinguishes measurements with the same `id`. */
   readonly scope: string;
   /** The type of resource, which selects the message templates `room/KIND`, `room-note/KIND` and `room-lack/KIND`. */
   readonly kind: "hosts" | "apart" | "objects" | "machines" | "limit" | "quota" | "account" | "size";
@@ -148,7 +148,10 @@ export function measurePurchasedServerUsage(
 /** Returns the BOM tier that a node role belongs to. */
 export const getBomTierIdForRole = (role: BomRole): BomTierId => getBomTierContainingRole(role).id;
 
-/** Returns the BOM tier whose nodes run a role's pods: the role's own tier if it is installed, or else a shared one. */
+/**
+ * Returns the BOM tier whose nodes run a component such as etcd: its dedicated tier if that is in `installedTiers`, or
+ * else an installed shared tier, such as the platform workers. Returns `undefined` if neither is installed.
+ */
 function findHostingTier(role: BomRole, installedTiers: ReadonlySet<BomTierId>): BomTierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
   return [getBomTierIdForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
@@ -367,7 +370,7 @@ export function measureProviderQuotaUsage(planned: Plan): ResourceGauge[] {
 }
 
 /**
- * Returns a gauge of the workload clusters on the largest management cluster. This size alone can require another
+ * Measures how many workload clusters the largest management cluster manages. That count alone can require another
  * management cluster before any scaling limit is reached.
  */
 export function measureManagementClusterSize(planned: Plan, isShort: boolean): ResourceGauge {

@@ -23,11 +23,11 @@ import {
   type ResourceGauge
 } from "./gauges.js";
 
-/** The installed capacity of one kind, such as hardware or provider quota, until a purchase or change replaces it. */
+/** One kind of capacity, such as hardware or provider quota, as installed between two purchases or changes. */
 export interface InstalledCapacity {
   /** The month in which the capacity is installed, or `undefined` if it exists before the forecast starts. */
   readonly since: number | undefined;
-  /** Returns whether a plan needs more than is installed. */
+  /** Returns whether a plan exceeds this installed capacity. */
   readonly isShort: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
   readonly gauges: (planned: Plan) => readonly ResourceGauge[];

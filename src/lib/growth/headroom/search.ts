@@ -92,16 +92,16 @@ export interface HeadroomSearch {
   readonly capacityIn: (month: number) => number | null;
 }
 
-/** The inputs and caches that all searches in one forecast share. */
+/** The growth forecast and caches that are shared by every search for the largest fleet that fits. */
 interface SearchState {
   readonly forecast: GrowthForecast;
   readonly timelines: CapacityTimelines;
   /**
-   * Returns the scenario to scale to other cluster counts for a month. It has that month's ratio of machines to
-   * clusters.
+   * Returns a scenario with the given month's ratio of machines to clusters. Searches scale this scenario to each
+   * cluster count that they test.
    */
   readonly templateFor: (month: GrowthForecastMonth) => Scenario;
-  /** Returns the same probe for the same arguments, so that its results are reused. */
+  /** Returns a memoized `CapacityProbe`, which tests how many workload clusters the installed capacity supports. */
   readonly probeFor: (kind: CapacityKind, installed: InstalledCapacity, template: Scenario) => CapacityProbe;
 }
 
@@ -190,13 +190,13 @@ function createProbe(
   return probe;
 }
 
-/** Returns the probe for the capacity that a month begins with, before that month's purchases and changes. */
+/** Returns the `CapacityProbe` that tests what is installed before a month's purchases and changes. */
 function probeBeforeActions(state: SearchState, kind: CapacityKind, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since < month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
 }
 
-/** Returns the probe for the capacity that is installed once a month's purchases and changes are done. */
+/** Returns the `CapacityProbe` that tests what is installed after a month's purchases and changes. */
 function probeAfterActions(state: SearchState, kind: CapacityKind, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since <= month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
@@ -233,9 +233,9 @@ function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
 }
 
 /**
- * Returns the cluster count at which the management clusters are full if the hardware runs out at the same count, or
- * else `undefined`. The counts usually match if both run out in the same month, so this check avoids a slower hardware
- * search that prices every plan.
+ * Returns the workload cluster count at which the management clusters and the hardware both run out, or `undefined` if
+ * they run out at different counts. The counts usually match if both run out in the same month, so this shortcut often
+ * avoids a slow hardware search that prices every plan.
  */
 function findCoincidingCapacity(
   state: SearchState,
@@ -289,7 +289,10 @@ function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthForec
   return lowest;
 }
 
-/** Returns how many workload clusters a probe supports if that is fewer than `lowest` does, or else `undefined`. */
+/**
+ * Returns how many workload clusters fit the capacity that `probe` tests, or `undefined` if that is no fewer than
+ * `lowest`, the tightest capacity found so far.
+ */
 function findCapacityBelow(
   probe: CapacityProbe,
   lowest: LowestCapacity | undefined,
@@ -332,8 +335,8 @@ function findShortages(state: SearchState, index: number): CapacityShortage[] {
 }
 
 /**
- * The bottleneck name of each `MaxSupportedFleet`. It is not a property, because that would change the public JSON
- * output.
+ * Maps each `MaxSupportedFleet` to a function that names its bottleneck. A property on `MaxSupportedFleet` would change
+ * the public JSON output.
  */
 const bottlenecks = new WeakMap<MaxSupportedFleet, () => string>();
 

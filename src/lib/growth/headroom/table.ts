@@ -25,7 +25,8 @@ import {type CapacityShortage, createHeadroomSearch, formatGaugeValue, type Init
 const ARBITRARY_DATE = "2000-01-01";
 
 /**
- * How many times larger the second fleet is when estimating a limit's usage per cluster. A wide gap evens out rounding.
+ * A limit's usage per cluster is estimated from two fleets: the current one, and one this many times as large. A wide
+ * gap evens out rounding.
  */
 const SLOPE_SAMPLE_FACTOR = 4;
 
@@ -94,15 +95,16 @@ interface ResourceCapacity {
 }
 
 /**
- * The cluster capacities that the headroom search already found. Table rows reuse them, so that the two never disagree.
+ * The supported workload cluster counts that an earlier search already found. The headroom table reuses these
+ * counts, so that it never disagrees with the search.
  */
 interface KnownCapacities {
   readonly currentClusters: number;
   /** The number of workload clusters at which the initial management clusters are full. */
   readonly managementCapacity: number;
   /**
-   * The workload cluster capacity, by resource ID, of the management clusters' bottleneck and the whole plan's
-   * bottleneck.
+   * Maps a resource ID to the number of workload clusters that the resource supports. It covers only the management
+   * clusters' bottleneck and the whole plan's bottleneck.
    */
   readonly byResource: ReadonlyMap<string, number>;
 }
