@@ -34,7 +34,10 @@ const rowSchema = z.strictObject({
   amortized: z.number().positive()
 });
 
-/** The hardware and cost for the example fleet of one scale tier (Small to Extreme), under one sizing method. */
+/**
+ * A row of the Scale map page's table: the management plane hardware and cost for the example fleet of one scale tier
+ * (Small to Extreme), sized either from calculated load or by the NKP scaling guide.
+ */
 export type ScaleTierRow = z.infer<typeof rowSchema>;
 
 type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", number>;

@@ -18,7 +18,7 @@ export interface SearchEntry extends SearchDocument {
   /** The label that tells where the result is: the title of its page, or "Setting". */
   readonly place: string;
   /**
-   * The result's URL, relative to the site root. A table row's id can follow the section, as in
+   * The search result's URL, relative to the site root. For a table row, the URL fragment is SECTION:ROW_ID, as in
    * "pages/limits.html#limits:etcd-db".
    */
   readonly address: string;
@@ -26,7 +26,7 @@ export interface SearchEntry extends SearchDocument {
   readonly field?: FieldKey;
 }
 
-/** The search index holds all entries, together with the synonyms and stop words for queries. */
+/** The data for the site's search: every possible result, and the synonyms and stop words for queries. */
 export type SearchIndex = SearchVocabulary & {readonly entries: readonly SearchEntry[]};
 
 /** The ranking weight of each kind of result. Model parameters rank last, because users rarely search for them. */
@@ -47,7 +47,8 @@ const getPageName = (path: string) => path.replace("pages/", "") || "index";
 type EntryLocation = Pick<SearchEntry, "place" | "address">;
 
 /**
- * Returns the page title and URL of a section such as "cost#books". A section that has moved resolves to its new page.
+ * Returns the page title and URL of a site section, given as PAGE#HEADING_ID, such as "cost#books". A section that has
+ * moved resolves to its new page.
  */
 function locateSection(section: string, row = ""): EntryLocation {
   const [name, id = ""] = resolveMovedSection(section.replace(/^index/, "")).split("#");

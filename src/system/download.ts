@@ -48,8 +48,8 @@ export async function downloadJson(url: URL, options: DownloadOptions): Promise<
 }
 
 /**
- * Downloads a text and streams its lines to `collect`, so that the whole text is never in memory. Returns the result of
- * `collect`. An interrupted download restarts from the beginning.
+ * Downloads a text file and streams its lines to the `collect` callback, so that the whole file is never in memory.
+ * Returns the result of `collect`. An interrupted download restarts from the beginning.
  *
  * @throws Error with a one-line message that names the URL and the failure.
  */

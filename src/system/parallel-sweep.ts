@@ -24,8 +24,8 @@ const QUEUED_BATCHES_PER_WORKER = 4;
 const workerScript = fileURLToPath(new URL("sweep-worker.js", import.meta.url));
 
 /**
- * Plans every scenario in a parameter sweep on all CPU cores, with the same output as a single thread. A sweep that is
- * split into shards uses one core, because the shards are expected to run in parallel already.
+ * Plans every scenario in a parameter sweep on all CPU cores, with the same output as a single thread. If the user has
+ * split the sweep across several processes (shards), each process uses only one core.
  */
 export function runSweepInParallel(sweep: SweepJob, format: SweepFormat): SweepOutput {
   const size = countSweepScenarios(sweep.grid);

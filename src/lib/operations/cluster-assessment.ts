@@ -43,8 +43,8 @@ import type {HealthCheckMessages} from "./health-check/tables.js";
 /** A change that a running management cluster needs, with the setting to change and the command that does it. */
 export interface ClusterRemediation {
   /**
-   * What the remediation changes: the etcd quota, the nodes or the controller flags. The growth forecast can set a due
-   * date for these kinds. A remediation without a kind is due immediately.
+   * What the remediation changes: the etcd quota, the nodes or the controller flags. If `kind` is set, the growth
+   * forecast can give the remediation a later due date. Otherwise, the remediation is due immediately.
    */
   readonly kind?: "quota" | "nodes" | "flags";
   readonly problem: string;
@@ -57,9 +57,7 @@ export interface ClusterRemediation {
   readonly command: string;
 }
 
-/**
- * The data for building remediations: the configuration tables for target settings, and the health check's messages.
- */
+/** The data for building remediations: component flags and templates, and the health check's message texts. */
 type Tables = ConfigTables & HealthCheckMessages;
 
 const QUOTA_FLAG = "--quota-backend-bytes";
@@ -72,8 +70,8 @@ const raiseQuota = (quota: number) =>
   `cd /etc/kubernetes && sudo cp manifests/etcd.yaml . && sudo sed -i -e '/${QUOTA_FLAG}=/d' -e 's/^\\( *\\)- etcd$/&\\n\\1- ${QUOTA_FLAG}=${quota}/' etcd.yaml && sudo mv etcd.yaml manifests/`;
 
 /**
- * Returns the remediations for an etcd database that fills at least half of its quota. The first is to defragment it.
- * If the quota is below the planned quota, the others raise it and preserve it across upgrades.
+ * Returns no remediations if the etcd database fills less than half of its quota, and otherwise recommends
+ * defragmentation. If the quota is below the planned quota, also recommends raising it and keeping it across upgrades.
  */
 function remediateEtcd(
   snapshot: ClusterSnapshot,
@@ -203,8 +201,8 @@ interface RunningController {
 }
 
 /**
- * Pairs each running controller with its planned settings. A controller is skipped if its minor version differs from
- * the version in `context`, because flags for another version can prevent it from starting.
+ * Pairs each running controller with its planned settings. Skips a controller whose minor version is not the one that
+ * the settings were generated for, because flags for another version can prevent it from starting.
  */
 function runningManagers(managers: readonly SnapshotController[], context: ConfigContext): RunningController[] {
   return tuneControllers(context).flatMap((tuned) => {
@@ -288,10 +286,11 @@ function findUpgradePath(capi: string, kubernetes: string, context: ConfigContex
 }
 
 /**
- * Returns the controller flag changes, plus a Cluster API upgrade if the running version has reached end of life.
+ * Returns remediations that tune the controllers' flags, plus a Cluster API upgrade if the running version has reached
+ * end of life.
  *
- * The upgrade comes first, because it resets manually set flags, and the flag changes then target the new version. If
- * the cluster cannot be upgraded to a supported version yet, the upgrade comes last.
+ * The upgrade precedes the flag changes, because upgrading resets manually set flags. If the cluster cannot be upgraded
+ * to a supported version yet, the upgrade comes last.
  */
 function remediateVersion(
   snapshot: ClusterSnapshot,
@@ -354,7 +353,7 @@ export interface ClusterAssessment {
   /** The date on which the nodes run out of capacity, if it is known. */
   until?: string | undefined;
   sentence: string;
-  /** The usage and capacity of each node resource and capacity limit. */
+  /** One row for each node resource and each capacity limit, comparing its usage with its capacity. */
   room: readonly HeadroomRow[];
   /** The changes to make, in order. */
   mends: ClusterRemediation[];

@@ -14,7 +14,10 @@ import type {HealthCheckData} from "./health-check/tables.js";
 const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
 
-/** Returns a parameter from data/verify/rules.csv, such as the number of months of snapshots to analyze. */
+/**
+ * Returns a numeric parameter for reviewing a running cluster, such as how many months of cluster snapshots to analyze,
+ * from data/verify/rules.csv.
+ */
 export const getClusterReviewParameter = ({reviewRules}: HealthCheckData, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
@@ -74,7 +77,7 @@ function findJumps(intervals: readonly Interval[], tables: HealthCheckData): Int
   return outliers.filter(({change}) => change < 0 || (change > 0 && areRare));
 }
 
-/** Approximates the 90th percentile of Student's t-distribution to within 1%, as a series in the degrees of freedom. */
+/** Returns the 90th percentile of Student's t-distribution for the given degrees of freedom, accurate to within 1%. */
 const t90 = (degrees: number) => 1.2816 + 0.8466 / degrees + 0.5709 / degrees ** 2 + 0.3787 / degrees ** 3;
 
 /**

@@ -64,8 +64,8 @@ export interface ClusterReview extends ClusterAssessment {
   /** The ISO date of the last month in the forecast. */
   end: string | undefined;
   /**
-   * The heading above `changes`, which includes the previous snapshot's date, or `undefined` if there is only one
-   * snapshot.
+   * The heading for the list of changes since the previous cluster snapshot, including that snapshot's date. It is
+   * `undefined` if there is only one snapshot.
    */
   since: string | undefined;
   /** Sentences that describe the changes since the previous snapshot. */
@@ -278,10 +278,10 @@ export function formatTrendRow({
 }
 
 /**
- * Merges the fixes that the cluster needs with the actions that the growth forecast schedules, ordered by due date.
+ * Merges a running cluster's remediations with the actions in its growth forecast, ordered by due date.
  *
- * A change that appears in both lists gets the forecast's date. It also gets the forecast's wording, unless it has a
- * command. Commands that change controller flags are omitted if they are not due yet, because they are valid only for
+ * A change in both lists gets the forecast's date, and also the forecast's wording unless the remediation has a shell
+ * command. Commands that change controller flags are omitted until they are due, because they are valid only for
  * today's fleet and versions.
  */
 function scheduleSteps(

@@ -17,8 +17,8 @@ interface ChecklistStep {
   /** The shell command or PromQL query for the task, or `undefined` if it has neither. */
   command: string | undefined;
   /**
-   * The instructions, split into segments. If a segment shows a number from the plan, `path` is the dotted path to that
-   * number, which lets the page show its formula.
+   * The step's instructions, split into text segments. If a segment shows a number from the plan, `path` locates that
+   * number in the plan, as in `scenario.clusters`, so that the page can show how it was calculated.
    */
   text: {text: string; path: string | undefined}[];
 }

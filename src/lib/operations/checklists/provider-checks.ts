@@ -82,8 +82,8 @@ function isUsed({managed}: ProviderLimitRow, {scenario}: Plan, valueAt: PlanValu
 const unitFactor = ({against}: ProviderLimitRow) => (against === "database" ? 1_000 : 1);
 
 /**
- * Returns the Prism Central size that the plan's VM count requires. The scale tier is not used, because scale tiers do
- * not line up with Prism Central sizes. Source: the NKP scaling guide.
+ * Returns a check that names the Nutanix Prism Central deployment size that the plan requires. The size is chosen by VM
+ * count, because Prism Central sizes do not line up with scale tiers. Source: the NKP scaling guide.
  */
 function checkPrismSize(
   plan: Plan,

@@ -22,8 +22,8 @@ interface StepValue {
 /**
  * Returns a function that gives the value of a named placeholder in a checklist step.
  *
- * A numeric name such as "500" is a milestone in clusters. It resolves to 500 if the fleet has more than 500 clusters,
- * and otherwise to `false`.
+ * A numeric placeholder such as "500" is a cluster count to pass while scaling up. It resolves to 500 if the fleet has
+ * more than 500 clusters, and otherwise to `false`.
  */
 export function createChecklistValueResolver(
   plan: Plan,
@@ -44,8 +44,8 @@ export function createChecklistValueResolver(
 }
 
 /**
- * Returns the values of the placeholders that are not looked up by a dotted path in the plan. Names that start with
- * "if" are Boolean conditions.
+ * Returns the values of the checklist placeholders that are computed in code rather than read from a plan field. Names
+ * that start with "if" are Boolean conditions.
  */
 function buildNamedValues(
   plan: Plan,
@@ -97,9 +97,9 @@ function expandPath(template: string, plan: Plan): string {
 export type PlanValueLookup = (path: string) => string | number | undefined;
 
 /**
- * Returns a function that reads a value from the plan by its dotted path, such as `scenario.clusters`. A missing value
- * gives `undefined`, such as the dedicated etcd node count in a plan with stacked etcd. Values under `rollout` are
- * computed on first use.
+ * Returns a function that reads a value from the plan by its dotted path, such as `scenario.clusters`. The function
+ * returns `undefined` if the plan has no such value. Paths that start with `rollout` read the plan's rollout estimate,
+ * which is computed on first use.
  */
 export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLookup {
   const getRollout = memoize(() => ({rollout: estimateRollout(plan, catalog)}));

@@ -16,7 +16,7 @@ import {
 import {listControllerDeployments} from "./providers.js";
 import {renderScriptFile, renderTextTemplate} from "./template-renderer.js";
 
-/** Returns whether the fleet is small enough to verify a restore manually, without the comparison script. */
+/** Returns whether the fleet is small enough to verify a restore manually, without backup/compare-clusters.sh. */
 const isVerifiedManually = (context: FleetConfigContext) =>
   isSmallFleet(context) &&
   context.plan.scenario.clusters <= getModelParameterRow(context.catalog, "small-fleet-clusters").value;
@@ -36,7 +36,10 @@ export function generateBackupFiles(
   ];
 }
 
-/** Returns the program that restores an etcd snapshot, which is etcdctl up to v3.4. Source: etcd, disaster recovery. */
+/**
+ * Returns the program that restores an etcd snapshot: etcdctl up to etcd v3.4, and etcdutl from v3.5 on. Source: etcd,
+ * disaster recovery.
+ */
 const restoreProgram = ({versions}: FleetConfigContext) =>
   compareVersions(versions.etcd, "v3.5") < 0 ? "etcdctl" : "etcdutl";
 

@@ -57,9 +57,9 @@ export function buildManagementNodeSizeParams(context: ConfigContext): Managemen
 }
 
 /**
- * Returns the replica counts of the management cluster to bootstrap, or `undefined` if Cluster API cannot create that
- * cluster. For example, clusterctl cannot move objects to sharded controllers, and provider templates do not support
- * external etcd.
+ * Returns the control plane and worker replica counts with which the bootstrap script creates a management cluster.
+ * Returns `undefined` if the script cannot create the planned cluster, as with sharded controllers (which `clusterctl
+ * move` does not support) or external etcd (which provider templates do not support).
  */
 export function findBootstrapClusterSize(context: ConfigContext): ClusterSize | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = buildManagementNodeSizeParams(context);

@@ -18,7 +18,10 @@ export interface ConfigContext {
   readonly versions: ConfigVersions;
   /** Extra labels to add to every object rendered from data/manifests. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** The user's endpoints and Git URL, keyed by their variable name in values.sh. Missing ones become placeholders. */
+  /**
+   * The endpoints and Git URL that the user entered in values.sh, keyed by variable name. Generated files get a
+   * placeholder for any that is missing.
+   */
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -32,8 +35,8 @@ export interface ConfigVersions {
   readonly etcd: string;
   readonly kubernetes: string;
   /**
-   * The infrastructure controller, such as CAPX, whose version is in `provider`. If it is omitted, `provider` applies
-   * to every infrastructure controller.
+   * The infrastructure controller, such as CAPX, that the `provider` version belongs to. If this field is omitted, that
+   * version is assumed for every infrastructure controller.
    */
   readonly infrastructure?: CapiComponent;
   /** The version of the Bare Metal Operator, which runs alongside CAPM3. */
@@ -90,8 +93,8 @@ const DEFAULT_NAMESPACE = "fleet-clusters";
 /**
  * Returns the namespaces that hold the Cluster API objects of workload clusters.
  *
- * These are the platform installer's namespace, if any, and one namespace per controller shard. With neither, there are
- * enough namespaces to stay within the Kubernetes scalability thresholds per namespace and resource type.
+ * A platform such as NKP has its own namespace, and each controller shard adds one. Without such a platform or shards,
+ * the clusters are spread over enough namespaces to stay within the Kubernetes scalability thresholds.
  */
 export function listWorkloadClusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog" | "tables">): string[] {
   const shards = listShardNumbers(context).map(formatShardWatchNamespace);

@@ -301,8 +301,8 @@ export function computeNominalApfSeats(total: number, shares: number, sumOfShare
 }
 
 /**
- * Returns the fewest concurrency shares that a new API Priority and Fairness level needs to get more seats than an
- * existing level has now. `shares` is the existing level's concurrency shares.
+ * Returns the fewest concurrency shares that give a new API Priority and Fairness level more seats than an existing
+ * level has before the new one is added. The `shares` parameter is the existing level's concurrency shares.
  */
 export function findMinApfSharesForMoreSeats(total: number, shares: number, sumOfShares: number): number {
   const goal = computeNominalApfSeats(total, shares, sumOfShares);
@@ -318,7 +318,7 @@ const SHARED_LEVEL = "workload-low";
 type ApfSeatAllocation = {
   /** The seats of the built-in workload-low priority level in a default Kubernetes installation. */
   before: number;
-  /** The seats that the controllers' request rate requires. */
+  /** The API Priority and Fairness seats that the Cluster API controllers need at their request rate. */
   wanted: number;
   /** The nominal concurrency shares of the new priority level. */
   shares: number;

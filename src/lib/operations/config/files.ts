@@ -186,8 +186,8 @@ export function listShellVariables(context: FleetConfigContext): ShellVariable[]
 }
 
 /**
- * Returns the optional file groups that a directory contains. A group counts if more than half of its files exist,
- * because some files belong to two groups.
+ * Returns the names of the optional file groups (`headroom config --with`) that a directory contains. More than half of
+ * a group's files must exist, because a single file can belong to two groups.
  */
 export function detectOptionalFileGroups(
   paths: Pick<ReadonlySet<string>, "has">,

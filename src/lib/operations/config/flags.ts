@@ -52,7 +52,10 @@ export function flagExistsInVersion(
 /** The minimum and maximum, or the list of choices, that a flag accepts in a range of versions. */
 export type FlagValueConstraint = ConfigTables["flagRanges"][number];
 
-/** Returns the constraints on a flag's value in a version. Without a version, returns only those that always apply. */
+/**
+ * Returns the ranges or choices that limit a flag's value in a component version. If no version is given, returns only
+ * the constraints that apply in every version.
+ */
 export const listFlagValueConstraints = (
   {component, name, version}: {component: ConfigComponent; name: string; version?: string | undefined},
   {flagRanges}: Pick<ConfigTables, "flagRanges">
@@ -112,9 +115,9 @@ function parseFlagValue({type}: ComponentFlagRow, text: string): FlagValue | nul
 const SCALE_TESTED_COMPONENTS: readonly ConfigComponent[] = ["core", "kcp", "cabpk", "capd"];
 
 /**
- * Returns a flag's default in the newest Cluster API version, which upstream raised after scale tests, so that older
- * versions can use the same value. Returns `undefined` for a fleet in the Small scale tier, and for controllers that
- * upstream did not test.
+ * Returns a controller flag's default in the newest Cluster API version, for use on older versions, because upstream
+ * raised those defaults after scale tests. Returns `undefined` for a fleet in the Small scale tier, and for controllers
+ * that upstream did not test.
  */
 export function findScaleTestedDefault(
   {component}: {readonly component: ConfigComponent},
@@ -155,7 +158,9 @@ export const omitDefaultSettings = (values: readonly ConfigSetting[]): ConfigSet
 
 export const formatFlagArgument = ({name, value}: Pick<ConfigSetting, "name" | "value">): string => `${name}=${value}`;
 
-/** The newest Thanos version in the flag catalog. A test keeps this and the next constant up to date. */
+/**
+ * The newest Thanos version in the flag catalog. A test keeps it and `LATEST_KUBE_STATE_METRICS_VERSION` up to date.
+ */
 export const LATEST_THANOS_VERSION = "v0.42";
 export const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
 

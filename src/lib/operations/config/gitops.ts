@@ -15,8 +15,8 @@ import {createKustomizationFile, renderManifestFile} from "./template-renderer.j
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
 
 /**
- * Generates the Argo CD AppProject and ApplicationSet. If `hasTree` is false (no GitOps repository layout is
- * generated), Argo CD runs in a management cluster, so a lone management cluster is addressed as "in-cluster".
+ * Generates the Argo CD AppProject and ApplicationSet. `hasTree` is whether a GitOps directory tree is generated too.
+ * Without one, Argo CD runs in a management cluster, and targets "in-cluster" if there is no other management cluster.
  */
 function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] {
   const allSites = listManagementClusterLocations(context.plan);
@@ -73,7 +73,10 @@ function siteFiles(site: ManagementClusterLocation, context: FleetConfigContext)
   ];
 }
 
-/** Generates the manifest that makes Argo CD or Flux apply management/ and each management cluster's directory. */
+/**
+ * Generates the Argo CD or Flux manifest that syncs the generated directories from Git: the shared management/
+ * directory, and one directory per management cluster.
+ */
 export function generateGitOpsSyncManifest(
   path: "argo-cd.yaml" | "flux.yaml",
   context: FleetConfigContext

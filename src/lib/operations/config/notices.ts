@@ -57,7 +57,10 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
   }) as ConfigNotice[];
 }
 
-/** Returns whether the files build a requested compact topology, leave it to the user, or use the standard one. */
+/**
+ * Returns the message parameters for the compact management cluster topology: whether the plan uses it, whether the
+ * generated files or the user must set it up, and whether it was requested but is unavailable.
+ */
 function buildTopologyParams(context: ConfigContext): ManifestTemplateParams {
   const {scenario, notices} = context.plan;
   const isRequested = scenario.managementTopology === "compact";

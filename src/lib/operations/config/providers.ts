@@ -69,8 +69,8 @@ export function isPlannedTuningApplicable(deployment: ControllerDeployment, cont
 }
 
 /**
- * Returns two Booleans: `own` is true if any workload cluster has control plane machines, and `without` is true if any
- * has a hosted or managed control plane instead.
+ * Returns which kinds of control plane the workload clusters have. `own` is true if any cluster has control plane
+ * machines, and `without` is true if any has a hosted or managed control plane.
  */
 export function detectControlPlaneKinds({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
   const machines = classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
@@ -82,8 +82,8 @@ type Fleet = Pick<ConfigContext, "plan" | "tables">;
 type ControlPlaneProvider = ConfigTables["controlPlaneProviders"][number];
 
 /**
- * Returns the provider that creates the workload clusters with hosted or managed control planes. Returns `undefined` if
- * the fleet has no such clusters, or if Headroom's own templates create them, as for Kamaji.
+ * Returns the provider, such as HyperShift or EKS, that creates the workload clusters with hosted or managed control
+ * planes. Returns `undefined` if the fleet has no such clusters, or if Headroom's templates create them, as for Kamaji.
  */
 export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
   const {hostedControlPlanes: host, provider, workersIn} = scenario;

@@ -50,7 +50,7 @@ export interface ShellVariable {
   readonly name: string;
   /** The description above the variable. It ends with the default, if there is one. */
   readonly comment: string;
-  /** The value if the user sets none, or "". */
+  /** The value that the variable takes if the user does not set it, or "" if it has no default. */
   readonly defaultValue: string;
   readonly isRequired: boolean;
   readonly isSecret: boolean;

@@ -222,7 +222,7 @@ export function renderScriptFile(
   return createConfigFile({path, text, about: renderDescription(comment.replace(/^# /gm, ""), params ?? {}), values});
 }
 
-/** Renders the objects of the entry with this id in data/flags/objects.yaml. Throws if there is no such entry. */
+/** Renders the Kubernetes objects of the template named `id` in data/flags/objects.yaml. Throws if there is none. */
 export function renderObjectTemplatesById(
   {objects}: Pick<ConfigTables, "objects">,
   id: string,
@@ -273,7 +273,7 @@ const CONDITION = /^\(\((if|since|before) (!?[\w.]+)\)\)$/;
 const EACH = /^\(\(each (\w+)\)\)$/;
 const CONDITIONAL_TEXT = /\(\(if (!?\w+): (.*?)\)\)/gs;
 
-/** Renders a parsed YAML value by applying its `((…))` directives. The top of this module describes the syntax. */
+/** Renders a parsed YAML template by applying its `((…))` directives: substitutions, conditions and loops. */
 export function renderObjectTemplate(template: unknown, params: ManifestTemplateParams): unknown {
   if (typeof template === "string") return renderString(template, params);
   if (Array.isArray(template))

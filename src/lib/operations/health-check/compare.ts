@@ -134,8 +134,8 @@ function compareDemand(values: readonly MeasuredValue[], demand: ManagementClust
 }
 
 /**
- * Compares the reconcile rate of each modeled reconciler. Cluster API reports the topology reconciler as
- * topology/cluster.
+ * Compares each Cluster API reconciler's measured reconciles per second with the model's estimate, omitting reconcilers
+ * that were not measured. The model's clustertopology reconciler is named topology/cluster in metrics.
  */
 function compareReconcilers(values: readonly MeasuredValue[], demand: ManagementClusterDemand): MetricComparison[] {
   const rates = values.find(({query}) => query.id === "reconciles")?.each ?? [];

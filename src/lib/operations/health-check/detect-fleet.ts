@@ -24,10 +24,10 @@ const CORE_GROUP = "cluster.x-k8s.io";
 const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
 
 /**
- * Returns the resource types, with their object counts, that reveal which infrastructure provider a cluster uses.
+ * Returns [API resource, object count] pairs that reveal a management cluster's infrastructure provider.
  *
- * The infrastructure machine types, such as awsmachines, are used if they have objects. Otherwise, the type is derived
- * from the only installed infrastructure controller, or else from the MachinePool types.
+ * Infrastructure machine resources, such as awsmachines, are returned if any has objects. Otherwise, the result is
+ * based on the installed infrastructure controller if there is exactly one, or else on the MachinePool resources.
  *
  * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
  */
@@ -49,10 +49,10 @@ export function findProviderResourceTypes(objects: ObjectCounts, controllers: re
 }
 
 /**
- * Returns the detected scenario inputs, adjusted for the MachinePools in a snapshot. If the fleet has both MachinePools
- * and MachineDeployments, the more common kind is assumed for all workers.
+ * Returns `fleet` with its machine count and worker group settings corrected for a management cluster's MachinePools.
+ * If there are also MachineDeployments, the more common kind is assumed for all workers.
  *
- * The machine count is omitted if it is incomplete, because a MachinePool need not have a Machine for each worker.
+ * The machine count is omitted if it cannot be determined, because a MachinePool need not have a Machine per worker.
  */
 export function adjustInputsForMachinePools(fleet: ScenarioInput, counts: SnapshotFleetCounts): ScenarioInput {
   const {objects, pools} = counts;

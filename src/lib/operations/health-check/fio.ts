@@ -50,7 +50,7 @@ interface WriteStats {
 interface WalJob extends WriteStats {
   /** The flush latency percentiles, in ascending order. */
   percentiles: {percent: number; ms: number}[];
-  /** The proof that the job flushed: either a flush count or the value of its `--sync` option. */
+  /** The evidence that the fio job flushed its writes to disk: a flush count, or the value of fio's `--sync` option. */
   evidence: {flushes?: number; sync?: string};
   /** The number of parallel writers that fio reported as one job. `iops` is per writer. */
   writers: number;
@@ -59,8 +59,8 @@ interface WalJob extends WriteStats {
 /** The disk benchmark results of one node. */
 export interface FioResult {
   /**
-   * The label that tells this result from others: a file name, host name or sequence number. It is "" for a lone
-   * result.
+   * The label that identifies a node's result among several: a file name, host name or sequence number. It is "" if
+   * there is only one result.
    */
   name: string;
   version: string;
@@ -129,7 +129,10 @@ const stripPort = (host: string) => host.replace(/:\d+$/, "");
 
 const MIN_REPORT_INTERVAL_MS = 100;
 
-/** Returns whether the next report continues the same run: some jobs have progressed, and all others are unchanged. */
+/**
+ * Returns whether the fio jobs in `next` are a later report of the run that produced `jobs`. That is so if at least one
+ * job has progressed and all others are unchanged.
+ */
 function isContinued(jobs: readonly unknown[], next: readonly unknown[] | undefined): boolean {
   if (jobs.length !== next?.length) return false;
   const steps = jobs.map((job, index) => {

@@ -29,7 +29,7 @@ import {formatPercent} from "../../text/format.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
 import type {HealthCheckMessages} from "./tables.js";
 
-/** The ids of the capacity limits whose usage is a query result as is, not a value that the model derives. */
+/** The ids of the capacity limits whose usage is an object count that a health check query measures directly. */
 const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-resources", "namespaces"];
 
 /**
@@ -156,13 +156,13 @@ interface ThresholdChecks {
 }
 
 /**
- * Checks measured values against their thresholds, and returns two lists of results.
+ * Checks a management cluster's measured values against thresholds, and returns two lists of results.
  *
- * `targets` has the results for the plan's targets and the alert thresholds. The etcd size threshold is derived from
- * the cluster's actual quota.
+ * `targets` covers the plan's performance targets and the alert thresholds. The etcd size threshold is derived from the
+ * cluster's actual quota.
  *
- * `checks` has the results for the thresholds at which to pause adding clusters. Where there is both a strict and a
- * lenient threshold, the value must meet the strict one.
+ * `checks` covers the thresholds at which to pause adding clusters. If a metric has both a strict and a lenient
+ * threshold, its value must meet the strict threshold.
  */
 export function checkMeasuredThresholds(
   values: readonly MeasuredValue[],
@@ -218,9 +218,9 @@ export interface MeasuredValue {
   readonly query: HealthCheckQuery;
   /** The measured number, or `null` if there is none, in which case `problem` gives the reason. */
   readonly value: number | null;
-  /** The name of the series with the worst value, such as a resource type. */
+  /** The name of the Prometheus series that has the query's worst value, such as the API resource with most objects. */
   readonly of: string;
-  /** The value of every series in the query result. */
+  /** The name and value of every Prometheus series that the query returned. */
   readonly each: readonly NamedValue[];
   readonly problem: string;
 }

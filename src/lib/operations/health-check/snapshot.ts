@@ -56,8 +56,8 @@ export const BYTES_PER_GIBIBYTE = 2 ** 30;
 const MAX_TIMESTAMP_SECONDS = Date.UTC(2200, 0) / 1000;
 
 /**
- * The syntax of a snapshot file. Maps the first word of each line to the values that follow: # for a number, w for a
- * word.
+ * The line syntax of a file written by headroom-cluster.sh. Maps each line's first word to a pattern for the rest of
+ * the line, in which # is a number and w is a word.
  */
 const LINE_FORMATS = new Map(
   Object.entries({
@@ -268,7 +268,8 @@ const sumUsage = (rows: readonly (readonly string[])[], column: number) =>
   rows.length ? sum(rows, (values) => parseQuantity(values[column])) : undefined;
 
 /**
- * Returns one API server's per-second rates between two readings. All API servers are assumed to have the same load.
+ * Returns an API server's CPU cores used, requests per second and rejections per second between two readings of its
+ * counters, or `undefined` if no time passed. All API servers are assumed to have equal load.
  */
 function computeRates(first: readonly number[], later: readonly number[]) {
   const [, seconds = 0, , cores = 0, calls = 0, rejected = 0] = later.map(

@@ -114,8 +114,8 @@ function countDecidingTargets({fio, measured}: HealthCheckResults): readonly [nu
 const isMeasured = ({status}: TargetCheck) => status !== "not measured";
 
 /**
- * Summarizes a health check in which no pass-or-fail target was measured. It counts the values within the model's
- * estimated range, or else the rollout thresholds that were checked.
+ * Returns the summary sentence for a health check that measured no pass-or-fail target. The sentence says how many
+ * measurements are within the model's estimated range or, if none has a range, how many thresholds were checked.
  */
 function describeComparison({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const figures = (measured?.demand ?? []).filter(({place}) => place !== null);
@@ -143,9 +143,9 @@ function describeMiss({label, measured, target, unit, atLeast}: TargetCheck, tex
 }
 
 /**
- * Returns the scenario input with measured values, such as the cluster count, in place of the user's. A measured
- * cluster count also reduces the scenario to the one management cluster that was measured. Returns the input unchanged
- * if the result would be invalid.
+ * Returns `input` with its settings, such as the cluster count, replaced by values measured on a running management
+ * cluster. If the cluster count was measured, the result describes only that management cluster. Returns `input`
+ * unchanged if the result would be an invalid scenario.
  */
 export function applyMeasuredInputs(
   values: readonly MeasuredValue[],

@@ -34,7 +34,7 @@ export interface ConfigCheckResult {
   readonly wrong: number;
   readonly checked: readonly CheckedComponent[];
   readonly accounts: number;
-  /** The number of flags that were skipped because the catalog lists only some of their component's flags. */
+  /** The number of flags that were not checked, because the flag catalog covers their component only partly. */
   readonly unlisted: number;
   readonly unknown: readonly UnknownContainer[];
   readonly isEmpty: boolean;
@@ -70,12 +70,13 @@ interface CheckedComponent {
   versions: string[];
   flags: number;
   /**
-   * The number of flags that were attributed to this component by their names alone, because the text names no program.
+   * The number of flags that were attributed to this component by flag name alone, because the checked file does not
+   * say which program they belong to.
    */
   guessed: number;
   /** The flags whose names were checked but whose values cannot be validated, such as file paths. */
   openValues: string[];
-  /** The versions of this component that are too old for the flag catalog to cover. */
+  /** The component versions in the checked file that are older than any version in the flag catalog. */
   notKnown: string[];
 }
 
@@ -89,8 +90,8 @@ interface FlagResult extends Pick<FlagOccurrence, "component" | "name" | "versio
 /** The component versions that flags are checked against. */
 export interface ConfigCheckVersions extends ConfigVersions {
   /**
-   * The keys of the versions that the user set explicitly. These override versions found in the text, such as image
-   * tags.
+   * The names of the version fields, such as "etcd", that the user set explicitly. Those versions override any found in
+   * the checked file, such as image tags.
    */
   readonly asked?: readonly (keyof ConfigVersions)[];
 }

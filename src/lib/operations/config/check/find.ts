@@ -16,7 +16,7 @@ export interface FlagOccurrence {
   readonly value: string;
   /** The 1-based line number, or 0 if the flag did not come from a text. */
   readonly line: number;
-  /** Whether `component` is only a guess, because the flag might belong to another program on the same line. */
+  /** Whether the flag's `component` is uncertain, because its line also names another program that could own it. */
   readonly isGuess: boolean;
   /** Whether a value follows the flag. If not, the flag is a Boolean switch or its value is on another line. */
   readonly hasValue?: boolean;
@@ -38,12 +38,13 @@ export interface UnknownContainer {
   readonly line: number;
 }
 
-/** The program, container or workload that a flag is passed to. */
+/** The program, container or Kubernetes object (such as a Deployment) that a command-line flag is passed to. */
 interface Owner {
   readonly name: string;
   readonly component?: ConfigComponent | undefined;
   /**
-   * An earlier program on the same line that might own the flag, such as kubectl in `kubectl patch deployment NAME`.
+   * A second possible owner of the flag: a program named earlier on the flag's line, such as kubectl in `kubectl patch
+   * deployment NAME`.
    */
   readonly program?: string | undefined;
 }
@@ -58,8 +59,8 @@ type ComponentsByName = ReadonlyMap<string, ConfigComponent | undefined>;
 const PROXY = "grpc-proxy";
 
 /**
- * Builds the map from program, image and Deployment names to components. If the text defines a shell function with a
- * program's name, that name no longer counts as the program.
+ * Maps program, image and Deployment names to the components that they run, such as etcd. A name that `text` defines as
+ * a shell function maps to `undefined`, because the function hides the program.
  */
 function indexComponentNames(text: string, {componentNames, managers}: ConfigTables): ComponentsByName {
   const functions = [...text.matchAll(/^[ \t]*([\w-]+)[ \t]*\(\)/gm)].map(([, name = ""]) => name);
@@ -152,8 +153,8 @@ const FLAG = new RegExp(
 );
 
 /**
- * Returns the flags on a line. Words with a single dash, which etcd accepts, are marked `isWeak`. They count as flags
- * only if the flag catalog lists them.
+ * Returns the command-line flags on a line. A single-dash word such as `-name`, which etcd accepts, is marked `isWeak`,
+ * meaning that it counts as a flag only if the flag catalog lists it.
  */
 function parseFlags(line: ConfigLine) {
   const text = convertOperatorFieldToFlag(line) ?? normalizeFlags(line);
@@ -254,8 +255,8 @@ const normalizeKey = (key: string) =>
     .replace(/^kube(?!let)|(?:extra|config|kubeadm|kubeconfig)*(?:args?|opts)$/g, "");
 
 /**
- * Returns the component that a YAML key names. An ambiguous key such as `scheduler` counts only if it contains a map of
- * flags, such as `extraArgs`.
+ * Returns the component that a YAML key names, or `undefined` if it names none. An ambiguous key such as `scheduler`
+ * names a component only if it contains a map of flags, such as `extraArgs`.
  */
 function keyOwner(key: string, isInMap: boolean, names: ComponentsByName): Owner | undefined {
   if (names.has(key)) return {name: key, component: names.get(key)};
@@ -290,8 +291,8 @@ function findTool(
 }
 
 /**
- * Identifies a component by the name of a Deployment or patch target. Source manifests and charts use a generic name,
- * so their labels are checked too.
+ * Identifies a component by the name of a Deployment or patch target. If the name is just "controller-manager", as in
+ * upstream source manifests and charts, the object's labels identify the component.
  */
 function workloadOwner({siblings}: ConfigLine, names: ComponentsByName): Owner | undefined {
   const metadata = (siblings.get("metadata") ?? siblings.get("target"))?.children;
@@ -323,7 +324,7 @@ function parseVersion(text = ""): string | undefined {
   return version && `v${version}`;
 }
 
-/** These patterns match the images and installer variables (such as Kubespray's) that give the Kubernetes version. */
+/** Matches a container image whose tag is the Kubernetes version, such as kindest/node, and captures the tag. */
 const CLUSTER_IMAGE = /(?:kindest\/node|\/kube-apiserver|\/kubelet|rancher\/k3s):([^@]*)/;
 const CLUSTER_VERSION = /^(?:kube|kubernetes|k3s|rke2)_version$/;
 
@@ -335,7 +336,8 @@ function findKubernetesVersion(
 }
 
 /**
- * Returns the component version from the enclosing image or operator provider, and the cluster's Kubernetes version.
+ * Returns the versions that apply to a flag's line: the component's version, from the enclosing container image or
+ * Cluster API Operator resource, and the cluster's Kubernetes version. Each is `undefined` if it is not stated.
  */
 function findVersions(line: ConfigLine, component: ConfigComponent, names: ComponentsByName, documentVersion?: string) {
   let version: string | undefined;

@@ -13,13 +13,13 @@ export interface ConfigLine {
   readonly depth: number;
   /** The enclosing line, or `undefined` for the root. */
   readonly above?: ConfigLine | undefined;
-  /** The lines that have the same parent, by key. */
+  /** The lines that share this line's parent, indexed by their YAML key. */
   readonly siblings: ReadonlyMap<string, ConfigLine>;
-  /** The last component name that appeared as a heading (alone on a line) above this line in its block, or "". */
+  /** The nearest component name, such as "etcd", that is alone on an earlier line of this block, or "" if none is. */
   readonly heading: string;
   children: Map<string, ConfigLine>;
   childHeading: string;
-  /** The value of this line's first child. */
+  /** The `value` of the first line nested under this line, or `undefined` if it has no nested lines. */
   first?: string;
 }
 
@@ -128,7 +128,10 @@ function* splitFragments(text: string): Generator<Fragment> {
   }
 }
 
-/** The state of a flow-style map that may span lines: its starting depth and the number of open brackets. */
+/**
+ * The parser state inside a YAML flow-style map (`{a: 1}`), which can span lines: the indentation depth at which the
+ * map starts, and the number of unclosed brackets.
+ */
 interface Braces {
   readonly depth: number;
   open: number;

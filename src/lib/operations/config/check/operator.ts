@@ -13,8 +13,8 @@ export function getOperatorProviderLabel(kind: string, name: string): string | u
 }
 
 /**
- * Maps fields under `manager` to the flags that the operator sets. Source: cluster-api-operator,
- * component_customizer.go.
+ * Maps the fields under `spec.manager` in a Cluster API Operator resource to the controller flags that they set.
+ * Source: cluster-api-operator, component_customizer.go.
  */
 const FLAGS_BY_FIELD = new Map([
   ["cacheNamespace", "namespace"],

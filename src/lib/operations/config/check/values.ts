@@ -28,8 +28,8 @@ const TYPE_FORMATS: Readonly<
 };
 
 /**
- * The value syntax of flags that have a custom parser. `heeded` matches the values that take effect, for a flag whose
- * other values the component ignores. Source: apiserver, options/etcd.go.
+ * The value syntax of flags that have a custom parser. `pattern` matches the valid values, and `heeded` matches the
+ * valid values that the component does not ignore. Source: apiserver, options/etcd.go.
  */
 const CUSTOM_FORMATS = new Map([
   [
@@ -39,8 +39,8 @@ const CUSTOM_FORMATS = new Map([
 ]);
 
 /**
- * Returns whether a flag's value takes effect although the component ignores most values of that flag. For example,
- * --watch-cache-sizes honors only a size of 0.
+ * Returns whether a normally ignored flag is set to one of the few values that still take effect, such as a size of 0
+ * for --watch-cache-sizes. Returns false for all other flags.
  */
 export const isEffectiveFlagValue = ({name, value}: FlagOccurrence): boolean =>
   CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
@@ -111,8 +111,8 @@ export function parseDurationSeconds(duration: string): number {
 type AcceptedName = Pick<ComponentFlagRow, "name" | "since" | "removed" | "source">;
 
 /**
- * Returns the feature gates or admission plugins that a flag accepts in any version. The list is empty for other flags,
- * and for versions older than the catalog.
+ * Returns the feature gate or admission plugin names that a flag accepts, each with its range of versions. Returns an
+ * empty list if the flag takes neither, or if the component's version predates the flag catalog.
  */
 function listAcceptedNames(
   {component, name, version}: FlagOccurrence,

@@ -21,7 +21,7 @@ export function listRequiredAddons({plan, tables}: Pick<ConfigContext, "plan" | 
   return tables.addons.filter(({provider}) => provider === plan.scenario.provider);
 }
 
-/** Returns the cluster labels that select these add-ons for installation. */
+/** Returns the labels that a Cluster needs in order to have the given add-ons, such as a CNI, installed on it. */
 export function buildAddonSelectorLabels(addons: readonly ClusterAddonRow[]): Readonly<Record<string, string>> {
   return Object.fromEntries(addons.flatMap(({addon, label}) => (label ? [[addon, label]] : [])));
 }

@@ -69,8 +69,8 @@ const listClassVariables = ({patches}: InfrastructureTemplate) =>
   patches.flatMap(({name, variable: definition}) => (definition ? [{name, ...definition}] : []));
 
 /**
- * Returns the plain-text stand-ins, such as CONTROL_PLANE_HOST, for the clusterctl variables whose values ClusterClass
- * patches set per cluster.
+ * Maps clusterctl variables to literal dummy values, such as CONTROL_PLANE_HOST, for use in a ClusterClass's templates.
+ * The ClusterClass's patches replace the dummy values for each cluster.
  */
 function buildPlaceholders(infrastructure: InfrastructureTemplate) {
   const upper = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
@@ -110,8 +110,8 @@ function buildClassObjects(name: string, {render, infrastructure}: ClusterObject
 }
 
 /**
- * Builds the ClusterClass patches. A patch takes its value from the ClusterClass variable with the patch's name, or
- * from Cluster API's built-in variables.
+ * Builds the `patches` of a ClusterClass. Each patch takes its value from the ClusterClass variable that shares its
+ * name, or from a template that can use Cluster API's built-in variables.
  */
 const buildPatches = ({patches}: InfrastructureTemplate, selectors: ReadonlyMap<string, unknown>) =>
   patches.map(({name, targets}) => ({

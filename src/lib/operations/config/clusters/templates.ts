@@ -27,8 +27,8 @@ import {computeNodeStartupTimeout} from "./creation.js";
 import {type ClusterSize, listClusterSizesNeedingTemplates} from "./sizes.js";
 
 /**
- * The templates for an infrastructure provider's objects, from its template.yaml, with the plan's values filled in.
- * `row` lists the API kinds of the provider's target version.
+ * The templates for an infrastructure provider's Kubernetes objects, with the plan's values filled in. `row` lists the
+ * API kinds, such as AWSCluster, that the selected provider version uses.
  */
 export type InfrastructureTemplate = ConfigTables["providerTemplates"][number] & {row: InfrastructureKindsRow};
 
@@ -63,7 +63,10 @@ export function resolveInfrastructureTemplate(context: ConfigContext): Infrastru
   return {row, ...(renderObjectTemplate(template, params) as typeof template)};
 }
 
-/** Returns whether a row applies to a provider version. An empty version selects the newest row. */
+/**
+ * Returns whether a table row of a provider's API kinds applies to a provider version. If `version` is "", only the row
+ * for the newest versions applies.
+ */
 const appliesToVersion = (row: InfrastructureKindsRow, version: string) =>
   version === "" ? row.until === null : isActiveInVersion(row, version);
 
@@ -189,7 +192,7 @@ export interface ClusterObjectBuilder {
   render: (id: string, overrides?: ManifestTemplateParams) => object[];
   /** Renders a MachineHealthCheck. Cluster API applies the label selector only within the same cluster. */
   healthCheck: (name: string, selector: object, replicas: number) => object[];
-  /** The settings that every rendered cluster includes. */
+  /** The configuration settings, each with the reason for its value, that apply to every cluster that is rendered. */
   values: ConfigSetting[];
 }
 

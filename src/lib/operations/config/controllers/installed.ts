@@ -17,8 +17,8 @@ export interface ProviderToInstall {
   readonly name: string;
   readonly namespace: string;
   /**
-   * The provider's controller with its planned settings. If this is `undefined`, the provider is installed unpatched,
-   * at version `release` or else the newest version.
+   * The provider's controller with its planned flags and resources. If this is `undefined`, the provider is installed
+   * with upstream defaults, at the version in `release` or else at its newest version.
    */
   readonly manager?: TunedController;
   readonly release?: string | undefined;
@@ -107,7 +107,8 @@ export const getVersionVariableName = ({
   component === "bmo" ? "operator" : isVersionedSeparatelyFromCapi(component) ? "provider" : "capi";
 
 /**
- * The version of Cluster API, the infrastructure provider or the Bare Metal Operator, as an install script argument.
+ * An argument of the generated install scripts that selects the version of Cluster API, the infrastructure provider or
+ * the Bare Metal Operator.
  */
 export interface InstallVersionArgument {
   /** The shell variable that holds the version. */

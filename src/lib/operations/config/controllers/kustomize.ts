@@ -39,8 +39,8 @@ export const getProviderManifestPath = ({manager, name}: Pick<ProviderToInstall,
 const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
 
 /**
- * Builds a JSON patch that appends arguments, because a strategic merge would replace the existing list. Its first
- * operation fails if another container, such as a proxy, is at the expected index.
+ * Builds a JSON patch that appends flags to a controller's container, because a strategic merge patch would replace the
+ * existing flags. The patch fails if a different container, such as a proxy, is at the controller's usual index.
  */
 export function buildAppendArgsPatch(
   {row}: Pick<TunedController, "row">,

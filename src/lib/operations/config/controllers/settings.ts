@@ -49,8 +49,8 @@ function leaderSettings({component, version, row}: ControllerDeployment, context
 }
 
 /**
- * Returns the flag for how many workload cluster connections are reconciled concurrently. Its name depends on the
- * version.
+ * Returns the setting for how many workload cluster connections a controller reconciles concurrently:
+ * --clustercache-concurrency or --clustercachetracker-concurrency, whichever the controller's version supports.
  */
 function cacheSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const {component, version} = deployment;
@@ -416,13 +416,13 @@ const resourceKinds = [
     key: "cpu",
     unit: "m",
     figure: "cores",
-    /** The field of a BOM line that gives a node's capacity for this resource. */
+    /** The BOM line field that holds a node's CPU capacity. */
     size: "vcpu",
-    /** The factor that converts the plan's unit to the manifest's unit. */
+    /** The factor that converts cores, which the plan uses, to millicores, which manifests use. */
     times: 1_000,
     floor: "manager-cpu-floor",
     step: "manager-cpu-step",
-    /** The id of the catalog's maximum utilization, which the high estimate of usage must stay within. */
+    /** The id of the maximum CPU utilization in the catalog. The high estimate of CPU usage must stay within it. */
     share: "controller-cpu"
   },
   {
@@ -499,8 +499,8 @@ function computeResourceSettings(
 type Level = "likely" | "high";
 
 /**
- * Returns the usage estimate to size a controller by. For the infrastructure controller, the likely estimate is capped
- * at the core controller's. The high estimate, which sets the container limit, is not capped.
+ * Returns the CPU or memory estimate that a controller's request or limit is based on. For the infrastructure
+ * controller's request, returns the core Cluster API controller's estimate instead if that is lower.
  */
 function selectDemand(
   manager: ControllerManagerId,

@@ -15,7 +15,10 @@ import {type FleetConfigContext, formatSixSignificantDigits, requireLargestClust
 import {renderManifestFile} from "../template-renderer.js";
 import {listClusterApiStateMetrics} from "./kube-state-metrics.js";
 
-/** Generates the PrometheusRule manifest. `isServed` filters out alerts whose metrics the target Prometheus lacks. */
+/**
+ * Generates the PrometheusRule manifest with the plan's alerts. An alert is omitted if `isServed` returns false for its
+ * PromQL expression, meaning that Prometheus lacks the metrics that it needs.
+ */
 export function generatePrometheusRuleManifest(
   context: FleetConfigContext,
   isServed = (_expr: string) => true
@@ -164,7 +167,10 @@ function clusterAge(context: FleetConfigContext): Threshold {
   return ageAfter(Math.max(2, ...counts), startupOrder, context);
 }
 
-/** Returns the seconds needed to create one batch of machines and then start `starts` machines in sequence. */
+/**
+ * Returns the age in seconds at which to alert on a stuck machine or cluster: the time to create one batch of machines,
+ * plus `starts` consecutive machine startups.
+ */
 function ageAfter(starts: number, startupOrder: string, context: FleetConfigContext): Threshold {
   const {start, batch, source} = estimateStartupAndBatchMinutes(context);
   const minutes = Math.ceil(batch + starts * start);
@@ -173,7 +179,8 @@ function ageAfter(starts: number, startupOrder: string, context: FleetConfigCont
 }
 
 /**
- * Returns the alert threshold for cluster creation, raised if necessary so that no planned rollout batch triggers it.
+ * Returns the threshold for the alert on too many new clusters: the size of the largest planned rollout batch, or
+ * `defaultThreshold` if that is higher.
  */
 function largestBatch({plan, catalog}: FleetConfigContext, defaultThreshold: number): Threshold {
   const sizes = estimateRollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);

@@ -38,8 +38,8 @@ const forBundledPrometheus = (context: FleetConfigContext) => [
 ];
 
 /**
- * Returns whether any capacity limit is more than half used. Below that, tuning API Priority and Fairness has no
- * benefit.
+ * Returns whether the plan uses more than half of any capacity limit. A less loaded management cluster does not benefit
+ * from API Priority and Fairness tuning.
  */
 const isBusy = ({plan}: FleetConfigContext) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
 

@@ -22,7 +22,7 @@ import {
  * into the generated manifests.
  */
 export interface AddressVariable {
-  /** The variable in values.sh. Its value is a list separated by spaces. */
+  /** The name of the shell variable in values.sh, which holds a space-separated list of addresses. */
   readonly name: string;
   readonly description: string;
   readonly example: string;
@@ -32,7 +32,7 @@ export interface AddressVariable {
   readonly count: number;
   /** The generated files that can contain the addresses. */
   readonly paths: readonly string[];
-  /** Returns the addresses in one of these files, including placeholders. */
+  /** Returns the addresses, including placeholders, in the text of a generated file listed in `paths`. */
   readonly extract: (text: string) => string[];
 }
 

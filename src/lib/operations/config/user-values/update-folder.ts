@@ -101,7 +101,10 @@ function findExistingGroups(context: FleetConfigContext, read: OutputFileReader)
   return detectOptionalFileGroups({has}, context);
 }
 
-/** Returns the addresses by variable name: from values.sh, or else from a manifest that the user has edited. */
+/**
+ * Returns the user's endpoints and URLs, keyed by shell variable name. Each comes from values.sh, or else from a
+ * generated manifest that the user has edited.
+ */
 function resolveAddresses(
   settings: readonly AddressVariable[],
   values: readonly ShellAssignment[],
@@ -159,7 +162,10 @@ function isFilledIn({path, text}: ConfigFile, read: OutputFileReader): boolean {
 
 const hasStoredKey = (secret = ""): boolean => /^ *(?:access|secret)_key: (?!"?\$\{)/m.test(secret);
 
-/** Removes comments and layout, which differ between versions: `[a, b]` and a block list of a and b become equal. */
+/**
+ * Strips comments, whitespace and list syntax from YAML, so that files from different Headroom versions can be
+ * compared. For example, `[a, b]` and a block list of a and b become equal.
+ */
 function normalize(text: string): string {
   return text
     .replace(/^\s*#.*$/gm, "")
@@ -169,8 +175,8 @@ function normalize(text: string): string {
 }
 
 /**
- * Copies the user's edits from the old variables.sh into the new one. They cannot move to values.sh, because Headroom
- * never changes an existing values.sh.
+ * Copies the user's edits from the old variables.sh into the regenerated variables.sh. The edits are not moved to
+ * values.sh, because Headroom never changes an existing values.sh.
  */
 function restoreEdits(file: ConfigFile, edits: readonly ShellAssignment[]): ConfigFile {
   const statements = edits.map(({statement}) => statement);

@@ -33,7 +33,10 @@ interface ValuesInput {
   readonly previous: string;
 }
 
-/** Returns values.sh with an entry for every variable and address, including the values that the folder already has. */
+/**
+ * Generates values.sh, the file in which the user sets shell variables and endpoints for the deployment scripts. Values
+ * that the user already entered in variables.sh or in manifests are carried over.
+ */
 export function generateUserValuesFile({variables, settings, addresses, previous}: ValuesInput): ConfigFile {
   const migrated = migrateUserSection(previous, variables);
   const migratedNames = new Set(parseShellAssignments(migrated).map(({name}) => name));
