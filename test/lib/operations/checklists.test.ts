@@ -63,12 +63,12 @@ describe("operations checklists", () => {
     expect(check?.command).toBe(operations.queries.find(({id}) => id === "oom-kills")?.expr);
   });
 
-  test("refer to every placeholder that the data table defines", () => {
+  test("use every placeholder that operations/values.csv defines", () => {
     const texts = operations.steps.map(({text}) => text).join("\n");
     expect(operations.stepValues.filter(({id}) => !new RegExp(`\\{${id}[ }]`).test(texts))).toEqual([]);
   });
 
-  test("show the same numbers that explain() returns", () => {
+  test("show numbers that match the plan's formula explanations", () => {
     for (const input of [{clusters: 20}, {clusters: 300}, layouts[5] ?? {}, {clusters: 3_000, machines: 60_000}]) {
       const planned = plan(input, catalog);
       const valueFor = createChecklistValueResolver(planned, operations, catalog);
@@ -104,7 +104,7 @@ describe("operations checklists", () => {
 
 describe("API server memory", () => {
   // Measured with 1,000 idle clusters and 12,020 machines: 9.4 GB with two API versions, and 4.4 GB with one.
-  test("is about half as much when Cluster API serves one API version instead of two", () => {
+  test("is estimated to be about twice as high on Cluster API v1.14 (two API versions) as on v1.10 (one)", () => {
     const memory = (capiVersion: "v1.10" | "v1.14") => {
       const fleet = {clusters: 1_000, machines: 12_020, layout: "single", provider: "in-memory"} as const;
       const {demand} = plan({...fleet, platform: "cluster-api", capiVersion}, catalog);

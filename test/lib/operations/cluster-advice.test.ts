@@ -48,7 +48,7 @@ describe("advice for a running cluster", () => {
     expect(mends.filter(({setting}) => /etcd|quota/.test(setting))).toHaveLength(1);
   });
 
-  test("lengthens the sync period if catching up after a restart takes longer, but never shortens it", () => {
+  test("raises a --sync-period that is shorter than a controller's restart recovery, and never lowers one", () => {
     const advisedSyncPeriod = (flag: string) =>
       assessSnapshot(
         [/v1.12.3 1 .*/, `v1.14.0 1 --leader-elect ${flag}`],

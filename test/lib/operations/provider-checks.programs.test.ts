@@ -127,7 +127,7 @@ describe("provider limit checks", () => {
     expect(check({...input, ipAddresses: 299}, "nutanix/addresses")?.status).toBe("over");
   });
 
-  test("can both pass and fail for every provider limit that is checked automatically", () => {
+  test("pass for a tiny fleet and fail for a huge fleet, for every automatically checked limit", () => {
     const largestFleet = {machines: 2_000_000, layout: "single", prismConcurrency: 1_000, ipAddresses: 1} as const;
     const smallestFleet = {clusters: 1, machines: 1, prismConcurrency: 1, ipAddresses: 1e6} as const;
     const managed = {controlPlaneMachines: 0, managedControlPlane: true} as const;
@@ -147,7 +147,7 @@ describe("provider limit checks", () => {
     }
   });
 
-  test("show the same numbers that explain() returns", () => {
+  test("show numbers that match the plan's formula explanations", () => {
     const profile = {clusters: 150, workers: 5, machineDeployments: 1} as const;
     const classes = [0, 0, 3].map((machines, index) => ({
       ...profile,

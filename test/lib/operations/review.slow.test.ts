@@ -105,7 +105,7 @@ describe("the growth rate estimated from cluster snapshots", () => {
     ["grow --to 200 --by 2028-01", 12, 200],
     ["grow --growth-percent 50 --horizon 12", 12, 210],
     ["grow --clusters-percent 100 --horizon 12", 12, 280]
-  ])("is the default for `%s` unless a flag overrides it", async (line, months, clusters) => {
+  ])("applies to the command `%s` unless a growth flag overrides it", async (line, months, clusters) => {
     const snapshots = [120, 130, 140].map((count, month) =>
       snapshotOn(new Date(1.79e12 + month * 2_629_800_000).toISOString(), count)
     );
@@ -205,7 +205,7 @@ describe("verify --cluster", () => {
     }
   });
 
-  test("does not request quota increases that the running fleet must already have", async () => {
+  test("does not recommend a cloud quota increase if the fleet already exceeds the default quota", async () => {
     const onAws = (clusters: number) => [snapshotOn(day(12), clusters, [/nutanix/g, "aws"])];
     const requests = async (clusters: number) =>
       (await runReview(onAws(clusters), " --to 200")).steps.map(({why}) => why).join();

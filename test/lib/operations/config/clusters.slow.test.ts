@@ -149,7 +149,7 @@ describe("generated files for hosted control planes", () => {
     }
   });
 
-  test("cover both self-managed and hosted profiles in a mixed fleet", () => {
+  test("cover a fleet that mixes clusters with control plane machines and clusters on HyperShift", () => {
     const classes = [
       {name: "own", clusters: 5, controlPlaneMachines: 3, workers: 2, machineDeployments: 1},
       {name: "hosted", clusters: 5, controlPlaneMachines: 0, workers: 7, machineDeployments: 1}

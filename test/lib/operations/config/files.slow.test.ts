@@ -44,7 +44,7 @@ describe("generated configuration files", () => {
     }
   });
 
-  test("keep the existing files when an optional file group is added, and make that group detectable", () => {
+  test("gain an optional file group without losing files, and the group can be detected from their paths", () => {
     const context = fleetContextFor({clusters: 60, provider: "aws"});
     const planned = listPaths(context);
     expect(detectOptionalFileGroups(new Set(planned), context)).toEqual([]);
@@ -130,7 +130,7 @@ describe("generated configuration files", () => {
       }
   });
 
-  test("give every setting a reason, a known source and a plan value that explain() can resolve", () => {
+  test("give every setting a reason and a known source, and link it only to plan values that exist", () => {
     const sources = new Set(catalog.sources.map(({id}) => id));
     for (const scenario of [
       {clusters: 300},

@@ -55,7 +55,7 @@ describe("GitOps files", () => {
       .flatMap((path) => (texts.has(path) ? [path] : listAppliedFiles(path, texts)));
   }
 
-  test("provide Prometheus's Secrets, leaving those with access keys to metrics.sh", () => {
+  test("include the Secrets that Prometheus needs, except those with access keys, which metrics.sh creates", () => {
     for (const provider of ["aws", "gcp", "azure", "nutanix"] as const) {
       const files = everyFile(fleetContextFor({clusters: 300, centraliseMetrics: true, provider}));
       const texts = new Map(files.map(({path, text}) => [path, text]));

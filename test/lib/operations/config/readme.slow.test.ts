@@ -87,7 +87,7 @@ describe("generated README.md", () => {
     expect(files.get("README.md")).toContain(`: ${total("cpu")} vCPU and ${total("memory")} GiB`);
   });
 
-  test("adds a cloud provider installation step only if no manifest installs one", () => {
+  test("has a step to install the cloud controller manager only if no manifest installs it", () => {
     const step = "## Install the ";
     for (const provider of providers) {
       const files = generateFiles({provider, machineDeployments: 2});

@@ -401,7 +401,7 @@ describe("generated monitoring and add-on manifests", () => {
     expect(new Set(createdAuthorities.map(([, file]) => file)).size).toBe(2);
   });
 
-  test("give NKP only the alerts that its Prometheus has metrics for, labeled so that it selects them", () => {
+  test("carry the label that NKP's Prometheus selects, and omit alerts on metrics that NKP lacks", () => {
     const objects = documents("management/objects.yaml", fleet).filter(({apiVersion}) => apiVersion.includes("coreos"));
     for (const {metadata} of objects)
       expect(metadata).toMatchObject({labels: {"prometheus.kommander.d2iq.io/select": "true"}});

@@ -210,7 +210,7 @@ describe("create-clusters.sh", () => {
     expect(timeoutMinutes({clusters: 400, machines: 8_000, provider: "metal3"})).toBe("2120");
   });
 
-  test("stops at a cluster that does not become ready, and resumes there", () => {
+  test("stops if a cluster does not become ready, and resumes from that cluster on the next run", () => {
     const fleet = {clusters: 15, machines: 60};
     const broken = createClusters(fleet, "again", {fails: "scale-test-3"});
     expect(broken.status).not.toBe(0);
@@ -439,7 +439,7 @@ describe("backup/clusters.sh", () => {
     expect(statSync(join(saved, newest)).mode & 0o077).toBe(0);
   });
 
-  test("writes backups such that the README's restore commands pick the newest complete one", () => {
+  test("writes backups from which the README's restore commands select the newest complete backup", () => {
     const {saved} = saveClusters("restored", 1);
     for (const path of [
       "20200101T000000Z/capi-shard-1",

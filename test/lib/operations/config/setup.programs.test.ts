@@ -81,7 +81,7 @@ describe("up.sh", () => {
     expect(generateText({clusters: 8, provider: "vsphere"}, "up.sh")).not.toContain("headroom-probe");
   });
 
-  test("binds only CAPG to the Google service account, unless a key is provided", () => {
+  test("lets only CAPG impersonate the Google service account, and skips the IAM binding if given a key", () => {
     const fleet = createReadyFleet({provider: "gcp"});
     const none = {GCP_SERVICE_ACCOUNT: ""};
     expect(fleet.run("./up.sh", none).stderr).toMatch(/^Missing: GCP_SERVICE_ACCOUNT, or a key/);
@@ -188,7 +188,7 @@ describe("cluster.sh", () => {
 });
 
 describe("management.sh", () => {
-  test("moves Cluster API to AWS once, after storage is ready, without copying the user's access keys", () => {
+  test("runs clusterctl move to AWS only once, after storage is ready, and does not copy access keys", () => {
     const fleet = createFleetFolder(parent, {clusters: 60, provider: "aws"}, ["bootstrap"]);
     const types = {MANAGEMENT_CONTROL_PLANE_TYPE: "m6i.xlarge", MANAGEMENT_WORKER_TYPE: "m6i.xlarge"};
     expect(fleet.run("./up.sh").stderr).toContain("Missing: AWS_CONTROLLER_IAM_ROLE or AWS_B64ENCODED_CREDENTIALS");

@@ -62,7 +62,7 @@ describe("YAML serializers", () => {
 });
 
 describe("generated YAML means the same in YAML 1.1 and 1.2", () => {
-  test("for shards, an external etcd and the v1beta1 API", () => {
+  test("for a plan with sharded controllers, external etcd and the v1beta1 API", () => {
     const fleet = {clusters: 400, provider: "aws", layout: "sharded", shards: 2, etcdNodes: "own"} as const;
     expectSameInBothVersions(everyFile(fleetContextFor(fleet, {capi: "v1.10", kubernetes: "v1.30"})));
   });

@@ -25,7 +25,7 @@ describe("the infrastructure provider detected in a cluster snapshot", () => {
     ["vsphere", "vsphere"],
     ["in-memory", "in-memory"],
     ["kubevirt", "other"]
-  ])("comes from the controller infrastructure-%s if there are no Machines", (name, provider) => {
+  ])("is inferred from the installed infrastructure-%s controller if there are no Machines", (name, provider) => {
     expect(detect(snapshot(controller(name))).provider).toBe(provider);
   });
 
@@ -33,12 +33,12 @@ describe("the infrastructure provider detected in a cluster snapshot", () => {
     ["azureasomanagedmachinepools", "azure"],
     ["gcpmanagedmachinepools", "gcp"],
     ["awsmachinepools", "aws"]
-  ])("follows the %s objects if several provider controllers are installed", (type, provider) => {
+  ])("is inferred from the %s objects if several provider controllers are installed", (type, provider) => {
     const controllers = ["vsphere", "aws", "azure", "gcp"].map(controller);
     expect(detect(snapshot(...controllers, infrastructure(type, 40))).provider).toBe(provider);
   });
 
-  test("follows the Machines rather than the installed controllers", () => {
+  test("is inferred from the Machines even if the installed controllers suggest another provider", () => {
     expect(detect(snapshot(controller("aws"), infrastructure("vspheremachines", 200))).provider).toBe("vsphere");
   });
 
@@ -69,7 +69,7 @@ describe("the MachinePools in a cluster snapshot", () => {
     expect(fleet).toMatchObject({workersIn: "pool-machines", machines: 520});
   });
 
-  test("leave the machine count unknown if the snapshot lacks their replica counts", () => {
+  test("make the machine count unknown if their replica counts were not recorded", () => {
     expect(detect(snapshot(...pools, controlPlanes, core("machines", 120)))).not.toHaveProperty("machines");
   });
 

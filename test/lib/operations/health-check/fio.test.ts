@@ -123,7 +123,7 @@ describe("fio target checks with multiple results", () => {
     expect([p99?.measured, p99?.why]).toEqual([45, "Worst of 3: job wal-0"]);
   });
 
-  test("can fail but never pass the IOPS target if a node did not run the concurrent write job", () => {
+  test("report IOPS as unmeasured if one node skipped the concurrent write job, unless another node fails", () => {
     const iops = (...files: string[]) =>
       checkFioAgainstTargets(parseFioResults(files.join("\n")), large, verify()).rows.find(({id}) => id === "iops");
     const slow = fioJob({name: "concurrent", flushes: 0, iops: 10, options: {rw: "randwrite", direct: "1"}});

@@ -186,7 +186,7 @@ describe("object lists in a health check", () => {
     expect([...machinesAlone.keys()]).toEqual(["machines", "control-plane-machines", "largest-type"]);
   });
 
-  test("combine with Prometheus results, and override their counts in the scenario", () => {
+  test("are merged with Prometheus results, and take precedence for object counts", () => {
     const answers = parsePrometheusResults(
       JSON.stringify({clusters: vectorResponse(["7"]), "etcd-size": vectorResponse(["9e6"])}),
       queries

@@ -110,7 +110,7 @@ describe("flag check of manifest files", () => {
     expect(check(tabs).findings).toEqual(check(fixture("kubeadm-v1beta3.yaml")).findings);
   });
 
-  test("gives the same summary for single-line JSON", () => {
+  test("gives the same summary for minified and indented JSON", () => {
     const json = JSON.stringify(JSON.parse(fixture("capa-live.json")));
     expect(check(json).sentence).toBe(check(fixture("capa-live.json")).sentence);
   });
@@ -144,7 +144,7 @@ describe("flag check of manifest files", () => {
     ]);
   });
 
-  test("reports a removed flag in a patch unless the patch targets older versions", () => {
+  test("reports a removed flag in a ClusterClass patch unless enabledIf limits the patch to older versions", () => {
     const patch = (condition: string) =>
       `patches:\n- ${condition}name: a\n  value:\n    apiServer:\n      extraArgs:\n        cloud-provider: external\n`;
     expect(listFindings(patch(""))).toEqual([[6, "kube-apiserver", "--cloud-provider", "removed"]]); // CHANGELOG-1.33
@@ -362,12 +362,15 @@ describe("flag check: findings", () => {
     ["kube-apiserver --target-ram-mb=4000", {kubernetes: "v1.24"}, ["wrong"], 1],
     ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.12"}, ["deprecated"], 0],
     ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.13"}, ["wrong"], 1]
-  ])("counts %j with versions %j as an error only if startup would fail", (text, versions, problems, errorCount) => {
-    expect([listFindings(text, versions).map((finding) => finding[3]), check(text, versions).wrong]).toEqual([
-      problems,
-      errorCount
-    ]);
-  });
+  ])(
+    "treats a flag problem as an error only if the component would not start (text %j, versions %j)",
+    (text, versions, problems, errorCount) => {
+      expect([listFindings(text, versions).map((finding) => finding[3]), check(text, versions).wrong]).toEqual([
+        problems,
+        errorCount
+      ]);
+    }
+  );
 
   test("validates a variable's default value and skips variables without one", () => {
     const gates = (value: string) => check(`kube-apiserver --feature-gates=${value}`).findings.length;

@@ -161,11 +161,11 @@ describe("alert rules", () => {
     expect(promtool(["check", "rules"], files)).toBe("");
   });
 
-  test("each have an entry in the alert test cases", () => {
+  test("each have a promtool test fixture", () => {
     expect(Object.keys(alertCases).sort()).toEqual(operations.alerts.map(({id}) => id).sort());
   });
 
-  test("each have firing and silent test cases, and are all generated for the newest Cluster API", () => {
+  test("are each tested both firing and not firing, and are all generated for the newest Cluster API", () => {
     const byId = new Map(operations.alerts.map(({id, alert}) => [id, alert]));
     const tested = Object.entries(alertCases)
       .filter(([, {fires, silent}]) => fires(1).length > 0 && silent(1).length > 0)
@@ -276,7 +276,7 @@ describe("alert rules", () => {
     expect(thresholds({clusters: 900, machines: 30_000, layout: "single"})).toMatchObject({"objects-per-type": 33_000});
   });
 
-  test("wait for one batch of clusters to be provisioned and start up before firing", () => {
+  test("allow time to create and start a batch of clusters before reporting a stuck machine or cluster", () => {
     const minutes = (scenario: Parameters<typeof fleetContextFor>[0]) => {
       const rules = buildAlertRules(fleetContextFor(scenario));
       return ["machines-stuck", "cluster-unavailable"].map(

@@ -151,7 +151,7 @@ describe("series forwarded from workload clusters are excluded", () => {
     expectOnlyLocalSeries(steps.filter(({id}) => ids.includes(id)).map(({command}) => command ?? ""));
   });
 
-  test("from health check queries, except the query that counts those series", () => {
+  test("from all health check queries except series-per-cluster", () => {
     const queries = recordVerifyQueries();
     expect(queries.get("series-per-cluster")).toBe('quantile(0.5, count by (cluster) ({cluster!=""}))');
     queries.delete("series-per-cluster");

@@ -209,7 +209,7 @@ describe("edits to generated files", () => {
     expect(fleet.read("argo-cd.yaml")).toContain(REPOSITORY);
   });
 
-  test("do not include an outdated default version, which is updated instead", async () => {
+  test("are distinguished from an outdated default Calico version, which --force updates", async () => {
     const fleet = await createFolder(SMALL);
     const [current = ""] = fleet.load(["CALICO_VERSION"]);
     fleet.edit("variables.sh", current, "v3.0.0");
