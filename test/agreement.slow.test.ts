@@ -105,7 +105,7 @@ describe("consistency between outputs", () => {
     expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
   });
 
-  test("counts the nodes that run hosted control planes in both forecast and layout totals", () => {
+  test("includes the nodes for hosted control planes in the node totals of the forecast and the layout comparison", () => {
     const centralised = scenarioPresets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
     const withPods = [...scenarioPresets, ...centralised].filter(({input}) => {
       const planned = plan(input, books.onprem);
@@ -122,7 +122,7 @@ describe("consistency between outputs", () => {
     expect(withPods.length).toBeGreaterThan(0);
   });
 
-  test("shows the plan's own totals and cost for the current layout in the layout comparison", () => {
+  test("shows the same totals and cost as plan() for the selected layout in the layout comparison", () => {
     for (const {input} of scenarioPresets) {
       const planned = plan(input, books.onprem);
       const {totals, cost} = planAllLayouts(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};

@@ -46,7 +46,7 @@ describe("headroom sweep", () => {
     });
   });
 
-  test("warns when a range has fewer distinct values than requested", SLOW, () => {
+  test("warns when a range such as 1..20/log50 yields fewer distinct values than the 50 requested", SLOW, () => {
     expect(headroom("--clusters", "1..20/log50", "--shard", "1/20")).toMatchObject({
       status: 0,
       stderr: ["headroom: --clusters 1..20/log50 has only 20 distinct values out of the 50 requested"]

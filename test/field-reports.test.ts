@@ -95,7 +95,7 @@ describe("the model, compared with public reports from production,", () => {
     expectInRange("nodes", 348, {low: line.nodes.low, likely: line.nodes.plan, high: line.nodes.high});
   });
 
-  test("predicts Argo CD and Flux usage (kubara, kustomize-controller#801 and #1111)", () => {
+  test("predicts ranges that include reported Argo CD and Flux resource usage (kubara, kustomize-controller#801 and #1111)", () => {
     const estimateUsage = (platform: "argo-cd" | "flux", clusters: number, applicationsPerCluster: number) => {
       const fleet = {clusters, machines: clusters, controlPlaneMachines: 1, platform, applicationsPerCluster} as const;
       const found = plan(fleet, catalog).platform?.parts.find(({id}) => id === platform);

@@ -124,7 +124,7 @@ describe("platform sizing, compared with published sizes,", () => {
 });
 
 describe("platform sizing", () => {
-  test("steps up to larger hardware on at least five occasions between 10 and 2,000 clusters", () => {
+  test("yields at least six different hardware totals as the fleet grows from 10 to 2,000 clusters", () => {
     const sizes = new Map<string, Plan>();
     for (let clusters = 10; clusters <= 2_000; clusters += 10) {
       const planned = planOf({clusters, layout: "single"});
@@ -152,7 +152,7 @@ describe("platform sizing", () => {
     expect(id({basis: "guide"})).toBeUndefined();
   });
 
-  test("adds, removes or duplicates platform components according to the components setting", () => {
+  test("installs as many copies of a platform component as the user sets, such as two of Vault or none of Ceph", () => {
     const base = listComponents(planOf({}));
     const changed = listComponents(planOf({components: {harbor: 1, vault: 2, "nkp-ceph": 0}}));
     const [vault] = changed.filter(({id}) => id === "vault");

@@ -17,7 +17,7 @@ const listRowIds = (tables: Readonly<Record<string, readonly Row[]>>) =>
 
 const known = new Set<string>([...listRowIds({...operations, ...others}), ...reference.corrections.map(({id}) => id)]);
 
-describe("data taken from the source documents", () => {
+describe("coverage of the source guides by the data tables", () => {
   test.each(lists)("has a table row or a documented correction for every item in %s", (title, items) => {
     expect(items).toHaveLength(Number(title.split(": ")[1]));
     expect(new Set(items.map(([item]) => item)).size).toBe(items.length);
@@ -29,7 +29,7 @@ describe("data taken from the source documents", () => {
     expect(items.filter(([, ...targets]) => !targets.length)).toEqual([]);
   });
 
-  test("refers to the matching correction in each row that corrects its source", () => {
+  test("cites a correction's ID in each data table row that corrects a source guide", () => {
     const rows = new Map<string, readonly string[]>(
       Object.entries({...operations, providerLimits, tools, reading, diagrams, nkpFeatures}).flatMap(([table, all]) =>
         all.map(

@@ -57,7 +57,7 @@ describe("plan()", () => {
     }
   });
 
-  test("sizes the global tier from the fleet's calculated load", () => {
+  test("sizes fleet-wide services, such as object storage, from calculated load rather than the NKP scaling guide", () => {
     const {bill, demand, totals} = plan(
       {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true},
       catalog
@@ -88,7 +88,7 @@ describe("plan()", () => {
     expect(largest && limitOf(largest, "etcd-db")?.utilisation).toBeGreaterThan(1);
   });
 
-  test("keeps the surviving region managed after a region failure in the regional layout, but not the single layout", () => {
+  test("keeps one region managed when the other fails, with a management cluster per region but not with a single one", () => {
     const compared = (["single", "regional"] as const).map((layout) => {
       const planned = plan({clusters: 140, machines: 3_100, regions: twoRegions, layout}, catalog);
       return {name: layout, plan: planned, catalog};

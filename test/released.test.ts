@@ -58,14 +58,14 @@ describe("the current version, given data from released versions,", () => {
     expect(same.length).toBeGreaterThan(scenarios.length / 2);
   });
 
-  test("treats a scenario as possibly version 1 or 2 only if its fields existed in those versions", () => {
+  test("considers a scenario to be from version 1 or 2 only if all its fields existed in version 2", () => {
     const {defaults} = writtenBy(2);
     expect(fieldKeys.filter((key) => usesOnlyVersion2Fields({[key]: fields[key].default})).sort()).toEqual(
       Object.keys(defaults).sort()
     );
   });
 
-  test("keeps cloud prices for a version 3 scenario that overrides a server price", () => {
+  test("prices a version 3 cloud scenario at cloud rates even if it overrides an on-premises server price", () => {
     for (const provider of cloudProviders) {
       const file = {provider, prices: {"onprem/server-usd": 30_000}};
       const link = `?basis=demand&provider=${provider}&prices=onprem/server-usd:30000`;

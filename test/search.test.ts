@@ -177,7 +177,7 @@ describe("site search", () => {
   };
 
   test.each([others, moreQuestions])(
-    "finds the right result for at least 80% of additional questions (set %#)",
+    "finds the right result for at least 80% of the sample questions in set %#",
     (questions) => {
       const wrong = missed(questions);
       expect(wrong.length, wrong.join("\n")).toBeLessThanOrEqual(Object.keys(questions).length / 5);

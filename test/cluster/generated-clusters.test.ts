@@ -203,7 +203,7 @@ describe("generated files on a real Cluster API", () => {
     return (await promisify(execFile)("bash", [file, ...args], {env})).stdout;
   }
 
-  test("compare-clusters.sh pauses a cluster that has a node without a Machine", options, async () => {
+  test("compare-clusters.sh pauses a workload cluster if one of its Nodes has no Machine object", options, async () => {
     const name = "compared";
     await becomesAvailable(name, generateClusterTemplates(context));
     expect(await runBackupScript("compare-clusters.sh", name)).toBe(

@@ -86,19 +86,22 @@ async function addNodes(role: string, count: number, vcpu: number, memoryGiB: nu
 }
 
 describe("the health check on a real management cluster", () => {
-  test.skipIf(inject("leftOut"))("headroom-cluster.sh reports the fleet and nodes without identifying names", () => {
-    const snapshot = parseClusterSnapshot(text);
-    const {clusters, machines, controlPlaneMachines} = inferScenarioFromSnapshot(snapshot, verify().queries, catalog);
-    expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
-    expect(snapshot.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
-    expect(snapshot.unread).toEqual(["resource usage from metrics-server"]);
-    expect(snapshot.managers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
-    expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
-    expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
-    expect(seconds).toBeLessThan(60);
-  });
+  test.skipIf(inject("leftOut"))(
+    "headroom-cluster.sh collects fleet and node sizes, but no host or cluster names",
+    () => {
+      const snapshot = parseClusterSnapshot(text);
+      const {clusters, machines, controlPlaneMachines} = inferScenarioFromSnapshot(snapshot, verify().queries, catalog);
+      expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
+      expect(snapshot.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
+      expect(snapshot.unread).toEqual(["resource usage from metrics-server"]);
+      expect(snapshot.managers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
+      expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
+      expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
+      expect(seconds).toBeLessThan(60);
+    }
+  );
 
-  test.skipIf(inject("leftOut"))("a plan built from the snapshot uses the measured API server memory", () => {
+  test.skipIf(inject("leftOut"))("a plan built from the cluster snapshot uses the measured API server memory", () => {
     const snapshot = parseClusterSnapshot(text);
     const demand = findLargestClusterDemand(
       plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog)

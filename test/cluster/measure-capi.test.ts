@@ -86,7 +86,7 @@ describe("the Cluster API measurement command", () => {
   });
 
   test.skipIf(inject("leftOut"))(
-    "measures the load of adopting copied clusters and of replacing a deleted machine",
+    "measures controller CPU when taking over cloned clusters, and etcd writes when replacing a Machine",
     () => {
       const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
       expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);

@@ -137,7 +137,7 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   });
 
-  test("are reported as mismatches if their text gives the wrong value or is wrongly marked as prose", () => {
+  test("fail the check if the displayed text gives the wrong value, or is arithmetic but is marked as prose", () => {
     const findMismatches = (rule: Omit<Formula, "names">) => {
       const found = emptyFindings();
       const half = evaluateWithExplanations(() => {
@@ -168,7 +168,7 @@ describe("explanation formulas", () => {
     expect(exercised).toContain("engine/common-formulas.ts sumFormula");
   });
 
-  test("are described in words instead of arithmetic only for known searches, curve fits and lookups", async () => {
+  test("use prose instead of arithmetic only in listed cases, such as searches, curve fits and lookups", async () => {
     const declared = await listDeclaredFormulas();
     const prose = declared.flatMap(({name, rule}) => (rule.prose ? [`${name}: ${rule.prose}`] : []));
     expect(prose.sort()).toEqual(
@@ -185,7 +185,7 @@ describe("explanation formulas", () => {
     );
   });
 
-  test("have trailing remarks only from an approved list", () => {
+  test('end only with approved remarks, such as "sized for N+1"', () => {
     expect([...findings.remarks].sort()).toEqual([
       "",
       "because the scale tier has no upper bound",

@@ -74,7 +74,7 @@ describe("formula text parser", () => {
     for (const text of invalidTexts) expect(() => readFormula(text).evaluate(), text).toThrow();
   });
 
-  test("returns the text after a formula as a remark", () => {
+  test('returns trailing prose as a remark, as in "3, since nothing is known"', () => {
     expect(readFormula("3, since nothing is known").remark).toBe("since nothing is known");
   });
 });

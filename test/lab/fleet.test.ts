@@ -7,7 +7,7 @@ import {
 } from "../../lab/synthetic-fleet.js";
 
 describe("the synthetic fleet", () => {
-  test("creates each object once per cluster, control plane machine or worker node, as its row specifies", () => {
+  test("expands each object template once per cluster, per control plane machine or per worker node", () => {
     const rows = [{per: "cluster"}, {per: "controlPlaneMachine"}, {per: "worker"}] as const;
     expect(expandRowsForCluster(rows, 4)).toHaveLength(1 + 3 + 17);
     expect(expandRowsForCluster(rows, 4).at(-1)).toEqual({cluster: 4, index: 16, row: {per: "worker"}});
@@ -15,7 +15,7 @@ describe("the synthetic fleet", () => {
     expect(syntheticClusterCounts.controlPlaneMachine + syntheticClusterCounts.worker).toBe(20);
   });
 
-  test("uses the cluster count that comes closest to a target total, and at least one cluster", () => {
+  test("has the cluster count that comes closest to a target number of objects, with a minimum of one cluster", () => {
     expect(countClustersForTarget(80_000, 70)).toBe(1_143);
     expect(countClustersForTarget(1_000_000, 1_860)).toBe(538);
     expect(countClustersForTarget(1, 70)).toBe(1);

@@ -5,7 +5,7 @@ import {watchDataTables} from "../../scripts/framework.js";
 import {tempDirForTest} from "../temporary.js";
 
 describe("the data file watcher", () => {
-  test("updates the modification time of data loaders, but not their helpers, when a table changes", async () => {
+  test("touches Observable data loader scripts, but not their helper modules, when a data table changes", async () => {
     const root = tempDirForTest();
     const [table, loader, helper] = ["data/demand/a.csv", "loaders/prices/a.json.ts", "loaders/helper.ts"].map((path) =>
       join(root, path)

@@ -117,10 +117,13 @@ describe("tasks across pages", () => {
     ["limits.html?clusters=60#quotas", "provider"],
     ["configuration.html#file-of-another-plan", "files"],
     ["operations.html#trouble-etcd-full", "troubleshooting"]
-  ])("opening %s scrolls to the %s section if the plan has no such anchor", async (address, id) => {
-    const {page} = await visit(`pages/${address}`, {folded: true});
-    const isInView = (id: string) =>
-      scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight;
-    await expect.poll(() => page.evaluate(isInView, id)).toBe(true);
-  });
+  ])(
+    "opening %s, whose anchor does not exist for this plan, scrolls to the %s section instead",
+    async (address, id) => {
+      const {page} = await visit(`pages/${address}`, {folded: true});
+      const isInView = (id: string) =>
+        scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight;
+      await expect.poll(() => page.evaluate(isInView, id)).toBe(true);
+    }
+  );
 });

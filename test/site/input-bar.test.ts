@@ -165,7 +165,7 @@ describe("the input bar", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phoneViewport.width);
   });
 
-  test("starts a new plan without the default example's settings or a comparison with it", async () => {
+  test('"Start my own plan" discards the example fleet\'s settings and does not use the example as the baseline', async () => {
     const {page, problems} = await visit("");
     const strip = page.locator(".baseline-strip");
     await button(page, "Start my own plan").click();

@@ -40,7 +40,7 @@ describe("writing lines to a file", () => {
     ).rejects.toThrowErrorMatchingInlineSnapshot(`[Error: cannot be overwritten because it is not a regular file]`);
   });
 
-  test("keeps the old file and leaves no partial file if the input fails", async () => {
+  test("keeps the old file and leaves no partial file if the line generator throws", async () => {
     const directory = tempDirForTest();
     const path = join(directory, "a.csv");
     writeFileSync(path, "old");

@@ -42,7 +42,7 @@ describe("least-squares fitting", () => {
 });
 
 describe("fitting recorded Cluster API measurements", () => {
-  test("finds storage of 1.9 MB plus 114 kB per cluster and 18.7 kB per machine", () => {
+  test("fits the stored data size as 1.9 MB plus 114 kB per cluster and 18.7 kB per machine", () => {
     const [stored] = fitResourceUse({...recorded, runs}) ?? [];
     expect(stored?.base).toBeCloseTo(1.9, 1);
     expect((stored?.perCluster ?? 0) * 1e3).toBeCloseTo(114, -1);

@@ -8,7 +8,7 @@ const recorded = (state: "busy" | "quiet") =>
   parseMetrics(readFileSync(`test/fixtures/laboratory/core-${state}.txt`, "utf8"));
 
 describe("controller metrics", () => {
-  test("distinguish a busy controller from one that only probes its clusters", () => {
+  test("distinguish a busy controller from an idle one that only health-checks its clusters", () => {
     expect(isManagerIdle(recorded("busy"))).toBe(false);
     expect(isManagerIdle(recorded("quiet"))).toBe(true);
   });

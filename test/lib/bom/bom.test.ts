@@ -32,14 +32,14 @@ describe.each(bomScenarios)("BOM for %s", (_, input) => {
 });
 
 describe("the BOM", () => {
-  test("lists servers bought for growth as an upfront cost, with a quantity of zero", () => {
+  test("lists servers bought for future growth on a line with an upfront cost, zero quantity and no monthly cost", () => {
     const plan = buildPricedPlan({clusters: 60, currency: {EUR: 0.9}});
     const {lines} = buildBom(plan, {addedPurchase: {name: "2 servers for growth", usd: 29_400}});
 
     expect(lines.at(-1)).toMatchObject({item: "2 servers for growth", quantity: 0, upfront: 26_460, monthly: 0});
   });
 
-  test("shows the same monthly and amortized cost for a line with nothing to amortize", () => {
+  test("shows equal monthly and amortized costs for a BOM line with no upfront cost", () => {
     const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
     const input = {clusters: 300, provider: "aws", managedControlPlane: true, commitment: "3yr", regions} as const;
     const unpaidUpfront = buildBom(buildPricedPlan(input)).lines.filter(({upfront}) => upfront === 0);
@@ -48,7 +48,7 @@ describe("the BOM", () => {
     expect(unpaidUpfront.map(({amortized}) => amortized)).toEqual(unpaidUpfront.map(({monthly}) => monthly));
   });
 
-  test("lists a managed control plane as a service without VMs or disk targets", () => {
+  test("lists a managed control plane as a service with no VMs, disk space or IOPS requirement", () => {
     const {lines} = buildBom(buildPricedPlan({clusters: 60, provider: "aws", managedControlPlane: true}));
     const controlPlane = lines.find(({tier}) => tier === "control-plane");
 

@@ -39,7 +39,7 @@ describe("disk requirements list", () => {
     expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 18, sizeGiB: 50}]);
   });
 
-  test("shows the same disk sizes as their explanations", () => {
+  test("shows each disk at the size that the explanation of that size calculates", () => {
     for (const {line, sizeGiB} of disks)
       expect(explainPlanOrBomValue(xl, onprem, buildDiskSizeExplanationPath(line.id)).value).toBe(sizeGiB);
   });

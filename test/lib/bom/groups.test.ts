@@ -24,7 +24,7 @@ describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
 describe("BOM grouping", () => {
   const bom = buildBom(buildPricedPlan(initialExampleScenario));
 
-  test("lists the regions in scenario order, followed by the global tier", () => {
+  test("lists the regions in the order entered, followed by the services that all regions share", () => {
     expect(groupBom(bom, "region").map(({name}) => name)).toEqual(["us-west", "us-east", "eu", "Global tier"]);
   });
 

@@ -14,17 +14,20 @@ describe("hardware reserved for growth", () => {
     ["XL", initialExampleScenario],
     ["fast growth", {clusters: 300, to: 1_500, by: "2029-12-01"}],
     ["Rancher", {clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher", centraliseMetrics: true}]
-  ])("has a BOM that adds up to the forecast's first hardware reservation for %s", (_, input) => {
-    const forecast = forecastScenario(input);
-    const plan = findLargestPlanInReservation(forecast);
-    const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
+  ])(
+    "has a BOM whose vCPU, memory and disk equal the first host capacity reservation in the forecast for %s",
+    (_, input) => {
+      const forecast = forecastScenario(input);
+      const plan = findLargestPlanInReservation(forecast);
+      const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
 
-    expect(plan && sumBomLines(buildBom(plan).lines)).toMatchObject({
-      vcpu: reserved?.after.vcpu,
-      memoryGiB: reserved?.after.memoryGiB,
-      diskGiB: reservedDiskGiB
-    });
-  });
+      expect(plan && sumBomLines(buildBom(plan).lines)).toMatchObject({
+        vcpu: reserved?.after.vcpu,
+        memoryGiB: reserved?.after.memoryGiB,
+        diskGiB: reservedDiskGiB
+      });
+    }
+  );
 
   test("has the same upfront cost as the forecast's first purchase of new servers", () => {
     const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 3_100, by: "2030-01-01"});

@@ -23,16 +23,19 @@ const fleets: Readonly<Record<string, ScenarioInput>> = {
 };
 
 describe("on/off switches for optional BOM tiers", () => {
-  test.each(Object.entries(fleets))("can turn each unlocked BOM tier on and off for %s", (_, input) => {
-    for (const tier of switchableBomTierIds) {
-      const {isOn, changes, lockedBecause} = getSwitch(tier, input);
-      if (lockedBecause) continue;
+  test.each(Object.entries(fleets))(
+    "turn their BOM tier on and off, unless the switch is read-only, for %s",
+    (_, input) => {
+      for (const tier of switchableBomTierIds) {
+        const {isOn, changes, lockedBecause} = getSwitch(tier, input);
+        if (lockedBecause) continue;
 
-      const flipped = getSwitch(tier, {...input, ...changes});
-      expect(flipped.isOn, tier).toBe(!isOn);
-      expect(getSwitch(tier, {...input, ...changes, ...flipped.changes}).isOn, tier).toBe(isOn);
+        const flipped = getSwitch(tier, {...input, ...changes});
+        expect(flipped.isOn, tier).toBe(!isOn);
+        expect(getSwitch(tier, {...input, ...changes, ...flipped.changes}).isOn, tier).toBe(isOn);
+      }
     }
-  });
+  );
 
   test.each([
     ["the XL fleet", []],
@@ -40,7 +43,7 @@ describe("on/off switches for optional BOM tiers", () => {
     ["a fleet on EKS", ["etcd", "fleet"]],
     ["a hierarchical layout", ["fleet"]],
     ["the guide's design", switchableBomTierIds]
-  ])("in %s, are locked for exactly these BOM tiers: %j", (name, locked) => {
+  ])("in %s, are read-only for exactly these BOM tiers: %j", (name, locked) => {
     expect(switchableBomTierIds.filter((tier) => getSwitch(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
   });
 });

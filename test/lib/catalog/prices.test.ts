@@ -14,7 +14,7 @@ const loadEditedBook = (file: string, ...edits: [string, string][]) =>
   });
 
 describe("price book loading", () => {
-  test("loads each price book's own tables, plus the region lists of the other clouds", () => {
+  test("loads one provider's prices per price book, plus the other clouds' regions without their prices", () => {
     expect([onprem, ...clouds].map(({id}) => id)).toEqual(priceBookIds);
     expect(aws.instances.length).toBeGreaterThan(900);
     expect(gcp.places).toEqual(clouds.flatMap(({id, regions}) => (id === "gcp" ? [] : regions)));

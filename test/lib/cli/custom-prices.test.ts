@@ -44,7 +44,7 @@ describe("custom prices", () => {
     expect((await runPlan("--prices onprem/server-usd:40000", "")).messages).toEqual([]);
   });
 
-  test("reports which sheet it read and which columns it ignored", async () => {
+  test("reports which sheet of a --book workbook was read and which columns were ignored", async () => {
     const {messages} = await runPlan("--book b.xlsx", "id,Who,likely\nonprem/server-usd,Ada,40000\n", [
       'the sheet "Quotes" was read'
     ]);

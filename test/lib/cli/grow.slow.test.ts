@@ -50,7 +50,7 @@ describe("files passed to --growth", () => {
 
   // The expected values are the output of commit 5a499108.
   test.each([{schema: "headroom.growth-input/1"}, {}])(
-    "use the original default purchase interval and start date if they have no version: %j",
+    "default to quarterly purchases and a start next month if they declare no version: %j",
     async (file) => {
       expect(await grow(file)).toEqual({step: 3, start: "2027-01-01"});
     }

@@ -131,7 +131,7 @@ describe("unknown price IDs", () => {
 });
 
 describe("headroom explain", () => {
-  test("includes the formula and substituted values at every level of the JSON", async () => {
+  test("includes a formula and its substituted values at every level of the JSON explanation tree", async () => {
     const result = JSON.parse(await commandOutput("explain totals.nodes.plan --clusters 300 --format json"));
     const levels = [result];
     for (const level of levels) levels.push(...(level.terms ?? []));

@@ -54,7 +54,7 @@ describe("plan --format table", () => {
     expect(text.trimEnd().split("\n").at(-1)).toContain("--details");
   });
 
-  test("shows the remaining sections with --details", async () => {
+  test("adds the action plan, optional BOM tiers, all capacity limits and notes with --details", async () => {
     const text = await commandOutput("plan --details");
     expect(titles(text)).toEqual(expect.arrayContaining(["Action plan", "Optional tiers", "All limits", "Notes"]));
     expect(text).not.toContain("--details");

@@ -106,7 +106,7 @@ describe("headroom verify", () => {
     }
   });
 
-  test("--cluster uses the smallest etcd member quota and reports it once", async () => {
+  test("--cluster checks the database size only against the smallest quota of any etcd member", async () => {
     const raised = "etcd --quota-backend-bytes=8589934592";
     const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
     files["cluster.txt"] = formatSnapshot(members).replace("1.5e+09", "1.8e+09");

@@ -38,13 +38,13 @@ describe("comparison with the NKP scaling guide for an XL fleet in three regions
     expect(findRow(comparison, "object-storage")?.guide?.objectTB).toSatisfy((tb: number) => tb >= 50 && tb <= 100);
   });
 
-  test("distinguishes a component that the plan omits from one that it runs on other nodes", () => {
+  test("gives different reasons for a component that the plan omits and one that it runs on shared nodes", () => {
     expect(reasonKinds(comparison, "thanos")).toEqual(["scope"]);
     expect(reasonKinds(comparison, "etcd")).toEqual(["placement"]);
     expect(reasonKinds(comparison, "control-plane")).toEqual(["redundancy", "load", "measurement"]);
   });
 
-  test("reports no mismatches if the plan includes the components that the scaling guide recommends", () => {
+  test("reports no mismatches once the plan adopts the scaling guide's components and etcd member count", () => {
     expect(mismatchKinds(comparison)).toEqual(["components", "etcd-members"]);
     const matched = compare({...input, ...comparison.matchingChanges});
     expect(matched.mismatches).toEqual([]);
@@ -69,13 +69,13 @@ describe("comparison with the NKP scaling guide", () => {
     expect(mismatchKinds(compare({clusters: 1_800, machines: 45_000, regions}))).toContain("limit");
   });
 
-  test("reports the platform as the only mismatch for a plan on EKS", () => {
+  test("reports that a plan on EKS differs from the scaling guide's assumptions only in its platform", () => {
     const eks = {clusters: 90, provider: "aws", managedControlPlane: true} as const;
     expect(mismatchKinds(compareWithScalingGuide(eks, aws))).toEqual(["platform"]);
   });
 
   test.each(scaleTierPresets)(
-    "gives a reason for each BOM tier's difference, and matches the plan's totals, for $label",
+    "gives a reason for each BOM tier's difference, and adds up to each sizing method's totals, for $label",
     ({input}) => {
       const comparison = compare(input);
       expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);

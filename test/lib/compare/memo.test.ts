@@ -77,7 +77,7 @@ describe("decision memo summary", () => {
 });
 
 describe("decision memo", () => {
-  test("starts with a warning if the selected option is not N+1", () => {
+  test("starts with a warning if the selected option cannot fail over within its capacity limits", () => {
     const {warnings} = buildMemo([{clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"}]);
     expect(warnings[0]).toMatch(/^Not N\+1\. /);
   });
@@ -98,7 +98,7 @@ describe("decision memo", () => {
 });
 
 describe("the decision memo's layout shortlist", () => {
-  test("lists the current layout and up to two that are better in some respect", () => {
+  test("lists the selected layout and up to two alternatives with an advantage, such as cost or redundancy", () => {
     const layoutsFor = (input: ScenarioInput) =>
       shortlistLayouts(input, cloud).map((each) => plan(each, cloud).management.layout);
     const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
@@ -117,7 +117,7 @@ describe("the decision memo's layout shortlist", () => {
     expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single");
   });
 
-  test("appends the layout to the name of an alternative", () => {
+  test('names an alternative after the plan and its layout, as in "Q3, Centralized"', () => {
     expect(shortlistLayouts({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
       "Q3",
       "Q3, Centralized"
@@ -125,8 +125,8 @@ describe("the decision memo's layout shortlist", () => {
   });
 });
 
-describe("capacity row of the options table", () => {
-  test('is labeled "Next management cluster" only if some option\'s layout can add one', () => {
+describe("the capacity row in the decision memo's comparison table", () => {
+  test('is labeled "Next management cluster", or "Capacity exceeded" if no compared layout can add one', () => {
     const buildRow = (...inputs: ScenarioInput[]) => {
       const {name, values} = buildScaleOutThresholdRow(buildMemo(inputs).options);
       return [name, ...values];

@@ -17,7 +17,7 @@ describe("the list of options in a decision memo", () => {
     return {clusters: inputs.map(({clusters}) => clusters), selected, omitted};
   };
 
-  test("has a single option if no scenario differs from the baseline", () => {
+  test("has one entry if the baseline, saved and current scenarios are identical", () => {
     expect(arrange({baseline, alternatives: [saved(350)], current: {clusters: 350}}).clusters).toEqual([350]);
   });
 
@@ -26,7 +26,7 @@ describe("the list of options in a decision memo", () => {
     expect(arrange({baseline, alternatives: [], current}).clusters).toEqual([350]);
   });
 
-  test("omits the site's default example unless a scenario was saved for comparison", () => {
+  test("omits the site's example fleet as a baseline unless the user saved a scenario for comparison", () => {
     const candidates = {baseline: initialExampleScenario, current: {clusters: 350}};
     expect(arrange({...candidates, alternatives: []}).clusters).toEqual([350]);
     expect(arrange({...candidates, alternatives: [saved(600)]}).clusters).toEqual([1_800, 600, 350]);
@@ -58,7 +58,7 @@ describe("the list of options in a decision memo", () => {
     });
   });
 
-  test("applies the current growth settings to options from older share links, but not to saved scenarios", () => {
+  test("applies the current growth settings to scenarios from older share links, but not to saved scenarios", () => {
     const current = {clusters: 350, horizon: 60};
     const {inputs} = arrangeMemoOptions(
       {baseline: current, alternatives: [{clusters: 10}, saved(20)], current},

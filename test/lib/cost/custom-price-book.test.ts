@@ -67,7 +67,7 @@ describe("price book CSV import", () => {
     });
   });
 
-  test("uses an overridden parameter's likely value for its empty low and high columns", () => {
+  test('fills a parameter\'s empty "low" and "high" columns from its "likely" column', () => {
     const book = parseCustomPriceBook(
       "id,usd,likely,low,high\nonprem/pue,,1.2,,\ntraffic/queried-share,,0.1,0.05,0.3\n",
       onprem
@@ -81,7 +81,7 @@ describe("price book CSV import", () => {
     expect(book.traffic[0]).toMatchObject({low: 0.05, likely: 0.1, high: 0.3, date: null});
   });
 
-  test("adds a new instance type or region even if only one of its rows has the details", () => {
+  test("adds a new instance type or region even if only one of its rows gives details such as vCPU or continent", () => {
     const book = parseCustomPriceBook(
       `${HEADER}${NEW_ROW}aws/lab-1/x9.large/3yr,lab-1,x9.large,3yr,0.2,USD/h,,,,,\naws/lab-1/gp3/capacity,lab-1,gp3/capacity,,0.09,USD/GiB-month,,,,,\n`,
       aws

@@ -113,7 +113,7 @@ describe("parsing a description of existing hosts", () => {
     expect(parseScenarioQuery(formatScenarioQuery({ownHosts}, onprem), onprem).input.ownHosts).toEqual(ownHosts);
   });
 
-  test("rejects a host size that omits a property that another size specifies", () => {
+  test("rejects a list of host types in which only some specify a property, such as cores", () => {
     expect(() => parseHosts("4 x 2 x 32 cores")).toThrow(
       "must specify the same properties for every host type, but type 1 is missing cores"
     );

@@ -302,7 +302,7 @@ describe("server cost", () => {
     return {...stored, instances: 1, objectTB: buildRange(() => tb)};
   }
 
-  test("stores objects on the servers' flash when they fit", () => {
+  test("buys no hard drives if object storage fits on the servers' SSDs", () => {
     // The 3 × 10,752 GB of flash, less 2,600 GB of VM disks, hold 29.6 TB.
     const few = priceHosts(planWithBill(...smallBill, objects(29)));
     expect(few.hosts).toMatchObject([{hosts: {plan: 4}, drives: {plan: 0}, needs: {disk: 3}}]);
@@ -323,7 +323,7 @@ describe("server cost", () => {
     expect(findLine(many.lines, "region1/drives-space").month.plan).toBeCloseTo(3 * 0.0936 * 184.06, 2);
   });
 
-  test("adds servers when object storage needs more of them than the VMs do", () => {
+  test("adds servers if object storage needs more servers than the VMs do", () => {
     // The 1,000 TB require 20 servers.
     expect(priceHosts(planWithBill(...smallBill, objects(1_000))).hosts).toMatchObject([
       {hosts: {plan: 21}, drives: {plan: 21}, reason: "disk"}

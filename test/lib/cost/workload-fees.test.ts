@@ -10,7 +10,7 @@ const estimateFees = (input: ScenarioInput, book = aws) =>
   estimateWorkloadControlPlaneFees(completeScenario(input, catalog), book);
 
 describe("managed control plane fees of workload clusters", () => {
-  test("are the list price of $0.10 per hour for each EKS cluster, without the discount", () => {
+  test("are the list price of $0.10 per hour for each EKS cluster, even if the user enters a discount", () => {
     expect(estimateFees({...eks, discountPercent: 12})).toEqual({clusters: 90, monthly: expect.closeTo(6_570)});
   });
 

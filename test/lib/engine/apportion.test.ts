@@ -32,7 +32,7 @@ describe("proportional allocation", () => {
     expect(apportionByWeight(10, [0.99, 0.01])).toEqual([9, 1]);
   });
 
-  test("favors the largest weights if there are fewer units than weights", () => {
+  test("gives units to the recipients with the largest weights if there are fewer units than recipients", () => {
     expect(apportionByWeight(0, [1, 2])).toEqual([0, 0]);
     expect(apportionByWeight(1, [0.2, 0.5, 0.3])).toEqual([0, 1, 0]);
     expect(apportionByWeight(2, [0.25, 0.5, 0.25])).toEqual([1, 1, 0]);

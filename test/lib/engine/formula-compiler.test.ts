@@ -59,7 +59,7 @@ describe("formula evaluation", () => {
     );
   });
 
-  test("evaluates only the selected samples of an array, with the same results as one at a time", () => {
+  test("evaluates a formula over arrays only at the given indexes, matching scalar evaluation", () => {
     const a = Float64Array.of(1, 2, 3, 4);
     const b = Float64Array.of(10);
     const terms = [

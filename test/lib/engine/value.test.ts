@@ -22,7 +22,7 @@ describe("formula evaluators", () => {
     expect(figure("Memory", "MB")`{count}${3} × {each}${fixedEstimate(4)}`).toEqual(fixedEstimate(12));
   });
 
-  test("show an operand by its name in the formula, or by its own label if it has no name", () => {
+  test("label an operand with its placeholder name, or with the value's label if the formula has no named placeholders", () => {
     const [named, unnamed] = evaluateWithExplanations(() => {
       const a = fromScenario("clusters", "Here", "", 3);
       const b = fromScenario("clusters", "There", "", 4);

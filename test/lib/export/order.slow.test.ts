@@ -179,7 +179,7 @@ describe("the purchase order export", () => {
     expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
   });
 
-  test("states costs for future purchases that add up to the forecast's total for them", () => {
+  test("lists future purchases whose costs add up to the forecast's total of later payments", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
     const statedCosts = buildPurchaseOrderRows(...order).map(
       ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
@@ -203,7 +203,7 @@ describe("the purchase order export", () => {
     expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
   });
 
-  test("includes quantities but no prices in the vendor workbook", async () => {
+  test("includes quantities but no prices in the request-for-quote workbook", async () => {
     const parts = unzipSync(
       new Uint8Array(await (await buildQuoteRequestWorkbook(...buildOrderInputs(metal, 36))).arrayBuffer())
     );
@@ -257,7 +257,7 @@ describe("BOM tiers and disk latency targets in the order list", () => {
     ]);
   });
 
-  test("the vendor workbook has etcd's latency target", async () => {
+  test("the request-for-quote workbook states etcd's disk latency target", async () => {
     const [headings = [], ...rows] = await readSheet(
       Buffer.from(await (await buildQuoteRequestWorkbook(...xl)).arrayBuffer())
     );

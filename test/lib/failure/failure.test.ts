@@ -78,7 +78,7 @@ describe("failure analysis", () => {
     expect((east?.missing.month ?? 0) / (west?.missing.month ?? 0)).toBeCloseTo(usd("eu-west-1") / usd("us-east-1"), 2);
   });
 
-  test("sizes failover for one of three regions as a two-region plan minus the surviving hardware", () => {
+  test("sizes the extra hardware for losing one of three regions as a two-region plan minus the surviving hardware", () => {
     const fleet = {clusters: 1_500, layout: "regional", fleetController: true} as const;
     const {rows, planned} = analyzeFailures({...fleet, regions: numberedRegions(3)});
     const regions = ["r1", "r3"].map((name) => ({name, share: 0.5}));
@@ -120,7 +120,7 @@ describe("failure analysis", () => {
     expect((withTakeover - withoutTakeover) / (591 / 60)).toSatisfy((ratio: number) => ratio > 0.85 && ratio < 1.15);
   });
 
-  test("reports that a site failure takes down a third of the clusters with one control plane machine", () => {
+  test("reports that losing one site takes down a third of the clusters that have a single control plane machine", () => {
     const site = (input: ScenarioInput) => findWorstFailure(analyzeFailures(input), "site");
     expect(site({clusters: 300, controlPlaneMachines: 1}).down).toEqual({clusters: 100, machines: 2_000});
     expect(site({clusters: 300}).down).toEqual({clusters: 0, machines: 2_000});
@@ -187,7 +187,7 @@ describe("failure analysis", () => {
     );
   });
 
-  test("adds no failover cost on servers with spare capacity, unless their whole region is lost", async () => {
+  test("adds no failover cost if the servers have spare capacity, but the full cost if their region is lost", async () => {
     const {rows, planned} = analyzeFailures(
       {clusters: 60, machines: 1_200, platform: "cluster-api", hosts: "new"},
       await pricedCatalog("onprem")
@@ -263,7 +263,7 @@ describe("failure analysis", () => {
   });
 });
 
-describe("N+1 warning", () => {
+describe("the warning that a plan cannot tolerate the loss of a management cluster", () => {
   const describeGap = (input: ScenarioInput) => describeRedundancyGap(analyzeFailures(input), catalog);
   const pair = {layout: "multi", managementClusters: 2} as const;
 

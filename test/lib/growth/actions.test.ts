@@ -10,7 +10,7 @@ const TODAY = "2026-12-22";
 const summarize = (input: ScenarioInput, catalog = onprem) =>
   summarizeGrowth(plan(input, catalog).scenario, catalog, TODAY);
 
-describe("the monthly outlook up to a growth target", () => {
+describe("the monthly forecast up to a target fleet size and date", () => {
   test("is undefined without a growth target", () => {
     expect(summarize({clusters: 60})).toBeUndefined();
   });
@@ -82,7 +82,7 @@ describe("the schedule of growth actions", () => {
     expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
   });
 
-  test("schedules the move of pods to workers when a small fleet outgrows three nodes", () => {
+  test("schedules adding worker nodes and moving pods to them when a fleet outgrows a three-node management cluster", () => {
     const findMoves = (clusters: number) =>
       summarize({clusters, to: 80, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
         what.startsWith("Add platform workers and move pods")
@@ -94,7 +94,7 @@ describe("the schedule of growth actions", () => {
     expect(findMoves(70)).toEqual([]);
   });
 
-  test("has no action to start nodes that are already running", () => {
+  test("does not tell the user to start nodes that are already running", () => {
     const ownNodes = {
       controlPlanes: 3,
       controlPlaneVcpu: 4,
@@ -108,7 +108,7 @@ describe("the schedule of growth actions", () => {
     expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
   });
 
-  test("includes the management clusters that the fleet will need by the time the servers arrive", () => {
+  test("schedules as many management clusters as the fleet will need by the time newly ordered servers arrive", () => {
     const fleet = {clusters: 1_800, machines: 45_000, provider: "metal3", basis: "demand", hosts: "new"} as const;
     const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
     const [now, onDelivery] = [0, 3].map((month) => forecast.months[month]?.plan.management.clusters ?? 0) as [

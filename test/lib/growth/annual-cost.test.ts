@@ -49,7 +49,7 @@ describe("annual cost forecast", () => {
     expect(Math.abs(forecast(input, aws).residualValue - unused)).toBeLessThan(1);
   });
 
-  test("depreciates existing hosts by the difference between amortized and monthly cost", () => {
+  test("calculates yearly depreciation of existing hosts as 12 × (amortized monthly cost - monthly payments)", () => {
     const {month, eachMonth} = costOf(steady, onprem);
     const {years} = forecast(steady, onprem);
     expect(years).toHaveLength(3);

@@ -52,7 +52,7 @@ describe("capacity check of a running cluster's nodes", () => {
     expect(verdictOn(nodes, planned).enough).toBe(true);
   });
 
-  test("reports a capacity that rises gradually with worker node memory", () => {
+  test("reports a supported cluster count that rises gradually with worker node memory", () => {
     const planned = fleet(85);
     const capacities = [20, 24, 28, 30, 31, 32, 36].map((gib) => verdictOn(buildNodes(3, gib), planned).clusters);
     for (const [index, clusters] of capacities.entries())
@@ -92,7 +92,7 @@ describe("capacity check of a running cluster's nodes", () => {
     expect(checkExistingNodeCapacity(planFromSnapshot("", ""), catalog).sentence).toMatch(/^Your 7 nodes/);
   });
 
-  test("does not count platform pods against the control plane when workers exist", () => {
+  test("excludes platform pods from control plane node usage if the cluster has worker nodes", () => {
     const snapshot = formatSnapshot(lines)
       .replace(/ 140\b/g, " 40")
       .replaceAll(" 3100", " 800");
@@ -160,21 +160,24 @@ describe("capacity check of a running cluster's nodes", () => {
   test.each([
     ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
     ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
-  ])("recommends a resize that restores headroom when the snapshot changes from %s to %s", (from, to, id, what) => {
-    const snapshot = parseClusterSnapshot(formatSnapshot(lines).replaceAll(from, to));
-    const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
-    const limitsOn = (candidate: Plan) =>
-      runHealthCheck({own: snapshot}, candidate, {...verify(), catalog}).measured?.limits ?? [];
-    const statusOn = (candidate: Plan) => limitsOn(candidate).find((limit) => limit.id === id)?.status;
-    const changes = recommendNodeUpgrades(planned, limitsOn(planned), catalog);
-    expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);
-    expect(
-      statusOn(
-        planOnNodes(
-          changes.map(({needed}) => needed),
-          planned
+  ])(
+    "recommends a resize that restores headroom when measured API server usage rises (sample %s becomes %s)",
+    (from, to, id, what) => {
+      const snapshot = parseClusterSnapshot(formatSnapshot(lines).replaceAll(from, to));
+      const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
+      const limitsOn = (candidate: Plan) =>
+        runHealthCheck({own: snapshot}, candidate, {...verify(), catalog}).measured?.limits ?? [];
+      const statusOn = (candidate: Plan) => limitsOn(candidate).find((limit) => limit.id === id)?.status;
+      const changes = recommendNodeUpgrades(planned, limitsOn(planned), catalog);
+      expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);
+      expect(
+        statusOn(
+          planOnNodes(
+            changes.map(({needed}) => needed),
+            planned
+          )
         )
-      )
-    ).toBe("ok");
-  });
+      ).toBe("ok");
+    }
+  );
 });

@@ -88,7 +88,7 @@ describe("fleet size by month", () => {
     ]);
   });
 
-  test("starts from the scenario's fleet unless a milestone precedes the start date", () => {
+  test("takes the starting size from the scenario, or from the milestones if one precedes the start date", () => {
     const later = [{date: "2027-01-31", clusters: 130, machines: 2_600}];
     const start = "2027-01-01";
     const fleet = {clusters: 100, machines: 2_000};

@@ -25,7 +25,7 @@ const headroomRows = (input: ScenarioInput) =>
 const steps = (forecast: GrowthForecast) =>
   buildActionPlan(forecast, forecast.catalog).map(({date, what}) => `${date} ${what}`);
 
-describe("headroom forecast", () => {
+describe("the forecast of remaining capacity", () => {
   test("accepts free host capacity that exactly equals the plan's vCPU and memory", () => {
     const fits = (vcpu: number, memoryGiB: number) =>
       forecastHeadroom(forecastFleet({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
@@ -76,7 +76,7 @@ describe("headroom forecast", () => {
     ]);
   });
 
-  test("schedules one action to add management clusters when a fixed count is outgrown", () => {
+  test('schedules one "Plan more management clusters" action when the fleet outgrows a single-cluster layout', () => {
     const forecast = forecastFleet({clusters: 450, layout: "single"});
     // Month 8 has 450 × 1.2^(8/12) = 508 clusters, the first count above the 500 that one Prism Central supports.
     expect(buildActionPlan(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
@@ -115,7 +115,7 @@ describe("headroom forecast", () => {
     });
   });
 
-  test("says that three small VMs are enough only if growth and free host capacity allow it", () => {
+  test('says "3 small VMs are enough" for 8 clusters, unless the fleet will outgrow them or the hosts lack room', () => {
     const small = {clusters: 8, provider: "vsphere"} as const;
     expect(buildForecastSummaryText(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
     expect(
@@ -123,7 +123,7 @@ describe("headroom forecast", () => {
     ).toEqual([false, false]);
   });
 
-  test("is included in the plan's JSON export alongside the existing capacity fields", () => {
+  test('is exported in the "room" field of the plan JSON, alongside freePercent, clusters and next', () => {
     const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
     const {room} = buildPlanFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
     expect(room).toEqual({
@@ -229,7 +229,7 @@ const metricsMoveOut: ScenarioInput = {
 const fastInCloud: ScenarioInput = {clusters: 600, machines: 12_000, provider: "aws", growthPercent: 120};
 const fastOnHosts: ScenarioInput = {clusters: 400, machines: 8_000, growthPercent: 120, free: {memoryGiB: 256}};
 
-describe("headroom and the action schedule", () => {
+describe("remaining capacity and scheduled purchases", () => {
   test("schedules a purchase exactly when the fleet outgrows its reported capacity", () => {
     let shortages = 0;
     fc.assert(
@@ -273,7 +273,7 @@ describe("headroom and the action schedule", () => {
     expect(shortages).toBeGreaterThan(tries(300, 12) / 2);
   });
 
-  test("starts the forecast when new servers are delivered, and orders none for growth", () => {
+  test("starts the forecast at server delivery if no growth target is set, so the first order covers no growth", () => {
     const input = {clusters: 1_800, machines: 45_000, provider: "metal3", centraliseMetrics: true} as const;
     const {growth, money, months} = forecastFleet(input);
     // Three months after December 25 is March 25.
@@ -285,7 +285,7 @@ describe("headroom and the action schedule", () => {
     );
   });
 
-  test("has only finite numbers and takes its capacity from the first limit reached, for any scenario", () => {
+  test("contains only finite numbers and equates capacity with the first limit reached, for any scenario", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const forecast = forecastFleet({...input, growthPercent: 80}, 3);
@@ -300,7 +300,7 @@ describe("headroom and the action schedule", () => {
     );
   }, 600_000);
 
-  test("includes servers ordered for growth in the capacity and lists the first limit reached first", () => {
+  test("counts servers ordered for growth as capacity, and lists the earliest capacity limit first", () => {
     const forecast = forecastFleet({
       clusters: 1_800,
       machines: 45_000,

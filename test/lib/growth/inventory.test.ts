@@ -23,7 +23,7 @@ const month = (clusters: number, ...all: CommittedAsset[]): MonthlyAssetRequirem
 });
 
 describe("cost of prepaid capacity", () => {
-  test("includes idle units until the term ends, and then renews only the units still needed", () => {
+  test("includes unused instances until their commitment ends, and renews only those still needed", () => {
     // Eight units cost $240 for three months. The fleet then needs five and four, and four are renewed for $120.
     expect(
       computeAssetCosts([month(8, prepaid(8)), month(5, prepaid(5)), month(4, prepaid(4)), month(4, prepaid(4))])
@@ -35,7 +35,7 @@ describe("cost of prepaid capacity", () => {
     ]);
   });
 
-  test("includes only the additional units needed in the months that a purchase covers", () => {
+  test("includes only the instances that must be added for the months that a purchase covers", () => {
     const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
     const bought = (monthsAhead: number) =>
       computeAssetCosts(

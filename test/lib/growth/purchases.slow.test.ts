@@ -50,7 +50,7 @@ describe("forecast payments", () => {
     expect(months[60]?.cost).toEqual(months[60]?.plan.cost?.month);
   });
 
-  test("equal the total amortized cost when a commitment ends with the forecast", () => {
+  test("add up to the cumulative amortized cost if a 3-year commitment ends in the forecast's last month", () => {
     const regions = ["westeurope", "eastus", "japaneast"].map((name) => ({name, share: 1 / 3}));
     const azure = {provider: "azure", priceBook: "azure", commitment: "3yr", platform: "cluster-api"} as const;
     const forecast = forecastGrowth(
@@ -192,7 +192,7 @@ describe("purchase schedule", () => {
     }
   });
 
-  test("reserves host capacity a year at a time, matching the scheduled actions and the monthly outlook", () => {
+  test("reserves capacity on existing hosts one year at a time, consistent with the action plan and monthly forecast", () => {
     const fleet = fc.record({
       clusters: fc.integer({min: 1, max: 2_000}),
       density: fc.integer({min: 3, max: 30}),

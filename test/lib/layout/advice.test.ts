@@ -68,7 +68,7 @@ describe("layout advice for published architectures", () => {
   });
 
   // Source: github.com/k0rdent/docs, regional clusters
-  test("recommends the Regional layout for a fleet like k0rdent's, and says why it has no fleet controller", () => {
+  test("recommends the Regional layout for a fleet like k0rdent's, and says why no central fleet controller is needed", () => {
     const advice = recommendLayout(
       fleet("clusters=150&provider=aws&platform=flux&remoteManagement=false&outageMinutes=0", 3),
       onAws
@@ -129,7 +129,7 @@ describe("layout advice", () => {
     expect(summarizeOption("single")).toEqual([[false, 200, expect.stringContaining("far from their nodes")]]);
   });
 
-  test("predicts the cost change of answering each layout question differently", () => {
+  test("predicts how the monthly cost would change with each alternative answer in the layout questionnaire", () => {
     const input = fleet("clusters=120&provider=aws", 2);
     const before = plan(input, onAws).cost?.month.plan ?? 0;
     const {questions} = recommendLayout(input, onAws);
@@ -205,7 +205,7 @@ describe("layout advice", () => {
     ]);
   });
 
-  test("sets the management cluster count to demand over usable capacity, rounded up", () => {
+  test("recommends one management cluster per 16,000 machines (80% of the benchmarked limit), rounded up", () => {
     // With 20 machines per cluster, Machines are the binding limit. The benchmark had 20,000, and 20% is headroom.
     for (const machines of [16_000, 16_020, 30_000, 77_000]) {
       const input = {clusters: Math.round(machines / 20), machines, platform: "cluster-api", provider: "aws"} as const;
@@ -228,7 +228,7 @@ describe("layout advice", () => {
     expect(describeAmortizedVsPaidCost(cloudPlan, onAws)).toBe("");
   });
 
-  test("treats the question about cross-region management as relevant only with several regions", () => {
+  test("treats the question about managing clusters from another region as irrelevant for a one-region fleet", () => {
     const decisive = (link: string) =>
       recommendLayout(fleet(link), onAws).questions.flatMap((question) =>
         doesQuestionAffectPlan(question, onAws) ? question.id : []

@@ -33,7 +33,7 @@ describe("the list of layout options", () => {
     expect([current(500), current(501)]).toEqual(["single", "regional"]);
   });
 
-  test("offers the default layout as layout=auto even when another layout is selected", () => {
+  test("represents the default layout as layout=auto, even while the user has selected a different layout", () => {
     const fleet = {clusters: 140, regions: numberedRegions(2)};
     const single = (input: ScenarioInput) => listOptions(input).find(({id}) => id === "single");
     expect(single({...fleet, layout: "regional"})?.plan).toEqual(single(fleet)?.plan);

@@ -15,12 +15,12 @@ describe("finding where the management cluster count changes on a fleet size sli
     ]);
   });
 
-  test("scales machines with clusters when the sliders are linked", () => {
+  test("scales the machine count with the cluster count when the two sliders move together", () => {
     const zones = findManagementClusterCountRanges(xl, "linked-clusters", {min: 900, max: 3_600, step: 50}, catalog);
     expect(zones.map(({from}) => from)).toEqual([900, 1_250, 2_450]);
   });
 
-  test("holds the machine count constant when the sliders are unlinked", () => {
+  test("holds the machine count constant when the cluster slider moves alone", () => {
     expect(findManagementClusterCountRanges(xl, "clusters", {min: 900, max: 3_600, step: 50}, catalog)).toEqual([
       {from: 900, managementClusters: 6}
     ]);

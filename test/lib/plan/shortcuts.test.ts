@@ -21,7 +21,7 @@ describe("listPlanWarnings", () => {
 });
 
 describe("management clusters with the same number of workload clusters", () => {
-  test("are sized independently of the fleets that were planned earlier", () => {
+  test("get the same sizes whether or not results from earlier plans are cached", () => {
     // Each fleet has management clusters with 20 workload clusters, but in other regions, layouts or scale tiers.
     const fleets: ScenarioInput[] = [
       {clusters: 40, managementClusters: 2},

@@ -37,14 +37,14 @@ describe("limiting factor summary", () => {
     expect(describeTightestLimit(plan(xl, catalog))).toMatch(/is determined by the limit on VMs per Prism Central/);
   });
 
-  test("says when the count follows from planning one management cluster per region", () => {
+  test("says so if the management cluster count comes from planning one per region", () => {
     // 14,000 VMs exceed one Prism Central, but two would be enough for them.
     const planned = plan({clusters: 700, regions: xl.regions ?? []}, catalog);
     expect(planned.management.clusters).toBe(3);
     expect(describeTightestLimit(planned)).toContain("plans one per region");
   });
 
-  test("names the closest limit if one management cluster is enough", () => {
+  test("names the most utilized capacity limit if one management cluster is enough", () => {
     // The fleet has 1,200 of the 12,500 VMs allowed.
     expect(describeTightestLimit(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/);
   });

@@ -49,7 +49,7 @@ describe("the table of BOM tiers", () => {
     expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
   });
 
-  test("compares the cluster count that requires dedicated etcd with the largest management cluster", () => {
+  test("shows the largest management cluster's workload cluster count next to the threshold for dedicated etcd", () => {
     const multiRows = buildBomTierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, onprem), onprem);
     expect(multiRows.find(({id}) => id === "etcd")?.why).toMatch(/per management cluster \(yours have up to 300\)[.]$/);
   });

@@ -29,7 +29,7 @@ describe("the Web Worker's query service", () => {
     expect(await service.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
   });
 
-  test("gives the same risk results for a parameter fixed in the URL as for an edited data table row", async () => {
+  test("gives the same risk results whether a parameter is set to a constant in the URL or in its data table", async () => {
     const fixed = {...setting, uncertainty: `${fewDraws}&u.constant/object-size=5`};
     const rows = catalog.constants.map((row) =>
       row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
@@ -50,7 +50,7 @@ describe("the Web Worker's query service", () => {
     expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
   });
 
-  test("centers the tornado chart on the user's likely estimates without changing the plan", async () => {
+  test("centers the sensitivity chart on the user's most likely values, leaving the planned value unchanged", async () => {
     const input = {...setting.input, policyCap: 500};
     const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
     const {plan: planned, base} = await createService().answer(marked, {

@@ -7,7 +7,7 @@ import {simulateCostPercentiles, simulatePlanRisk} from "../../../src/lib/risk/r
 import {catalog, pricedCatalog} from "../../library.js";
 
 describe("the simulated P10 to P90 cost range", () => {
-  test("contains the planned cost, even when the server count is the same in every estimate", async () => {
+  test("contains the planned cost, even if the low and high estimates need the same number of servers", async () => {
     const priced = await pricedCatalog("onprem");
     for (const hosts of ["existing", "new"] as const)
       for (const clusters of [140, 300]) {

@@ -104,7 +104,7 @@ describe("machine provisioning time", () => {
     expect(plan({...fleet, upgradeWindowHours: 2}, catalog).notices.map(({code}) => code)).toContain("upgrade-window");
   });
 
-  test("agrees with the demand model for the largest management cluster", () => {
+  test("matches the provisioning hours and IP address count that plan() gives for the largest management cluster", () => {
     for (const input of [
       {clusters: 300},
       {clusters: 1_800, machines: 45_000},

@@ -19,7 +19,7 @@ const batches = (input: ScenarioInput) =>
   planRollout(input).batches.phases.map((phase) => [phase.clusters, phase.batches]);
 
 describe("the scale-out batch schedule", () => {
-  test("follows the NKP scaling guide: batches of 10 up to 100 clusters, then of 50, then whole shards", () => {
+  test("follows the NKP scaling guide: batches of 10 up to 100 clusters, of 50 up to 500, then one shard at a time", () => {
     expect(batches({clusters: 100})).toEqual([
       [100, 10],
       [100, 0],
@@ -42,7 +42,7 @@ describe("the scale-out batch schedule", () => {
     ]);
   });
 
-  test("takes the longer of the controller time and the provider time, plus pauses", () => {
+  test("lasts as long as the slower of the controllers and the infrastructure provider, plus pauses between batches", () => {
     const {phases, hours} = planRollout({clusters: 100}).batches;
     // The 2,000 machines take 200 minutes at 10 per minute, and there are 10 pauses of 300 s.
     expect(phases[0]?.providerMinutes).toBeCloseTo(200, 9);
@@ -111,7 +111,7 @@ describe("scale-out time", () => {
       expect(Math.abs(estimateScaleOut(Number(clusters)).minutes - minutes)).toBeLessThan(5);
   });
 
-  test("is based on consecutive Metal3 benchmark steps that start at zero and share their settings", () => {
+  test("is fitted to Metal3 benchmark steps that run from zero without gaps at the same QPS, burst and concurrency", () => {
     const steps = getTunedMetal3BenchmarkSteps(catalog);
     expect(steps.map(({from}) => from)).toEqual([0, ...steps.slice(0, -1).map(({to}) => to)]);
     expect(new Set(steps.map(({qps, burst, concurrency}) => `${qps} ${burst} ${concurrency}`)).size).toBe(1);

@@ -31,7 +31,7 @@ describe("a fleet upgrade", () => {
     expect(surgeMachines.likely).toBe(6 * 18);
   });
 
-  test("fits the upgrade window only if every cluster and the provider finish in time", () => {
+  test("fits its time window only if both the slowest cluster and the provider's machine creation finish in time", () => {
     expect(classifyUpgradeWindowFit(upgrade({clusters: 60}))).toBe("holds");
     // The provider takes 10 hours.
     expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold");
@@ -54,7 +54,7 @@ describe("a fleet upgrade", () => {
     expect(clustersAtOnce.likely).toBe(2 + 1);
   });
 
-  test("has low <= likely <= high estimates and fits the shortest window that it reports, for any scenario", () => {
+  test("has low <= likely <= high estimates and completes within its reported minimum duration, for any scenario", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const planned = plan(input, catalog);

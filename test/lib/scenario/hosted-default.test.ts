@@ -28,7 +28,7 @@ describe("the number of control plane machines per cluster", () => {
     expect(fromFile(formatScenarioFile(pickNonDefaultFields(input, catalog)))).toBe(count);
   });
 
-  test("stays at 3 in share links and files saved with version 7 or earlier of the defaults", () => {
+  test("defaults to 3 even with hosted control planes in share links and files of version 7 or earlier", () => {
     expect(fromLink("?basis=demand&hostedControlPlanes=kamaji&v=7")).toBe(3);
     expect(fromLink("?basis=demand&hostedControlPlanes=kamaji")).toBe(3);
     expect(fromFile('{"schema": "headroom.scenario/2", "version": 7, "hostedControlPlanes": "kamaji"}')).toBe(3);

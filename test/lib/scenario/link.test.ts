@@ -12,7 +12,7 @@ import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 
 describe("page-specific URL parameter extraction", () => {
-  test("returns every prefixed parameter, such as w.nodes, unchanged even if its prefix is unknown", () => {
+  test("returns every parameter with a page prefix, such as w.nodes, unchanged, even if no page uses the prefix", () => {
     expect(extractPageParameters("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe(
       "c.etcd=v3.5&w.nodes=5&w.pods=a%20b"
     );
@@ -79,7 +79,7 @@ describe("scenario share links", () => {
     );
   });
 
-  test("offer no older defaults if it is clear which defaults apply", () => {
+  test("offer no switch to older defaults if their version is stated or can be inferred", () => {
     for (const query of [
       "",
       "?",
@@ -104,7 +104,7 @@ describe("scenario share links", () => {
     expect(stored(formatScenarioQuery({}, catalog))).toEqual({basis: "demand"});
   });
 
-  test("offer the older defaults, with the date they changed, if a stored link could be version 2 or 3", () => {
+  test("offer a switch to older defaults, with the date of the change, if a stored link could be version 2 or 3", () => {
     const query = "?name=Fleet+today&clusters=300&basis=demand";
     expect(parseSavedScenarioQuery(query, catalog)).toEqual(read(query));
     expect(read(query).readings).toMatchObject([
@@ -116,7 +116,7 @@ describe("scenario share links", () => {
     expect(parseSavedScenarioQuery("?clusters=300", catalog)).not.toHaveProperty("readings");
   });
 
-  test("offer the former default server specification if they have a custom server price and no version", () => {
+  test("offer a switch to the former default server size if they set a server price but no version", () => {
     const {readings} = read("?clusters=300&provider=aws&prices=onprem/server-usd:38000");
     const prices = {"onprem/server-usd": 38_000};
     const server = {"onprem/cores": 128, "onprem/memory-gib": 480, "onprem/disk-tb": 24};

@@ -28,7 +28,7 @@ describe("provider and managed service choices", () => {
     }
   });
 
-  test('show "Azure" instead of "AKS" if only some of the AKS settings are selected', () => {
+  test('show "Azure" instead of "AKS" unless both the management and workload clusters use AKS', () => {
     expect(getChoiceName({provider: "azure", managedControlPlane: true})).toBe("Azure");
     expect(getChoiceName({provider: "azure", workersIn: "managed-pools", controlPlaneMachines: 0})).toBe("Azure");
   });

@@ -21,14 +21,14 @@ const listNodes = ({bill}: Plan) =>
   bill.map(({role, nodes, vcpu, memoryGiB}) => [role, nodes.plan, vcpu.plan, memoryGiB.plan]);
 const listTopologyNotices = ({notices}: Plan) => notices.filter(({code}) => code.startsWith("compact-"));
 
-describe("compact topology sizing", () => {
+describe("sizing a compact management cluster (three control plane nodes, no workers)", () => {
   test("sizes three nodes for the load with one node down", () => {
     // CPU: 3.88 shared / 2 + 0.835 per node + 0.65 for the control plane = 3.43.
     // Memory: 7.51 shared / 2 + 2.82 per node + (2.04 API server + 0.33 etcd) / 60% = 10.5.
     expect(listNodes(plan({...startup, ...compact}, catalog))).toEqual([["control-plane", 3, 4, 11]]);
   });
 
-  test("uses the smallest nodes for Cluster API only", () => {
+  test("uses the minimum node size when Cluster API runs without a platform", () => {
     // CPU: 0.21 / 2 + 0.65 = 0.76. Memory: 2.68 / 2 + (1.96 + 0.32) / 60% = 5.1. Both are below the minimum.
     const planned = plan({...startup, ...compact, platform: "cluster-api"}, catalog);
     expect(listNodes(planned)).toEqual([["control-plane", 3, 2, 8]]);
@@ -55,7 +55,7 @@ describe("compact topology sizing", () => {
     expect(plan({...startup, ...compact, etcdMembers: 5}, catalog).totals.nodes.plan).toBe(5);
   });
 
-  test("makes the canary compact, even if the main cluster has dedicated nodes", () => {
+  test("applies to the canary management cluster even if the main one needs dedicated etcd nodes", () => {
     const {bill} = plan({...startup, ...compact, etcdNodes: "own", upgradeFirst: "canary"}, catalog);
     const canary = bill.filter(({managementCluster}) => managementCluster === "canary");
     expect(canary.map(({role, nodes}) => [role, nodes.plan])).toEqual([["control-plane", 3]]);
@@ -70,7 +70,7 @@ describe("compact topology sizing", () => {
     expect(listTopologyNotices(planned)).toEqual([]);
   });
 
-  test("explains the node size and analyzes failures", () => {
+  test("works with explain() and gives a failure analysis without NaN values", () => {
     const planned = plan({...startup, ...compact}, hetzner);
     expect(explain(planned, hetzner, "bill.mc1-control-plane.memoryGiB.plan").value).toBe(11);
     JSON.stringify(analyzeFailures(planned, hetzner), (_, value) => {
@@ -79,21 +79,21 @@ describe("compact topology sizing", () => {
     });
   });
 
-  test("omits the small fleet advice, which assumes that the nodes grow from 11 clusters", () => {
+  test('omits the "Three small VMs are enough" note that small fleets otherwise get', () => {
     const fleet = {clusters: 5, provider: "vsphere", platform: "flux", hosts: "existing"} as const;
     const hasAdvice = (input: ScenarioInput) =>
       plan({...fleet, ...input}, catalog).notices.some(({code}) => code === "small-fleet");
     expect([hasAdvice({}), hasAdvice(compact)]).toEqual([true, false]);
   });
 
-  test("survives a link", () => {
+  test("keeps its setting through a share link round trip", () => {
     expect(parseScenarioQuery(formatScenarioQuery({...startup, ...compact}, catalog), catalog).input).toMatchObject(
       compact
     );
   });
 });
 
-describe("compact topology fallback", () => {
+describe("a scenario that cannot use a compact (workerless) management cluster", () => {
   test.each<[ScenarioInput, string]>([
     [{basis: "guide"}, "basis"],
     [{basis: "larger"}, "basis"],
@@ -105,13 +105,13 @@ describe("compact topology fallback", () => {
     [{hostedControlPlanes: "kamaji"}, "hostedControlPlanes"],
     [{controllerNodes: "own"}, "managementTopology"],
     [{provider: "aws", platform: "argo-cd", clusters: 700}, "managementTopology"]
-  ])("keeps the standard BOM and says why: %j", (input, field) => {
+  ])("gets the standard BOM and a message that names the conflicting setting: %j", (input, field) => {
     const planned = plan({...startup, ...input, ...compact}, catalog);
     expect(planned.bill).toEqual(plan({...startup, ...input}, catalog).bill);
     expect(listTopologyNotices(planned)).toMatchObject([{code: "compact-unavailable", field}]);
   });
 
-  test("resizes a sweep when the control plane becomes managed", async () => {
+  test("gets worker nodes in a sweep even if the previous scenario was compact", async () => {
     const planSweep = createSweepPlanner(catalog, new Map([["aws", await priceBook("aws")]]));
     const countLines = (managedControlPlane: boolean) =>
       planSweep({...startup, ...compact, provider: "aws", managedControlPlane}).bill.length;
@@ -119,8 +119,8 @@ describe("compact topology fallback", () => {
   });
 });
 
-describe("quoteCompactTopology", () => {
-  test("saves the price of the workers if the control plane keeps its instance type", () => {
+describe("estimateCompactTopologyCost", () => {
+  test("reports the worker nodes' cost as the saving if the control plane keeps its instance type", () => {
     const standard = plan(startup, hetzner);
     const workers = sum(
       standard.cost?.lines.filter(({lineId}) => lineId === "mc1-platform") ?? [],
@@ -131,16 +131,16 @@ describe("quoteCompactTopology", () => {
   });
 
   test.each<ScenarioInput>([compact, {platform: "rancher"}, {etcdNodes: "own", upgradeFirst: "canary"}])(
-    "makes no offer for %j",
+    "returns undefined if the scenario is already compact or cannot be: %j",
     (input) => expect(estimateCompactTopologyCost(plan({...startup, ...input}, hetzner), hetzner)).toBeUndefined()
   );
 
-  test("makes no offer without prices", () => {
+  test("returns undefined without prices", () => {
     expect(estimateCompactTopologyCost(plan(startup, catalog), catalog)).toBeUndefined();
   });
 });
 
-describe("compact topology configuration", () => {
+describe("generated configuration for a compact (workerless) management cluster", () => {
   test("bootstraps three untainted control plane nodes and no workers", () => {
     const context = fleetContextFor({...startup, ...compact});
     expect(buildManagementNodeSizeParams(context)).toMatchObject({controlCount: 3, workerCount: 0});
@@ -153,7 +153,7 @@ describe("compact topology configuration", () => {
     [compact, ["compact-topology", "compact-load-balancers"]],
     [{...compact, provider: "metal3"}, ["compact-topology-manual", "compact-load-balancers"]],
     [{...compact, etcdNodes: "own"}, ["compact-unavailable"]]
-  ])("states what the files build: %j", (input, expected) => {
+  ])("includes the notes about compact clusters that apply to %j", (input, expected) => {
     const codes = listConfigNotices(fleetContextFor({...startup, ...input})).map(({code}) => code);
     expect(codes.filter((code) => code.startsWith("compact-"))).toEqual(expected);
   });

@@ -65,7 +65,7 @@ describe("planning with environments", () => {
     expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
   });
 
-  test("assigns a cluster profile to the environment that lists it, and divides other profiles among the rest", () => {
+  test("assigns a cluster profile to the environment that lists it, and splits unlisted profiles among the other environments", () => {
     expect(sizes("classes=shop:100:1:0:0,big:20:3:17:1&environments=production:3,test:1,edge:1/shop")).toEqual([
       ["production", 15, 300],
       ["test", 5, 100],
@@ -84,7 +84,7 @@ describe("planning with environments", () => {
     );
   });
 
-  test("adds no canary management cluster when part of the fleet is upgraded first", () => {
+  test("adds no canary management cluster if upgrades are tried on part of the fleet instead (upgradeFirst=part)", () => {
     expect(planLink("environments=a,b&upgradeFirst=part").management.canary).toBeUndefined();
   });
 

@@ -20,8 +20,8 @@ function sizesAt(clusters: number) {
   ];
 }
 
-describe("published control plane size table", () => {
-  test("returns the published row at each listed cluster count", () => {
+describe("control plane size lookup by cluster count", () => {
+  test("returns the published etcd, API server and controller sizes at 100, 500, 1,000 and 5,000 clusters", () => {
     expect(sizesAt(100)).toEqual([3, 4, 16, 3, 4, 16, 2, 4]);
     expect(sizesAt(500)).toEqual([3, 8, 32, 3, 8, 32, 4, 8]);
     expect(sizesAt(1_000)).toEqual([5, 16, 64, 5, 16, 32, 8, 16]);

@@ -36,7 +36,7 @@ describe("hosted control plane sizing", () => {
     expect(line?.nodes.plan).toBe(nodesFor(40 * 6 + 20 * 14 + 10 * 24, 40 * 22 + 20 * 47 + 10 * 86));
   });
 
-  test("never shrinks as the fleet grows, and its high estimate covers every cluster", () => {
+  test("never needs fewer nodes for a larger fleet, and its high estimate has memory for every control plane", () => {
     const size = fc.record({clusters: fc.integer({min: 1, max: 400}), each: fc.integer({min: 1, max: 300})});
     fc.assert(
       fc.property(
@@ -108,7 +108,7 @@ describe("the volume attachment check for hosted control planes", () => {
     );
   });
 
-  test("caps cluster capacity at the N+1 volume attachment limit", async () => {
+  test("caps the supported cluster count by the volumes that can be attached with one node down", async () => {
     const {rows, enough} = computeCurrentHeadroom(
       plan({...kubermatic, clusters: 95, provider: "aws"}, catalog).scenario,
       await pricedCatalog("aws")

@@ -69,7 +69,7 @@ describe("the capacity limit check", () => {
     expect(planned.limits.every(({utilisation}) => utilisation <= 0.8)).toBe(true);
   });
 
-  test("picks a management cluster count that keeps every limit within its headroom", () => {
+  test("picks enough management clusters to leave the configured headroom below each limit that more of them can relieve", () => {
     let raised = 0;
     fc.assert(
       fc.property(scenario, (input) => {

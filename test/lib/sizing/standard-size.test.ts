@@ -39,7 +39,7 @@ describe("management cluster sizing", () => {
     );
   });
 
-  test("keeps the BOM if the automatic count is set explicitly, and uses smaller nodes if it is doubled", () => {
+  test("gives the same BOM if the user enters the calculated management cluster count, and smaller nodes for twice as many", () => {
     const fleet: ScenarioInput = {clusters: 9_000, machines: 27_000, crsPayloadKB: 1_000};
     const automatic = plan(fleet, catalog);
     const {clusters} = automatic.management;

@@ -10,7 +10,7 @@ const planDemand = (input: ScenarioInput) => {
   return cluster;
 };
 
-describe("the load model for other operators on the management cluster", () => {
+describe("the load model for operators that run alongside Cluster API", () => {
   test("adds hosted control plane objects to the etcd size", () => {
     const bare = planDemand({controlPlaneMachines: 0});
     const pods = planDemand({controlPlaneMachines: 0, hostedControlPlanes: "hypershift"});

@@ -12,7 +12,7 @@ const writes = (input: ScenarioInput, key: "steadyWritesPerSecond" | "peakWrites
   planDemand(input).managementClusters[0]?.[key].likely ?? Number.NaN;
 
 describe("time unit conversions in the demand model", () => {
-  test("converts hourly machine and tenant writes to writes per second", () => {
+  test("converts hourly writes from machines and from operators such as Argo CD to writes per second", () => {
     const inAnHour = (input: ScenarioInput) =>
       HOUR * (writes(input, "steadyWritesPerSecond") - writes({}, "steadyWritesPerSecond"));
     const writesPerMachine = constant("events-per-machine-hour") + constant("patches-per-machine-hour");

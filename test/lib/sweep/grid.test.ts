@@ -15,7 +15,7 @@ import {
 
 const cells = ({points}: SweepAxis) => points.map(({cell}) => cell);
 
-describe("sweep axis detection", () => {
+describe("detecting which flag values a sweep varies", () => {
   test("treats lists and numeric ranges as axes", () => {
     for (const text of ["1,2", "1..5", "1..5/lin3", "1..5/log3", "auto,3"])
       expect(isSweepAxisText(fields.clusters, text)).toBe(true);
@@ -88,7 +88,7 @@ describe("sweep grid", () => {
     ]);
   });
 
-  test("lets an axis override a fixed value of the same field", () => {
+  test("drops a field's constant value if the sweep also varies that field", () => {
     expect(createSweepGrid([parseSweepAxis("clusters", "10,20")], {clusters: 5, rttMs: 2}).fixed).toEqual({rttMs: 2});
   });
 

@@ -38,7 +38,7 @@ function refineFully(grid: ScaleMapAxes, countClusters: (fleet: FleetPoint) => n
   }
 }
 
-describe("fleet map axes", () => {
+describe("the cluster and machine axes of the scale map", () => {
   test("have a grid line at each scale tier boundary of the NKP scaling guide", () => {
     expect(axes.clusters).toEqual(expect.arrayContaining([20, 100, 500, 2_000]));
     expect(axes.machines).toEqual(expect.arrayContaining([500, 2_500, 10_000, 50_000]));
@@ -49,8 +49,8 @@ describe("fleet map axes", () => {
   });
 });
 
-describe("the zoomed-in fleet map", () => {
-  test("includes the baseline fleet only if its size is close to the current fleet's", () => {
+describe("the zoomed-in scale map", () => {
+  test("extends to the comparison baseline only if the baseline's fleet size is close to the current one", () => {
     const near = {clusters: 1_200, machines: 30_000};
     const far = {clusters: 15, machines: 300};
     expect(findMapCell(computeZoomedMapAxes([xl], near), near)).toBeDefined();
@@ -58,7 +58,7 @@ describe("the zoomed-in fleet map", () => {
   });
 });
 
-describe("fleet map cell lookup", () => {
+describe("scale map cell lookup", () => {
   test.each([
     {clusters: 1, machines: 1},
     {clusters: 5, machines: 100},
@@ -73,7 +73,7 @@ describe("fleet map cell lookup", () => {
     }
   });
 
-  test("returns the map cell whose upper right corner is the next grid point at or above the fleet size", () => {
+  test("rounds a fleet size up to the next grid point, such as 1,800 clusters to 2,000", () => {
     const cell = findMapCell(axes, {clusters: 1_800, machines: 30_000});
     expect(cell && getFleetAtGridPoint(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
   });
@@ -84,7 +84,7 @@ describe("fleet map cell lookup", () => {
   });
 });
 
-describe("adaptive refinement of the fleet map", () => {
+describe("adaptive refinement of the scale map", () => {
   const positions = cross(range(axes.clusters.length), range(axes.machines.length), (column, row) => ({column, row}));
   const allCells = positions.filter((position) => isValidMapCell(axes, position));
 
@@ -153,14 +153,14 @@ describe("the plan summary for a map cell", () => {
   });
 });
 
-describe("fleet map color bands", () => {
-  test("group management cluster counts in multiples of the region count", () => {
+describe("scale map color bands", () => {
+  test("group management cluster counts by multiples of the region count, such as 4–6 and 10–12 for three regions", () => {
     const findArea = createClusterCountClassifier(3, true);
     const legends = [1, 3, 4, 6, 12, 13].map((count) => findArea(stubSummary({managementClusters: count})).legend);
     expect(legends).toEqual(["1", "2–3", "4–6", "4–6", "10–12", "13 or more"]);
   });
 
-  test("distinguish large management cluster counts when zoomed in", () => {
+  test("keep large management cluster counts, such as 15 and 18, separate when zoomed in", () => {
     const findArea = createClusterCountClassifier(3, false);
     expect([15, 18].map((count) => findArea(stubSummary({managementClusters: count})).shortLabel)).toEqual([
       "15",

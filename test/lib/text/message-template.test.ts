@@ -32,7 +32,7 @@ describe("message templates", () => {
     expect(renderMessage(text, {})).toBe("Lengthen the window.");
   });
 
-  test('render the first "|" alternative whose placeholder has a value', () => {
+  test('render the first alternative in "[a|b]" whose placeholders have nonzero values', () => {
     const either = "It runs [for {hours hour|hours}|for ever].";
     expect([renderMessage(either, {hours: 1}), renderMessage(either, {hours: 0})]).toEqual([
       "It runs for 1 hour.",
@@ -40,7 +40,7 @@ describe("message templates", () => {
     ]);
   });
 
-  test('join "&" sections into a list, omitting those without a value', () => {
+  test('render "[a&b&c]" as "a, b and c", omitting items whose value is zero', () => {
     const all = "It takes [{nodes node|nodes}&{vcpu} vCPU&{disks disk|disks}].";
     expect(renderMessage(all, {nodes: 3, vcpu: 12, disks: 1})).toBe("It takes 3 nodes, 12 vCPU and 1 disk.");
     expect(renderMessage(all, {nodes: 3, vcpu: 0, disks: 2})).toBe("It takes 3 nodes and 2 disks.");

@@ -24,7 +24,7 @@ describe("the marginal cost estimate for 100 more clusters", () => {
     expect(computeMarginalCost(fleet(350), onprem)).toMatchObject({addedManagementClusters: 1, threshold: 401});
   });
 
-  test("names the limit that a fixed management cluster count would exceed", () => {
+  test("names the capacity limit that would be exceeded if the user has set the management cluster count", () => {
     expect(computeMarginalCost({...fleet(450), managementClusters: 1}, onprem)).toMatchObject({
       addedManagementClusters: 0,
       exceededLimit: "VMs per Prism Central"

@@ -17,7 +17,7 @@ const numbersIn = (text: string) =>
   [...text.matchAll(/\d[\d,.]*\d|\d/g)].map(([number]) => Number(number.replaceAll(",", "")));
 
 describe("field help text", () => {
-  test("states the same automatic defaults that the model uses", () => {
+  test('describes each "auto" default with the numbers that the model uses', () => {
     const constantsByField = {
       pods: ["pods-per-node"],
       namespaces: ["pods-per-namespace"],
