@@ -3,7 +3,7 @@
 import {sum} from "d3";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
-import type {ConfigSetting} from "../src/lib/operations/config/config-file.js";
+import type {ExplainedConfigSetting} from "../src/lib/operations/config/config-file.js";
 import {computeApiServerFlags} from "../src/lib/operations/config/control-plane.js";
 import {tuneControllers} from "../src/lib/operations/config/controllers/settings.js";
 import {formatFlagArgument, omitDefaultSettings} from "../src/lib/operations/config/flags.js";
@@ -61,7 +61,7 @@ export function getTunedComponentFlags(fleet: LabFleet): LabComponentFlags {
   const tables = loadConfigTables(readDataFile, listDataTemplates, library);
   const context = {plan: planned, catalog, tables, versions: resolveConfigVersions(planned.scenario, {}, tables)};
 
-  const formatChanged = (values: readonly ConfigSetting[]) =>
+  const formatChanged = (values: readonly ExplainedConfigSetting[]) =>
     omitDefaultSettings(values)
       .map(formatFlagArgument)
       .filter((flag) => !flag.startsWith("--leader-elect"));

@@ -1,7 +1,7 @@
 // Generates the etcd objects and Prometheus series of a synthetic fleet, for load tests without real controllers.
 
 import {randomInt, randomLcg, range} from "d3";
-import type {ObjectKind, SeriesPerObjectRow} from "../src/lib/catalog/demand-schemas.js";
+import type {EtcdObjectFootprintRow, SeriesPerObjectRow} from "../src/lib/catalog/demand-schemas.js";
 import type {objectCountUnits} from "../src/lib/catalog/vocabulary.js";
 
 type Unit = (typeof objectCountUnits)[number];
@@ -60,7 +60,10 @@ export interface SyntheticCustomResource {
 }
 
 /** Lists the custom resources of a synthetic fleet by cluster. Secrets and other built-in kinds are excluded. */
-export function generateCustomResources(kinds: readonly ObjectKind[], clusters: number): SyntheticCustomResource[] {
+export function generateCustomResources(
+  kinds: readonly EtcdObjectFootprintRow[],
+  clusters: number
+): SyntheticCustomResource[] {
   const stored = kinds.filter(({customResource}) => customResource);
   return range(clusters).flatMap((cluster) =>
     expandRowsForCluster(stored, cluster).flatMap(({index, row: {type, per, count, bytes}}) =>

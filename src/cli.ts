@@ -16,7 +16,7 @@ import type {ConfigFile} from "./lib/operations/config/config-file.js";
 import {escapeControlCharacters, getErrorMessage} from "./lib/text/parse.js";
 import {describeFileError} from "./system/file-failure.js";
 import {runSweepInParallel} from "./system/parallel-sweep.js";
-import {readInputFile, readTableFile, STDIN_FILE_NAME} from "./system/read-file.js";
+import {readCsvOrSpreadsheetFile, readInputFile, STDIN_FILE_NAME} from "./system/read-file.js";
 import {listFileNames, readConfigFolder, readFileIfPresent} from "./system/read-folder.js";
 import {writeFilesToDirectory} from "./system/write-files.js";
 import {writeLinesToFile} from "./system/write-lines.js";
@@ -38,9 +38,9 @@ async function main(args: readonly string[]): Promise<void> {
   const {catalog} = tables;
   const files: CliEnvironment = {
     read: (file, maxBytes) => readInputFile(resolveInputPath(file), maxBytes),
-    readTable: (file, form) => readTableFile(resolveInputPath(file), form),
+    readTable: (file, form) => readCsvOrSpreadsheetFile(resolveInputPath(file), form),
     book: loadBuiltInPriceBook,
-    priceList: async (cloud) => (await import("./system/price-lists.js")).priceListClients[cloud],
+    priceList: async (cloud) => (await import("./system/price-lists.js")).cloudPricingApiClients[cloud],
     loadHealthCheckTables: () => loadBuiltInHealthCheckTables(catalog),
     get operations() {
       return tables.operations;

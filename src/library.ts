@@ -11,7 +11,7 @@ import {defaultSimulationSettings} from "./lib/risk/parameters.js";
 import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/risk/risk.js";
 import type {Chance, Summary} from "./lib/risk/summary.js";
 import type {ScenarioInput} from "./lib/scenario/fields.js";
-import {checkScenario} from "./lib/scenario/file.js";
+import {validateScenario} from "./lib/scenario/file.js";
 import {resolvePriceBookId} from "./lib/scenario/scenario.js";
 
 /** Options for `plan` and `planJson`. */
@@ -129,6 +129,6 @@ function validateToday(input: ScenarioInput, today: string | undefined): void {
 
 /** Validates a scenario, and returns it with the catalog and the price book that it uses. */
 function prepareScenario(scenario: ScenarioInput): {readonly input: ScenarioInput; readonly priced: Catalog} {
-  const input = checkScenario(scenario);
+  const input = validateScenario(scenario);
   return {input, priced: {...catalog, prices: books[resolvePriceBookId(input)]}};
 }

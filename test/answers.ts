@@ -3,25 +3,25 @@
 import {stringify} from "yaml";
 import {selectOperationsPageTables} from "../src/lib/catalog/load.js";
 import type {priceBookIds} from "../src/lib/catalog/price-books.js";
-import {shortlistLayouts} from "../src/lib/compare/compare.js";
+import {shortlistScenariosByLayout} from "../src/lib/compare/compare.js";
 import {summarizePredictionAccuracy} from "../src/lib/compare/evidence.js";
-import {buildDecisionMemo, summarizeSelectedOption} from "../src/lib/compare/memo.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../src/lib/compare/memo.js";
 import {buildCostTableRows, defineCostSheet} from "../src/lib/export/cost.js";
 import {formatSheetCsv} from "../src/lib/export/sheet.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {describeFailureTolerance, formatFailureSummary} from "../src/lib/failure/messages.js";
 import {describeWorstRegionFailure} from "../src/lib/layout/compare.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
-import {buildChecklists} from "../src/lib/operations/checklists/checklists.js";
+import {buildScalingChecklists} from "../src/lib/operations/checklists/checklists.js";
 import {checkProviderLimits} from "../src/lib/operations/checklists/provider-checks.js";
 import {findSmallestFleetOverCapacity, getOverCapacityLabel} from "../src/lib/plan/capacity.js";
 import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {forecastLayouts} from "../src/lib/queries/layout-forecast.js";
+import {compareClusterLayoutsOverForecast} from "../src/lib/queries/layout-forecast.js";
 import {formatRolloutHeadline} from "../src/lib/rollout/headline.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {compareCommitments, comparePriceBooks} from "../src/lib/whatif/alternatives.js";
+import {compareCloudCommitmentCosts, comparePriceBooks} from "../src/lib/whatif/alternatives.js";
 import {
   findExtrapolationWarnings,
   sizeWorkloadCluster,
@@ -59,7 +59,7 @@ export function renderPageAnswers(): string {
 const roundNumber = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
 const toJsonLine = (row: unknown) => JSON.stringify(row, (_, value) => roundNumber(value));
 
-const listStepTexts = (list: ReturnType<typeof buildChecklists>[number] | undefined) =>
+const listStepTexts = (list: ReturnType<typeof buildScalingChecklists>[number] | undefined) =>
   list?.groups.flatMap(({steps}) => steps.map(({text}) => plainText(text)));
 
 function renderFleet(input: ScenarioInput, priced: typeof catalog) {
@@ -68,14 +68,14 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const layouts = planAllLayouts(input, priced);
   const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
   const letters = "abcdef";
-  const options = shortlistLayouts(input, priced).map((each, index) => ({
+  const options = shortlistScenariosByLayout(input, priced).map((each, index) => ({
     letter: letters[index] ?? "",
     name: "",
     plan: plan(each, priced),
     catalog: priced
   }));
   const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"));
-  const [steps, checks] = buildChecklists(planned, operations, priced);
+  const [steps, checks] = buildScalingChecklists(planned, operations, priced);
   const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
     plan: [formatPlanHeadline(planned, priced), formatCostHeadline(planned, priced)],
@@ -87,7 +87,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       ...decided,
       options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...summary}) => summary),
       dataVersion: undefined,
-      recommendation: summarizeSelectedOption(decided.options, decided.fleet, priced)
+      recommendation: summarizeSelectedPlan(decided.options, decided.fleet, priced)
     },
     failure: [
       describeFailureTolerance(failure, priced),
@@ -95,7 +95,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
     ],
     layouts: [
       describeWorstRegionFailure(planned, present, priced),
-      forecastLayouts(input, priced, "2026-11-22").sentence
+      compareClusterLayoutsOverForecast(input, priced, "2026-11-22").sentence
     ],
     rollout: formatRolloutHeadline(planned, estimateRollout(planned, priced), priced),
     steps: listStepTexts(steps),
@@ -104,7 +104,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
     ),
     books: comparePriceBooks(input, catalogs).map(toJsonLine),
-    commitments: compareCommitments(input, priced).map(toJsonLine),
+    commitments: compareCloudCommitmentCosts(input, priced).map(toJsonLine),
     next: getOverCapacityLabel(findSmallestFleetOverCapacity(planned), planned),
     workload: summarizeWorkloadCluster(today, findExtrapolationWarnings(today, {catalog, reference}), catalog)
   };

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {type FieldKey, fieldKeys, fields, toFlagName} from "../src/lib/scenario/fields.js";
+import {type FieldKey, fieldKeys, scenarioFields, toFlagName} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
 import {parseScenarioQuery} from "../src/lib/scenario/link.js";
 import {cliFiles} from "./cli-files.js";
@@ -53,7 +53,7 @@ const invalidValues: Readonly<Record<string, readonly unknown[]>> = {
 };
 
 function listInvalidValues(key: FieldKey): readonly unknown[] {
-  const field = fields[key];
+  const field = scenarioFields[key];
   const whole = field.type === "number" && field.whole ? (invalidValues.whole ?? []) : [];
   const zero = field.type === "number" && field.min > 0 ? ["0", 0] : [];
   const below = field.type === "number" ? [Math.min(0, field.min) - 1].flatMap((less) => [String(less), less]) : [];

@@ -2,9 +2,9 @@
 
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadConfigTables} from "../src/lib/catalog/load.js";
-import {getProviderFacts, getProviderManager, type Provider} from "../src/lib/catalog/vocabulary.js";
+import {getProviderControllerId, getProviderMetadata, type Provider} from "../src/lib/catalog/vocabulary.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
-import type {ConfigContext, ConfigVersions} from "../src/lib/operations/config/context.js";
+import type {ConfigGenerationInputs, TargetComponentVersions} from "../src/lib/operations/config/context.js";
 import {
   generateApfManifest,
   generateExternalEtcdScripts,
@@ -13,8 +13,8 @@ import {
   generateSchedulerConfig
 } from "../src/lib/operations/config/control-plane.js";
 import {
-  generateControllerInstallFiles,
-  generateOperatorProviderManifest
+  generateCapiOperatorProviderManifest,
+  generateControllerInstallFiles
 } from "../src/lib/operations/config/controllers/install.js";
 import {generateShardOverlays} from "../src/lib/operations/config/controllers/kustomize.js";
 import {tuneControllers} from "../src/lib/operations/config/controllers/settings.js";
@@ -37,9 +37,9 @@ const etcdWith = (kubernetes: string) =>
 /** The newest Kubernetes version that the newest Cluster API supports. */
 const newestKubernetes = getDefaultComponentVersion(tables, "kubernetes", {});
 
-const newestProviderVersion = (provider: Provider) => getProviderFacts(provider).versions.at(-1) ?? "";
+const newestProviderVersion = (provider: Provider) => getProviderMetadata(provider).versions.at(-1) ?? "";
 
-export const newest: ConfigVersions = {
+export const newest: TargetComponentVersions = {
   capi: capiVersions.at(-1) ?? "",
   provider: newestProviderVersion("nutanix"),
   etcd: etcdWith(newestKubernetes),
@@ -47,7 +47,10 @@ export const newest: ConfigVersions = {
 };
 
 /** Builds the generator context for a scenario. Versions that are not given default to compatible ones. */
-export function contextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): ConfigContext {
+export function contextFor(
+  scenario: ScenarioInput,
+  versions: Partial<TargetComponentVersions> = {}
+): ConfigGenerationInputs {
   const {provider: name = "nutanix"} = scenario;
   const planned = plan(scenario, catalog);
   const capi = versions.capi ?? planned.scenario.capiVersion;
@@ -57,11 +60,11 @@ export function contextFor(scenario: ScenarioInput, versions: Partial<ConfigVers
   const operator = tables.operators.find(
     (row) => name === "metal3" && row.component === "capm3" && row.version === provider
   );
-  const chosen: ConfigVersions = {
+  const chosen: TargetComponentVersions = {
     capi,
     provider,
     kubernetes,
-    infrastructure: getProviderManager(name) ?? (isOld ? "capim" : "capd"),
+    infrastructure: getProviderControllerId(name) ?? (isOld ? "capim" : "capd"),
     ...(operator ? {bmo: operator.operator} : {}),
     etcd: etcdWith(kubernetes),
     ...versions
@@ -70,8 +73,8 @@ export function contextFor(scenario: ScenarioInput, versions: Partial<ConfigVers
 }
 
 /** Returns version combinations that cover every catalog version, from all oldest to all newest. */
-export function allVersions(provider: (typeof providers)[number]): ConfigVersions[] {
-  const lists = [capiVersions, getProviderFacts(provider).versions, etcdVersions, kubernetesVersions];
+export function allVersions(provider: (typeof providers)[number]): TargetComponentVersions[] {
+  const lists = [capiVersions, getProviderMetadata(provider).versions, etcdVersions, kubernetesVersions];
   const length = Math.max(...lists.map((list) => list.length));
   const at = (list: readonly string[], index: number) => list[Math.min(index, list.length - 1)] ?? "";
   return Array.from({length}, (_, index) => {
@@ -81,15 +84,15 @@ export function allVersions(provider: (typeof providers)[number]): ConfigVersion
 }
 
 /** Generates the controller files for every installation method. */
-export const controllerFiles = (context: ConfigContext): ConfigFile[] => [
+export const controllerFiles = (context: ConfigGenerationInputs): ConfigFile[] => [
   ...generateControllerInstallFiles(context),
   ...(context.plan.management.shards > 1
     ? generateShardOverlays(tuneControllers(context), context)
-    : [generateOperatorProviderManifest(context)])
+    : [generateCapiOperatorProviderManifest(context)])
 ];
 
 /** Generates the files that set controller and control plane flags. */
-export const flagFiles = (context: ConfigContext): ConfigFile[] => [
+export const flagFiles = (context: ConfigGenerationInputs): ConfigFile[] => [
   ...controllerFiles(context),
   generateApfManifest(context),
   generateKubeadmConfig("stacked", context),

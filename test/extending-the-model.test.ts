@@ -112,7 +112,7 @@ describe("extending the model", () => {
     expect(generatedText.match(/.*(vsphere|capv).*/gi)).toBeNull();
 
     const deployment = "containers:\n- image: example.com/cluster-api-nimbus-controller:v1.16.1\n  args: [--none=1]";
-    const {findings} = model.checkConfigText(
+    const {findings} = model.validateFlagsAndServiceAccounts(
       deployment,
       model.resolveConfigVersions(plan.scenario, {}, tables),
       tables
@@ -133,7 +133,7 @@ describe("extending the model", () => {
 
   test("adding a fields.ts entry and a limits.csv row creates a configurable capacity limit", async () => {
     const entry =
-      'seats: defineField("Limits", "Seats", {...integerFieldKind(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
+      'seats: defineField("Limits", "Seats", {...defineIntegerConstraints(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
     const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
     const row = /^ip-addresses,.*\n/m
       .exec(readDataFile("limits.csv"))?.[0]

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {variadicProductFormula} from "../src/lib/engine/common-formulas.js";
-import {buildEstimate, type Estimate, type Range} from "../src/lib/engine/estimates.js";
+import {buildEstimate, type Estimate, type LowPlanHigh} from "../src/lib/engine/estimates.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {plan} from "../src/lib/plan/plan.js";
@@ -15,7 +15,7 @@ import {constant, predict} from "./measurements/measured.js";
 function expectInRange(what: string, reported: number, {low, high}: Estimate): void {
   expect([what, low <= reported, reported <= high, reported]).toEqual([what, true, true, reported]);
 }
-const estimate = ({low, plan: likely, high}: Range) => ({low, likely, high});
+const estimate = ({low, plan: likely, high}: LowPlanHigh) => ({low, likely, high});
 const parameter = (id: string) => constant(id, catalog);
 const hub = (input: ScenarioInput) => {
   const {demand, bill} = plan({clusters: 1, layout: "single", ...input}, catalog);

@@ -1,7 +1,7 @@
 // Builds the scenarios and contexts that the tests of generated files share.
 
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
-import type {ConfigVersions, FleetConfigContext} from "../src/lib/operations/config/context.js";
+import type {ConfigInputsWithAlerts, TargetComponentVersions} from "../src/lib/operations/config/context.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../src/lib/scenario/scenario.js";
@@ -10,16 +10,19 @@ import {operations} from "./library.js";
 import {isFullRun} from "./tries.js";
 
 /** Builds the context for the monitoring and GitOps generators. */
-export function fleetContextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): FleetConfigContext {
+export function fleetContextFor(
+  scenario: ScenarioInput,
+  versions: Partial<TargetComponentVersions> = {}
+): ConfigInputsWithAlerts {
   return {...contextFor(scenario, versions), operations};
 }
 
 /** Generates the default files and all the optional ones that `--with` adds. */
-export const everyFile = (context: FleetConfigContext): ConfigFile[] => generateConfigFiles(context, ["all"]);
+export const everyFile = (context: ConfigInputsWithAlerts): ConfigFile[] => generateConfigFiles(context, ["all"]);
 
 export interface Case {
   readonly name: string;
-  readonly context: FleetConfigContext;
+  readonly context: ConfigInputsWithAlerts;
   /** Returns all generated files. They are generated on first use and cached, because many tests read them. */
   readonly files: () => readonly ConfigFile[];
 }

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
-import {getProviderFacts} from "../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata} from "../src/lib/catalog/vocabulary.js";
 import {validateFlagOccurrences} from "../src/lib/operations/config/check/check.js";
 import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
 import {
-  findFlagAtVersion,
   findFlagDefault,
+  findFlagDefinitionForVersion,
   isFlagDeprecated,
-  isFlagSupported
+  isFlagSupportedInVersion
 } from "../src/lib/operations/config/flags.js";
 import {newest, tables} from "./config-context.js";
 import golden from "./golden/config.json" with {type: "json"};
@@ -27,13 +27,13 @@ const checks: Readonly<Record<string, (input: Case["input"], expected: Case["exp
     const at = (name: string) => findFlagDefault({catalog, tables}, "core", name, String(capi));
     const given = [at("--kube-api-qps"), at("--kube-api-burst"), at("--machine-concurrency")];
     expect(given).toEqual([qps, burst, machine_concurrency]);
-    const flag = findFlagAtVersion(tables, "cabpk", "--cluster-concurrency", String(capi));
+    const flag = findFlagDefinitionForVersion(tables, "cabpk", "--cluster-concurrency", String(capi));
     expect(flag && isFlagDeprecated(flag, String(capi))).toBe(true);
   },
   G73: ({flag}, {valid, replacement}) => {
-    for (const provider of getProviderFacts("nutanix").versions) {
+    for (const provider of getProviderMetadata("nutanix").versions) {
       const use = {component: "capx", name: String(flag), value: "50", line: 0, isGuess: false} as const;
-      expect(isFlagSupported(tables, "capx", use.name, provider)).toBe(valid);
+      expect(isFlagSupportedInVersion(tables, "capx", use.name, provider)).toBe(valid);
       expect(validateFlagOccurrences([use], {...newest, provider}, tables)).toMatchObject([{replacement}]);
     }
   }

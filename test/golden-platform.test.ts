@@ -1,7 +1,7 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import type {Range} from "../src/lib/engine/estimates.js";
+import type {LowPlanHigh} from "../src/lib/engine/estimates.js";
 import {toConcreteNumber} from "../src/lib/engine/value.js";
 import {formatDetailedBomCsv} from "../src/lib/export/plan.js";
 import type {Explanation} from "../src/lib/model/explanation.js";
@@ -168,7 +168,8 @@ describe("platform sizing", () => {
   });
 
   test("fits the components of every platform on the planned nodes", () => {
-    const inOrder = ({low, plan, high}: Range) => 0 <= low && low <= plan && plan <= high && Number.isFinite(high);
+    const inOrder = ({low, plan, high}: LowPlanHigh) =>
+      0 <= low && low <= plan && plan <= high && Number.isFinite(high);
     fc.assert(
       fc.property(scenario, (input) => {
         const planned = planOf({...input, basis: "demand"});

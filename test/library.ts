@@ -5,7 +5,7 @@ import {loadCatalog} from "../src/lib/catalog/load.js";
 import {type PriceBook, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
-import {type HealthCheckData, loadHealthCheckTables} from "../src/lib/operations/health-check/tables.js";
+import {type HealthCheckDefinitions, loadHealthCheckTables} from "../src/lib/operations/health-check/tables.js";
 import {measuredTables, type Reference} from "./measurements/tables.js";
 
 /** The tables in data/, loaded once per test file. */
@@ -16,7 +16,7 @@ export const reference: Reference = {...library.reference, ...measuredTables};
 const verifyTables = loadHealthCheckTables(readDataFile, catalog);
 
 /** Returns the tables that the health check uses. */
-export const verify = (): HealthCheckData => verifyTables;
+export const verify = (): HealthCheckDefinitions => verifyTables;
 
 const books = new Map<PriceBookId, Promise<PriceBook>>();
 

@@ -2,13 +2,13 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {comparePlansOnAllMetrics} from "../src/lib/compare/compare.js";
-import {type Evaluated, evaluateAsNumbers} from "../src/lib/engine/value.js";
+import {evaluateAsNumbers, type WithPlainNumbers} from "../src/lib/engine/value.js";
 import {createChecklistValueResolver} from "../src/lib/operations/checklists/values.js";
 import {computeEtcdFlags} from "../src/lib/operations/config/control-plane.js";
 import {formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import {computeSizingAndCost, type SizingAndCost} from "../src/lib/risk/simulate.js";
-import {layoutIds, type ScenarioInput} from "../src/lib/scenario/fields.js";
+import {managementLayoutIds, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {completeScenario, scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {restartMinutesFormula} from "../src/lib/sizing/demand/controllers.js";
 import {findNumericTarget} from "../src/lib/sizing/demand/targets.js";
@@ -124,7 +124,11 @@ describe("plan()", () => {
  * Returns the values that must not fall as a fleet grows. Cost is omitted if a VM fits no host and is therefore
  * unpriced.
  */
-const monotonicValues = ({figures: {totals, management}, month = Number.NaN, incomplete}: Evaluated<SizingAndCost>) => [
+const monotonicValues = ({
+  figures: {totals, management},
+  month = Number.NaN,
+  incomplete
+}: WithPlainNumbers<SizingAndCost>) => [
   management.clusters,
   totals.vcpu.plan,
   totals.memoryGiB.plan,
@@ -150,7 +154,7 @@ describe("fleet growth", () => {
     const fleets = fc.record({
       book: fc.constantFrom(...books),
       crsPayloadKB: fc.constantFrom(0, 0, 500, 20_000),
-      layout: fc.constantFrom(...layoutIds),
+      layout: fc.constantFrom(...managementLayoutIds),
       regions: fc.constantFrom([{name: "a", share: 1}], threeRegions),
       density: fc.integer({min: 1, max: 40}),
       start: fc.integer({min: 1, max: 2_000}),

@@ -5,7 +5,7 @@ import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
-import {fields, type ScenarioInput} from "../src/lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../src/lib/scenario/fields.js";
 import {parseFieldText} from "../src/lib/scenario/parse.js";
 import {formatSnapshot, lines} from "./cluster-snapshot.js";
 import {fleetContextFor} from "./fleet-context.js";
@@ -18,11 +18,12 @@ const generateFiles = (input: ScenarioInput) =>
 describe("provider selection", () => {
   test("accepts common aliases for provider names", () => {
     const typed = {oci: "oci", Oracle: "oci", "Oracle Cloud": "oci", hcloud: "hetzner", PVE: "proxmox", other: "other"};
-    for (const [word, value] of Object.entries(typed)) expect(parseFieldText(fields.provider, word)).toEqual({value});
+    for (const [word, value] of Object.entries(typed))
+      expect(parseFieldText(scenarioFields.provider, word)).toEqual({value});
   });
 
   test('suggests "other" when a provider is not supported', () => {
-    expect(parseFieldText(fields.provider, "kubevirt")).toEqual({
+    expect(parseFieldText(scenarioFields.provider, "kubevirt")).toEqual({
       problem: expect.stringMatching(/hetzner, oci, in-memory \(or "other" if yours is not listed\), got "kubevirt"$/)
     });
   });

@@ -2,7 +2,13 @@ import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {cloudProviders} from "../src/lib/catalog/price-books.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {capiVersions, fieldKeys, fields, type Scenario, type ScenarioInput} from "../src/lib/scenario/fields.js";
+import {
+  capiVersions,
+  fieldKeys,
+  type Scenario,
+  type ScenarioInput,
+  scenarioFields
+} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
 import {usesOnlyVersion2Fields} from "../src/lib/scenario/legacy-defaults.js";
 import {parseSavedScenarioQuery, parseScenarioQuery} from "../src/lib/scenario/link.js";
@@ -60,7 +66,7 @@ describe("the current version, given data from released versions,", () => {
 
   test("considers a scenario to be from version 1 or 2 only if all its fields existed in version 2", () => {
     const {defaults} = writtenBy(2);
-    expect(fieldKeys.filter((key) => usesOnlyVersion2Fields({[key]: fields[key].default})).sort()).toEqual(
+    expect(fieldKeys.filter((key) => usesOnlyVersion2Fields({[key]: scenarioFields[key].default})).sort()).toEqual(
       Object.keys(defaults).sort()
     );
   });

@@ -3,9 +3,9 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {PriceBook} from "../src/lib/catalog/price-books.js";
-import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/cost/cost.js";
+import {lacksLicenseCosts, listCostNamesMissingFromTotals} from "../src/lib/cost/cost.js";
 import {parseCustomPriceBook} from "../src/lib/cost/custom-price-book.js";
-import type {RangeKey} from "../src/lib/engine/estimates.js";
+import type {LowPlanHighKey} from "../src/lib/engine/estimates.js";
 import {formatCostHeadline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {listNonHardwareCosts} from "../src/lib/plan/roll-up.js";
@@ -22,7 +22,7 @@ function priced(input: ScenarioInput, prices?: PriceBook) {
   const {cost} = planned;
   if (!cost) throw new Error("no cost");
   const lines = (id: RegExp) => cost.lines.filter((line) => id.test(line.id));
-  const usd = (id: RegExp, bound: RangeKey = "plan") => sum(lines(id), ({month}) => month[bound]);
+  const usd = (id: RegExp, bound: LowPlanHighKey = "plan") => sum(lines(id), ({month}) => month[bound]);
   const said = (code: string) => planned.notices.find((notice) => notice.code === code)?.message;
   return {planned, cost, lines, usd, said};
 }
@@ -92,7 +92,7 @@ describe("estimated cost, compared with publicly reported bills,", () => {
     // Two-thirds of the traffic crosses zones, at $0.01 per GiB at each end.
     const written = (((6e6 / 30) * 730 * 3_600 * 50 * 2) / 2 ** 30) * (2 / 3) * 0.02;
     expect(usd(/zone-write/)).toBeCloseTo(written, 1);
-    expect(listOmittedCostNames(cost)).toContain("Cross-zone log and trace traffic");
+    expect(listCostNamesMissingFromTotals(cost)).toContain("Cross-zone log and trace traffic");
   });
 
   test("is higher for a self-managed control plane than for EKS (2i2c-org/infrastructure#431)", () => {
@@ -192,7 +192,7 @@ describe("license pricing", () => {
   ])("reports licenses as excluded only if no price applies (user entered %s)", (_, input, isMissing, book) => {
     const {planned, cost} = priced({...vsphere, ...input}, book);
     const isInHeadline = formatCostHeadline(planned, catalog).includes("Licenses are not included");
-    expect([lacksLicenseCosts(cost), isInHeadline, listOmittedCostNames(cost).includes("Licenses")]).toEqual([
+    expect([lacksLicenseCosts(cost), isInHeadline, listCostNamesMissingFromTotals(cost).includes("Licenses")]).toEqual([
       isMissing,
       isMissing,
       isMissing

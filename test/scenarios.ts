@@ -2,15 +2,15 @@
 
 import fc from "fast-check";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
-import {commitmentTerms, platformIds, workerManagementKinds} from "../src/lib/catalog/vocabulary.js";
+import {commitmentTerms, platformIds, workerPoolTypes} from "../src/lib/catalog/vocabulary.js";
 import type {ClusterProfile, Environment, Region} from "../src/lib/scenario/field-kinds.js";
 import {
   capiVersions,
-  fields,
-  layoutIds,
+  managementLayoutIds,
   nkpEditionIds,
   providers,
   type ScenarioInput,
+  scenarioFields,
   sizingMethodIds
 } from "../src/lib/scenario/fields.js";
 import {logUniform} from "./distributions.js";
@@ -55,14 +55,14 @@ export const withServices: ScenarioInput = {
 export const fleet = fc
   .tuple(
     fc.oneof(
-      logUniform(fields.clusters.max),
+      logUniform(scenarioFields.clusters.max),
       fc.constantFrom(1, 20, 21, 100, 101, 166, 167, 500, 501, 600, 2_000, 2_001, 15_000, 50_000)
     ),
     fc.oneof(logUniform(500), fc.constantFrom(1, 20, 25))
   )
   .map(([clusters, density]) => ({
     clusters,
-    machines: Math.min(fields.machines.max, Math.max(clusters, clusters * density))
+    machines: Math.min(scenarioFields.machines.max, Math.max(clusters, clusters * density))
   }));
 
 /** Generates up to four cluster profiles that together make up a fleet. */
@@ -99,7 +99,7 @@ const details = fc.record(
     quota: fc.constantFrom({}, {"azure/family-vcpu": 350, "aws/vcpu": 5_000}),
     quotaEach: fc.constantFrom({}, {"aws/vpcs": 0, "gcp/networks": 1}),
     machineDeployments: fc.integer({min: 0, max: 50}),
-    workersIn: fc.constantFrom("machine-deployments", ...workerManagementKinds),
+    workersIn: fc.constantFrom("machine-deployments", ...workerPoolTypes),
     crsPayloadKB: fc.constantFrom(0, 95, 1_000),
     provider: fc.constantFrom(...providers),
     capiVersion: fc.constantFrom(...capiVersions),
@@ -131,7 +131,7 @@ export const plainScenario: fc.Arbitrary<ScenarioInput> = fc
   .tuple(
     fc.oneof({weight: 4, arbitrary: fleet}, {weight: 1, arbitrary: classes.map((list) => ({classes: list}))}),
     regions,
-    fc.constantFrom(...layoutIds),
+    fc.constantFrom(...managementLayoutIds),
     fc.oneof(fc.constant("auto" as const), fc.integer({min: 1, max: 200})),
     fc.constantFrom(...nkpEditionIds),
     fc.constantFrom(...sizingMethodIds),
@@ -183,9 +183,9 @@ export const decidedScenario: fc.Arbitrary<ScenarioInput> = plainScenario.chain(
         environments: generateEnvironments(input),
         customers: fc.constantFrom("none" as const, "none" as const, 2, 3),
         remoteManagement: fc.boolean(),
-        connection: fc.constantFrom(...fields.connection.options),
+        connection: fc.constantFrom(...scenarioFields.connection.options),
         outageMinutes: fc.constantFrom("none" as const, 0, 90, 1_440),
-        upgradeFirst: fc.constantFrom(...fields.upgradeFirst.options)
+        upgradeFirst: fc.constantFrom(...scenarioFields.upgradeFirst.options)
       },
       {requiredKeys: []}
     )

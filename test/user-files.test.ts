@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
 import {parseComparisonQuery} from "../src/lib/compare/link.js";
-import type {ConfigCheckResult} from "../src/lib/operations/config/check/check.js";
+import type {FlagValidationResult} from "../src/lib/operations/config/check/check.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {parseSavedScenarios, parseScenarioFile} from "../src/lib/scenario/file.js";
 import {parseSavedScenarioQuery} from "../src/lib/scenario/link.js";
@@ -34,7 +34,7 @@ describe("headroom config --check", () => {
     ["kustomization-target-in-braces.yaml", undefined, true, ["--nonsense unknown"]]
   ])("reports the flag problems in %s (version %s)", async (name, version, fails, expected) => {
     const {output, over} = await headroom(`config --check ${name} --format json`);
-    const {findings, checked, unknown, unlisted}: ConfigCheckResult = JSON.parse(output);
+    const {findings, checked, unknown, unlisted}: FlagValidationResult = JSON.parse(output);
     const found = findings.map(({name, problem}) => `${name} ${problem}`);
     expect(found.filter((finding) => expected.includes(finding) || !finding.endsWith("deprecated"))).toEqual(expected);
     expect([over !== "", unknown, unlisted]).toEqual([fails, [], 0]);

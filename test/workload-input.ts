@@ -1,14 +1,18 @@
 // Generates random workload cluster inputs for property tests.
 
 import fc from "fast-check";
-import {type WorkloadInput, workloadFieldKeys, workloadFields} from "../src/lib/workload/fields.js";
+import {
+  type PartialWorkloadClusterSettings,
+  workloadClusterFieldKeys,
+  workloadClusterFields
+} from "../src/lib/workload/fields.js";
 import {realInRange} from "./distributions.js";
 
 /** Generates values across the whole range of every field, including its limits. */
-export const workloadInput: fc.Arbitrary<WorkloadInput> = fc.record(
+export const workloadInput: fc.Arbitrary<PartialWorkloadClusterSettings> = fc.record(
   Object.fromEntries(
-    workloadFieldKeys.map((key) => {
-      const field = workloadFields[key];
+    workloadClusterFieldKeys.map((key) => {
+      const field = workloadClusterFields[key];
       if (field.type === "switch") return [key, fc.boolean()];
       const number = field.whole ? fc.integer({min: field.min, max: field.max}) : realInRange(field.min, field.max);
       const ends = fc.constantFrom(field.min, field.max);

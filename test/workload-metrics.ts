@@ -5,7 +5,7 @@ import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, parseAllDocuments} from "yaml";
 import {type LabWorkspace, reserveFreePort, startServer} from "../lab/processes.js";
-import {type FleetConfigContext, formatVariableReference} from "../src/lib/operations/config/context.js";
+import {type ConfigInputsWithAlerts, formatVariableReference} from "../src/lib/operations/config/context.js";
 import {
   generatePrometheusManifests,
   generateRemoteWriteFiles
@@ -34,7 +34,7 @@ export function createCertificateAuthority({folder}: LabWorkspace): (name: strin
  */
 export async function startMetrics(
   workspace: LabWorkspace,
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   certificate: (name: string) => string
 ): Promise<{url: string; door: string; data: string}> {
   const {folder} = workspace;

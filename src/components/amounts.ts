@@ -4,10 +4,10 @@ import {html} from "htl";
 import type {PriceBook} from "../lib/catalog/price-books.js";
 import type {PriceTableEntry} from "../lib/cost/custom-price-book.js";
 import {parseDistribution} from "../lib/risk/overrides.js";
-import type {NamedAmounts} from "../lib/scenario/field-kinds.js";
-import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
-import {getAmountBounds, validateFieldValue} from "../lib/scenario/parse.js";
-import {formatExact, roundToThreeDigits} from "../lib/text/format.js";
+import type {NumberMap} from "../lib/scenario/field-kinds.js";
+import {type ScenarioInput, scenarioFields} from "../lib/scenario/fields.js";
+import {getNumberMapEntryBounds, validateFieldValue} from "../lib/scenario/parse.js";
+import {formatUpToTenDecimals, roundToThreeDigits} from "../lib/text/format.js";
 import {parseLocalizedNumber} from "../lib/text/numbers.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {
@@ -43,14 +43,14 @@ export function createAmountOverrideInput(
   label: string,
   {unit, placeholder = "none", doubt}: AmountOptions
 ): HTMLElement {
-  const amounts: NamedAmounts = input[key] ?? {};
+  const amounts: NumberMap = input[key] ?? {};
   const message = html`<small class="message" role="alert"></small>`;
   const box = html<HTMLInputElement>`<input type="text" inputmode="decimal" autocomplete="off" aria-label=${label} placeholder=${placeholder} value=${amounts[id] ?? ""}>`;
 
   const applyAmount = (value: number | undefined) => {
     const {[id]: _, ...others} = amounts;
-    const next: NamedAmounts = value === undefined ? others : {...others, [id]: value};
-    const checked = validateFieldValue(fields[key], next);
+    const next: NumberMap = value === undefined ? others : {...others, [id]: value};
+    const checked = validateFieldValue(scenarioFields[key], next);
     if ("problem" in checked) report(`${label} ${checked.problem}.`);
     else changeScenario({[key]: Object.keys(next).length ? next : undefined});
   };
@@ -62,7 +62,7 @@ export function createAmountOverrideInput(
   box.addEventListener("change", () => {
     report();
     if (box.value.trim() === "") return applyAmount(undefined);
-    const {min, max, percent} = getAmountBounds(fields[key], id);
+    const {min, max, percent} = getNumberMapEntryBounds(scenarioFields[key], id);
     const parsed = parseLocalizedNumber(box.value, {min, max, percent, unit});
     if ("problem" in parsed) return report(`${label} ${parsed.problem}.`);
     const question = doubt?.(parsed.value);
@@ -125,8 +125,8 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
     changeScenario({ownBook: undefined}, `Removed ${ownBook}.`);
   };
 
-  const offerQuote = (name: string, quote: {lines: readonly string[]; prices: NamedAmounts}) => {
-    const priceLines = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatExact(amount)}`);
+  const offerQuote = (name: string, quote: {lines: readonly string[]; prices: NumberMap}) => {
+    const priceLines = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatUpToTenDecimals(amount)}`);
     const applyQuote = () =>
       changeScenario({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Using the server from ${name}.`);
     const button = html<HTMLElement>`<button type="button" onclick=${applyQuote}>Use this server</button>`;
@@ -141,10 +141,10 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
 
   const importFile = async (file: File) => {
     try {
-      const name = file.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
+      const name = file.name.replace(/\p{Cc}/gu, "").slice(0, scenarioFields.ownBook.most);
       const [
         {loadCustomPriceBook, findSuspiciousPrices},
-        {priceBookImportSpec},
+        {priceBookHeaderRules},
         {decodeTableFile},
         {parseVendorQuote},
         builtInBook
@@ -157,7 +157,7 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
       ]);
 
       // The file is either a vendor's server quote or a price book.
-      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), priceBookImportSpec);
+      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), priceBookHeaderRules);
       const quote = parseVendorQuote(text, builtInBook, await loadInventoryImportTables());
       if (quote) return offerQuote(name, quote);
 

@@ -1,10 +1,10 @@
 // The list of inputs and assumptions that ends the decision memo and every printout.
 
-import type {AssumptionGroup} from "../lib/compare/assumptions.js";
+import type {PrintableSettingGroup} from "../lib/compare/assumptions.js";
 import {el} from "./dom.js";
 
 /** Renders the "Inputs and assumptions" section, with one list per group. `notes` are added to its footnote. */
-export function renderAssumptionList(groups: readonly AssumptionGroup[], notes: readonly string[]): HTMLElement {
+export function renderAssumptionList(groups: readonly PrintableSettingGroup[], notes: readonly string[]): HTMLElement {
   const lists = groups.map(({name, assumptions}) => {
     const entries = assumptions.map(({label, value, isDefault}) =>
       el("div", isDefault ? "" : "changed", el("dt", "", label), el("dd", "", value))

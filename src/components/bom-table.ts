@@ -25,21 +25,21 @@ import {
   createSegmentedControl,
   type ElementChild,
   el,
-  type LiveSection,
-  markAsBackgroundResult
+  markAsBackgroundResult,
+  type UpdatablePageSection
 } from "./dom.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
-import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "./live-plan.js";
+import {type BackgroundCalculationResult, buildBomInCurrency, type RenderablePlan} from "./live-plan.js";
 import {patchChildren} from "./patch.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
 import {requestForecastForExport} from "./worker-queries.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
-export interface BomTableState {
-  readonly live: LivePlan;
-  readonly baseline: LivePlan;
-  readonly forecast?: BackgroundResult<OverviewForecast> | undefined;
-  readonly baselineForecast?: BackgroundResult<OverviewForecast> | undefined;
+export interface BomTablePlans {
+  readonly live: RenderablePlan;
+  readonly baseline: RenderablePlan;
+  readonly forecast?: BackgroundCalculationResult<OverviewForecast> | undefined;
+  readonly baselineForecast?: BackgroundCalculationResult<OverviewForecast> | undefined;
   /**
    * A note for the total row, such as "Reserve now". Set it if the table is not showing the hardware required today.
    */
@@ -50,29 +50,33 @@ export interface BomTableState {
  * Returns whether the first purchase might include hardware for growth, beyond what today's fleet requires. This is a
  * quick check; only the growth forecast gives the definite answer.
  */
-export function mayBuyHardwareForGrowth({plan}: LivePlan): boolean {
+export function mayBuyHardwareForGrowth({plan}: RenderablePlan): boolean {
   return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
 }
 
 /**
  * Builds the BOMs of the current plan (`bom`) and the baseline (`before`), including hardware bought early for growth.
  */
-export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineForecast}: BomTableState): {
+export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineForecast}: BomTablePlans): {
   bom: Bom;
   before: Bom;
 } {
-  const getAddedPurchase = (plan: LivePlan, from?: BackgroundResult<OverviewForecast>) =>
+  const getAddedPurchase = (plan: RenderablePlan, from?: BackgroundCalculationResult<OverviewForecast>) =>
     mayBuyHardwareForGrowth(plan) ? from?.value.addedPurchase : undefined;
-  const bom = buildLivePlanBom(live, live.currency, getAddedPurchase(live, forecast));
+  const bom = buildBomInCurrency(live, live.currency, getAddedPurchase(live, forecast));
   const isBaseline = baseline.input === live.input;
   return {
     bom,
-    before: isBaseline ? bom : buildLivePlanBom(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))
+    before: isBaseline ? bom : buildBomInCurrency(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))
   };
 }
 
 /** Creates a button that downloads the BOM as a CSV file. */
-export function createBomExportButton(live: LivePlan, text = "Export BOM (CSV)", className = "primary"): HTMLElement {
+export function createBomExportButton(
+  live: RenderablePlan,
+  text = "Export BOM (CSV)",
+  className = "primary"
+): HTMLElement {
   return createButton(text, () => downloadBomCsv(live), className);
 }
 
@@ -80,11 +84,11 @@ export function createBomExportButton(live: LivePlan, text = "Export BOM (CSV)",
  * Downloads the "Required today" BOM as CSV. If the first purchase might also include hardware for growth, it waits for
  * the growth forecast in order to list that cost.
  */
-export async function downloadBomCsv(live: LivePlan): Promise<void> {
+export async function downloadBomCsv(live: RenderablePlan): Promise<void> {
   const added = mayBuyHardwareForGrowth(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
   downloadFile(
     formatDownloadFileName("bom", live.plan.scenario, "csv"),
-    renderBomCsv(buildLivePlanBom(live, live.currency, added)),
+    renderBomCsv(buildBomInCurrency(live, live.currency, added)),
     "text/csv"
   );
 }
@@ -97,11 +101,11 @@ export const bomGroupingLabels: Readonly<Record<BomGrouping, string>> = {
 };
 
 /** Creates the Overview's BOM section, with its heading, grouping control and export button. */
-export function createBomSection(title: string, exportText: string): LiveSection<BomTableState> {
+export function createBomSection(title: string, exportText: string): UpdatablePageSection<BomTablePlans> {
   const element = el("div", "");
   let grouping: BomGrouping = "tier";
 
-  function show(view: BomTableState): void {
+  function show(view: BomTablePlans): void {
     const select = (next: BomGrouping) => {
       grouping = next;
       show(view);
@@ -159,7 +163,7 @@ const costColumns: readonly (NumberColumn & {readonly key: BomCostKey})[] = [
 const noTotals = sumBomLines([]);
 
 /** Renders the BOM as a table grouped by tier, region or line item, with totals and deltas from the baseline. */
-export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElement {
+export function renderBomTable(view: BomTablePlans, by: BomGrouping): HTMLElement {
   const {live, forecast} = view;
   const {bom, before} = buildCurrentAndBaselineBoms(view);
   const total = sumBomLines(bom.lines);
@@ -308,7 +312,7 @@ export const COST_ROUNDING_NOTE =
   "Costs are rounded so that the rows add up to the total. As a result, identical rows can differ slightly.";
 
 /** Renders the footnote below the BOM table. With `includeServers`, it first lists the servers required today. */
-export function renderBomFootnote({live: {plan, catalog}}: BomTableState, includeServers = true): HTMLElement {
+export function renderBomFootnote({live: {plan, catalog}}: BomTablePlans, includeServers = true): HTMLElement {
   const {bought, cost} = plan;
   const servers = bought && cost && describeServersToOrder(bought, cost, catalog);
   return el(

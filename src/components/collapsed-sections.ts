@@ -2,7 +2,7 @@
 
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {el, markAsBackgroundResult} from "./dom.js";
-import {type BackgroundResult, watchBackgroundResult} from "./live-plan.js";
+import {type BackgroundCalculationResult, watchBackgroundResult} from "./live-plan.js";
 import {isCurrentScenario} from "./scenario.js";
 
 /**
@@ -12,7 +12,7 @@ import {isCurrentScenario} from "./scenario.js";
 export function watchWhileSectionOpen<Value>(
   id: string,
   compute?: (input: ScenarioInput) => Promise<Value>
-): AsyncGenerator<BackgroundResult<Value | undefined> | undefined | Promise<never>> {
+): AsyncGenerator<BackgroundCalculationResult<Value | undefined> | undefined | Promise<never>> {
   return watchBackgroundResult(async (input) => {
     await whenOpen(document.getElementById(id) as HTMLDetailsElement);
     return isCurrentScenario(input) ? compute?.(input) : undefined;
@@ -25,9 +25,9 @@ function whenOpen(details: HTMLDetailsElement): Promise<unknown> {
 }
 
 /** Renders the result of a background calculation, dimmed if outdated. Shows "Calculating…" until the first result. */
-export function renderWhenReady<Value>(
-  result: BackgroundResult<Value> | undefined,
-  render: (result: BackgroundResult<Value>) => HTMLElement
+export function renderResultOrPlaceholder<Value>(
+  result: BackgroundCalculationResult<Value> | undefined,
+  render: (result: BackgroundCalculationResult<Value>) => HTMLElement
 ): HTMLElement {
   if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
   return markAsBackgroundResult(render(result), isCurrentScenario(result.input));

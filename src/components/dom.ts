@@ -5,7 +5,7 @@
 export type ElementChild = Node | string | false | undefined | readonly ElementChild[];
 
 /** A part of a page that stays in the document and is updated in place. */
-export interface LiveSection<State> {
+export interface UpdatablePageSection<State> {
   readonly element: HTMLElement;
   readonly show: (state: State) => void;
 }

@@ -1,13 +1,13 @@
 // Runs planner queries in a web worker. The first message that it receives holds the URLs of the data tables.
 
 import type {Catalog} from "../lib/catalog/tables.js";
-import type {PlannerQuery, PlannerQueryContext} from "../lib/queries/protocol.js";
+import type {PlannerQuery, PlannerQueryScenarioAndPrices} from "../lib/queries/protocol.js";
 import type {PlannerQueryService} from "../lib/queries/service.js";
 import type {WorkerReply} from "./worker-queue.js";
 
 type WorkerRequest =
   | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
-  | {readonly setting: PlannerQueryContext; readonly question: PlannerQuery};
+  | {readonly setting: PlannerQueryScenarioAndPrices; readonly question: PlannerQuery};
 
 let service: Promise<PlannerQueryService> | undefined;
 

@@ -6,10 +6,10 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import type {Explanation} from "../lib/model/explanation.js";
 import {explain} from "../lib/plan/explain.js";
 import type {Plan} from "../lib/plan/plan.js";
-import {fields, findFieldKey} from "../lib/scenario/fields.js";
+import {findFieldKey, scenarioFields} from "../lib/scenario/fields.js";
 import {extractPageParameters, formatScenarioQuery, withPageParameters} from "../lib/scenario/link.js";
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/text/currency.js";
-import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
+import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 
@@ -101,7 +101,7 @@ function render(): void {
     const currency = getDisplayCurrency(registered.plan.scenario);
     const inUsd = formatQuantity(explanation.value, explanation.unit);
     const converted = convertDollarAmountsInText(inUsd, currency);
-    const conversion = `Prices are in USD: ${inUsd} at ${formatExact(currency.rate)} ${currency.code} per USD.`;
+    const conversion = `Prices are in USD: ${inUsd} at ${formatUpToTenDecimals(currency.rate)} ${currency.code} per USD.`;
 
     title.textContent = `Why ${converted}?`;
     tree.replaceChildren(
@@ -175,7 +175,7 @@ const kindNames: Readonly<Record<string, string>> = {
 function renderOrigin({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
   if (field) {
     const key = findFieldKey(field);
-    return html`<span class="origin">Setting: ${key ? fields[key].label : field}</span>`;
+    return html`<span class="origin">Setting: ${key ? scenarioFields[key].label : field}</span>`;
   }
 
   const {kind, measuredRange, asOf, confidence, why} = facts;

@@ -2,7 +2,7 @@
 
 import {html} from "htl";
 import {formatForecastDate} from "../lib/growth/dates.js";
-import {formatHeadroomRow, type HeadroomRow} from "../lib/growth/headroom/table.js";
+import {formatHeadroomRow, type ResourceHeadroomRow} from "../lib/growth/headroom/table.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 
@@ -17,7 +17,7 @@ const METER_MAX = 1.7;
  * @param limits the plan's capacity limits; a row that matches one gets clickable numbers that show their formula
  */
 export function renderHeadroomTable(
-  rows: readonly HeadroomRow[],
+  rows: readonly ResourceHeadroomRow[],
   until?: string,
   limits: Plan["limits"] = []
 ): HTMLElement {

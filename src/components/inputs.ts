@@ -3,10 +3,10 @@
 import {
   type FieldDefinition,
   formatFieldLabelWithUnit,
-  getFieldElementId,
-  getFieldKeyword
+  getAutoOrNoneKeyword,
+  getFieldElementId
 } from "../lib/scenario/field-kinds.js";
-import {type FieldKey, fields} from "../lib/scenario/fields.js";
+import {type FieldKey, scenarioFields} from "../lib/scenario/fields.js";
 import {
   type FormOption,
   formatNumberCell,
@@ -21,19 +21,19 @@ import {upperFirst} from "../lib/text/format.js";
 import {type ElementChild, el} from "./dom.js";
 
 /** A labeled form control for one scenario setting. Its `show` method displays the setting's current value. */
-export interface FieldInput extends HTMLElement {
+export interface ScenarioFieldControl extends HTMLElement {
   show(context: SettingFormData): void;
 }
 
 /** A callback that applies changes to the scenario. It returns an error message, or "" on success. */
-export type ApplyChanges = (changes: ScenarioChanges) => string;
+export type ScenarioChangeHandler = (changes: ScenarioChanges) => string;
 
 /** The debounce delay: typed text is applied after this many milliseconds without a keystroke. */
 export const TYPING_PAUSE_MS = 500;
 
 /** Creates a checkbox, select or text box for a scenario field, depending on the field's type. */
-export function createFieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const field: FieldDefinition = fields[key];
+export function createScenarioFieldControl(key: FieldKey, apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const field: FieldDefinition = scenarioFields[key];
   if (field.type === "switch") return createCheckboxInput(key, apply);
 
   const isChoice = field.type === "choice" || key === "providerVersion" || (field.type === "number" && field.among);
@@ -67,7 +67,7 @@ export function setSelectOptions(list: HTMLSelectElement | HTMLDataListElement, 
 }
 
 /** The options and the selected value that a `<select>` currently shows. */
-export interface SelectState {
+export interface DropdownOptionsAndValue {
   readonly options: readonly FormOption[];
   readonly value: string;
   /** A note to show below the `<select>`. */
@@ -77,15 +77,18 @@ export interface SelectState {
 /**
  * Defines a `<select>`: its label, its options for a given scenario, and the scenario changes that each option makes.
  */
-export interface SelectDefinition {
+export interface ScenarioDropdownDefinition {
   readonly label: string;
   readonly help: string;
-  readonly state: (context: SettingFormData) => SelectState;
+  readonly state: (context: SettingFormData) => DropdownOptionsAndValue;
   readonly toChanges: (value: string, context: SettingFormData) => ScenarioChanges;
 }
 
 /** Creates a labeled `<select>` whose options can each set several scenario fields at once. */
-export function createSelectInput({label, help, state, toChanges}: SelectDefinition, apply: ApplyChanges): FieldInput {
+export function createSelectInput(
+  {label, help, state, toChanges}: ScenarioDropdownDefinition,
+  apply: ScenarioChangeHandler
+): ScenarioFieldControl {
   const select = el("select", "");
   const remark = el("small", "note");
   const message = createErrorMessageElement();
@@ -105,9 +108,9 @@ export function createSelectInput({label, help, state, toChanges}: SelectDefinit
   return Object.assign(renderLabeledField(label, help, select, remark, message), {show});
 }
 
-function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const field: FieldDefinition = fields[key];
-  const state = (context: SettingFormData): SelectState => {
+function createChoiceInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const field: FieldDefinition = scenarioFields[key];
+  const state = (context: SettingFormData): DropdownOptionsAndValue => {
     const value = context.input[key] ?? (field.default === "auto" ? "auto" : context.scenario[key]);
     return {options: listChoices(key, context), value: String(value)};
   };
@@ -119,9 +122,9 @@ function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
  * Lists a scenario field's dropdown options. If "Auto" is selected, its label includes the value chosen automatically.
  */
 function listChoices(key: FieldKey, {scenario, input}: SettingFormData): FormOption[] {
-  const field: FieldDefinition = fields[key];
+  const field: FieldDefinition = scenarioFields[key];
   if (field.type === "number") {
-    const auto: FormOption[] = getFieldKeyword(field) ? [["auto", "Auto"]] : [];
+    const auto: FormOption[] = getAutoOrNoneKeyword(field) ? [["auto", "Auto"]] : [];
     return [...auto, ...toFormOptions(field.among?.map(String) ?? [])];
   }
   if (field.type !== "choice") {
@@ -137,8 +140,8 @@ function listChoices(key: FieldKey, {scenario, input}: SettingFormData): FormOpt
   ]);
 }
 
-function createCheckboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const {label, help} = fields[key];
+function createCheckboxInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const {label, help} = scenarioFields[key];
   const checkbox = el("input", {type: "checkbox"});
   checkbox.addEventListener("change", () => apply({[key]: checkbox.checked}));
   const show = ({scenario}: SettingFormData) => {
@@ -147,8 +150,8 @@ function createCheckboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   return Object.assign(renderLabeledField(label, help, checkbox), {show});
 }
 
-function createTextInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const field: FieldDefinition = fields[key];
+function createTextInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const field: FieldDefinition = scenarioFields[key];
   const {control, message, write} = createValidatedTextBox(field, (value) => apply({[key]: value}));
   const show = ({scenario}: SettingFormData) => {
     const value = scenario[key];

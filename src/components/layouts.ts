@@ -2,14 +2,18 @@
 
 import {max} from "d3-array";
 import {formatTcoLabel} from "../lib/cost/cost.js";
-import type {FailureSummary, LayoutComparisonColumn, LayoutForecasts} from "../lib/queries/layout-forecast.js";
-import type {OverviewDetails} from "../lib/queries/overview.js";
-import {convertDollarAmountsInText, formatMoney} from "../lib/text/currency.js";
+import type {
+  BlastRadiusAndRecoveryTime,
+  ClusterLayoutComparison,
+  ClusterLayoutComparisonColumn
+} from "../lib/queries/layout-forecast.js";
+import type {OverviewSecondaryResults} from "../lib/queries/overview.js";
+import {convertDollarAmountsInText, formatUsdInCurrency} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {renderMoneyDelta} from "./delta.js";
 import {type ElementChild, el, markAsBackgroundResult} from "./dom.js";
-import type {BackgroundResult} from "./live-plan.js";
-import {renderMeter} from "./meter.js";
+import type {BackgroundCalculationResult} from "./live-plan.js";
+import {renderInlineStackedBar} from "./meter.js";
 import {createScenarioChangeButton} from "./scenario.js";
 import {makeFocusableWhenScrollable} from "./table.js";
 
@@ -19,18 +23,21 @@ const ICON_LIMITS = {regions: 4, clusters: 6};
 const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};
 
 /** Renders one table row per layout, with its TCO, its blast radius and a button that switches to it. */
-export function renderLayoutComparison({value: layouts, currency}: BackgroundResult<LayoutForecasts>): HTMLElement {
+export function renderLayoutComparison({
+  value: layouts,
+  currency
+}: BackgroundCalculationResult<ClusterLayoutComparison>): HTMLElement {
   const {columns, otherSizing, caption, faults, clusters, months} = layouts;
   const all = [...columns, otherSizing];
   const currentUsd = columns.find(({isCurrent}) => isCurrent)?.usd;
   const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
   const headings = [formatTcoLabel(months), "If a management cluster fails", "If a region fails"];
 
-  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutComparisonColumn): ElementChild => {
+  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: ClusterLayoutComparisonColumn): ElementChild => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
-    const monthly = monthlyUsd === undefined ? "" : `${formatMoney(monthlyUsd, currency)}/month`;
+    const monthly = monthlyUsd === undefined ? "" : `${formatUsdInCurrency(monthlyUsd, currency)}/month`;
     return [
-      el("b", "", usd === undefined ? "–" : formatMoney(usd, currency)),
+      el("b", "", usd === undefined ? "–" : formatUsdInCurrency(usd, currency)),
       " ",
       isCompared &&
         Object.assign(renderMoneyDelta(usd * currency.rate, currentUsd * currency.rate, currency), {
@@ -38,12 +45,14 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
         }),
       fault
         ? el("small", "warning", `Cannot be used: ${fault}`)
-        : renderMeter([{share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}]),
+        : renderInlineStackedBar([
+            {share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}
+          ]),
       el("small", "", [monthly, buy].filter(Boolean).join(" · "))
     ];
   };
 
-  const renderRow = (layout: LayoutComparisonColumn) => {
+  const renderRow = (layout: ClusterLayoutComparisonColumn) => {
     const cells = [
       renderCost(layout),
       renderBlastRadius(layout.clusterFailure, clusters),
@@ -89,7 +98,7 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
 export function createAddCanaryButton({
   value: {canary},
   currency
-}: BackgroundResult<OverviewDetails>): HTMLElement | string {
+}: BackgroundCalculationResult<OverviewSecondaryResults>): HTMLElement | string {
   if (!canary) return "";
   return markAsBackgroundResult(
     createScenarioChangeButton(
@@ -100,12 +109,15 @@ export function createAddCanaryButton({
   );
 }
 
-function renderBlastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, clusters: number): ElementChild {
+function renderBlastRadius(
+  {down, unmanaged, recoveryMinutes}: BlastRadiusAndRecoveryTime,
+  clusters: number
+): ElementChild {
   const counts = [down > 0 && `${formatNumber(down)} down`, unmanaged > 0 && `${formatNumber(unmanaged)} unmanaged`];
   const recovery = recoveryMinutes > 0 && ` · RTO about ${formatDuration(recoveryMinutes)}`;
   return [
     counts.filter(Boolean).join(", ") || "No impact",
-    renderMeter([
+    renderInlineStackedBar([
       {share: down / clusters, color: failureColors.down},
       {share: unmanaged / clusters, color: failureColors.unmanaged}
     ]),
@@ -113,7 +125,7 @@ function renderBlastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, c
   ];
 }
 
-function renderIcon({regions}: LayoutComparisonColumn): HTMLElement {
+function renderIcon({regions}: ClusterLayoutComparisonColumn): HTMLElement {
   const region = (count: number) =>
     el(
       "span",
@@ -123,7 +135,10 @@ function renderIcon({regions}: LayoutComparisonColumn): HTMLElement {
   return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, ICON_LIMITS.regions).map(region));
 }
 
-function renderSelection({isCurrent, name, changes}: LayoutComparisonColumn, isOtherSizing: boolean): HTMLElement {
+function renderSelection(
+  {isCurrent, name, changes}: ClusterLayoutComparisonColumn,
+  isOtherSizing: boolean
+): HTMLElement {
   if (isCurrent) return el("span", "tag", "This plan");
   const text = isOtherSizing ? "Show design" : "Use layout";
   return Object.assign(createScenarioChangeButton(text, changes, `Switched to: ${name}.`), {

@@ -3,15 +3,15 @@
 import * as Plot from "@observablehq/plot";
 import {html} from "htl";
 import {formatLimitSubject} from "../lib/catalog/vocabulary.js";
-import type {PlanLimit} from "../lib/sizing/base/limits.js";
+import type {EvaluatedCapacityLimit} from "../lib/sizing/base/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "./chart.js";
 
 /** Formats a capacity limit's chart label, adding in parentheses the component that the limit applies to, if any. */
-export const formatLimitChartLabel = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>
+export const formatLimitChartLabel = ({label, of}: Pick<EvaluatedCapacityLimit, "label" | "of">): string =>
   of ? `${label} (${formatLimitSubject(of)})` : label;
 
-type LimitBar = Pick<PlanLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
+type LimitBar = Pick<EvaluatedCapacityLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
 
 /** The highest utilization on the axis (120%). Without this cap, one wide uncertainty range would shrink every bar. */
 const AXIS_MAX = 1.2;

@@ -4,11 +4,11 @@ import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {InventoryImportLookups} from "../lib/lists/list.js";
 import type {ImportableFieldKey} from "../lib/lists/lists.js";
-import {fields} from "../lib/scenario/fields.js";
+import {scenarioFields} from "../lib/scenario/fields.js";
 import {upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {createFilePickerButton, readUploadedBytes, TABLE_IMPORT_FILE_TYPES} from "./files.js";
-import type {ApplyChanges, FieldInput} from "./inputs.js";
+import type {ScenarioChangeHandler, ScenarioFieldControl} from "./inputs.js";
 
 /** Loads the column headings, patterns and messages that are needed to import inventory files. */
 export const loadInventoryImportTables = (): Promise<InventoryImportLookups> =>
@@ -21,9 +21,9 @@ export const loadInventoryImportTables = (): Promise<InventoryImportLookups> =>
 export function addFileImportButton(
   key: ImportableFieldKey,
   text: string,
-  input: FieldInput,
-  apply: ApplyChanges
-): FieldInput {
+  input: ScenarioFieldControl,
+  apply: ScenarioChangeHandler
+): ScenarioFieldControl {
   const message = html`<div role="alert"></div>`;
   let lastValue = "";
 
@@ -50,13 +50,18 @@ export function addFileImportButton(
     }
   };
 
-  const show: FieldInput["show"] = (context) => {
+  const show: ScenarioFieldControl["show"] = (context) => {
     const {scenario} = context;
     if (JSON.stringify(scenario[key]) !== lastValue) message.replaceChildren();
     lastValue = JSON.stringify(scenario[key]);
     input.show(context);
   };
 
-  const importButton = createFilePickerButton(text, `${fields[key].label} file`, importFile, TABLE_IMPORT_FILE_TYPES);
+  const importButton = createFilePickerButton(
+    text,
+    `${scenarioFields[key].label} file`,
+    importFile,
+    TABLE_IMPORT_FILE_TYPES
+  );
   return Object.assign(html`<div class="listed">${input}${importButton}${message}</div>`, {show});
 }

@@ -11,7 +11,7 @@ import {loadCatalogWithPrices} from "./prices.js";
 import {observeScenario} from "./scenario.js";
 
 /** A computed plan, with the scenario input, catalog and display currency that a page needs to render it. */
-export interface LivePlan {
+export interface RenderablePlan {
   readonly input: ScenarioInput;
   readonly plan: Plan;
   /** The model's data tables, including the scenario's price book. */
@@ -20,7 +20,7 @@ export interface LivePlan {
 }
 
 /** Loads the scenario's price book and computes its plan. Results are memoized. */
-export const computeLivePlan = memoize(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
+export const computeRenderablePlan = memoize(async (tables: Catalog, input: ScenarioInput): Promise<RenderablePlan> => {
   const catalog = await loadCatalogWithPrices(tables, input);
   return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
 });
@@ -28,16 +28,16 @@ export const computeLivePlan = memoize(async (tables: Catalog, input: ScenarioIn
 /**
  * Builds a plan's BOM in the given currency. For a baseline, pass the current plan's currency so that amounts compare.
  */
-export const buildLivePlanBom = memoize(
-  (live: LivePlan, currency: Currency, addedPurchase?: UpfrontGrowthPurchase): Bom =>
+export const buildBomInCurrency = memoize(
+  (live: RenderablePlan, currency: Currency, addedPurchase?: UpfrontGrowthPurchase): Bom =>
     buildBom(live.plan, {currency, addedPurchase}),
   (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]
 );
 
 /** Yields the baseline's plan at once, and again whenever the baseline changes. */
-export function watchBaselinePlan(): AsyncGenerator<Promise<LivePlan>> {
+export function watchBaselinePlan(): AsyncGenerator<Promise<RenderablePlan>> {
   return observeScenario((store, notify) => {
-    const update = () => notify(computeLivePlan(store.catalog, store.baseline));
+    const update = () => notify(computeRenderablePlan(store.catalog, store.baseline));
     store.on("baseline", update);
     update();
   });
@@ -47,7 +47,7 @@ export function watchBaselinePlan(): AsyncGenerator<Promise<LivePlan>> {
  * The result of a slow calculation, such as a growth forecast, with the plan that it was computed for. The result is
  * outdated if `input` is no longer the page's current scenario.
  */
-export interface BackgroundResult<Value> extends LivePlan {
+export interface BackgroundCalculationResult<Value> extends RenderablePlan {
   readonly value: Value;
 }
 
@@ -59,12 +59,12 @@ export interface BackgroundResult<Value> extends LivePlan {
 export function watchBackgroundResult<Value>(
   compute: (input: ScenarioInput) => Promise<Value>,
   source: "value" | "baseline" = "value"
-): AsyncGenerator<BackgroundResult<Value> | undefined | Promise<never>> {
+): AsyncGenerator<BackgroundCalculationResult<Value> | undefined | Promise<never>> {
   return observeScenario((store, notify) => {
     const update = async () => {
       const input = store[source];
       try {
-        const [value, live] = await Promise.all([compute(input), computeLivePlan(store.catalog, input)]);
+        const [value, live] = await Promise.all([compute(input), computeRenderablePlan(store.catalog, input)]);
         if (input === store[source]) notify({...live, value});
       } catch (error) {
         if (input === store[source]) notify(Promise.reject(error));

@@ -2,14 +2,14 @@
 
 import {Generators} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {listAssumptions} from "../lib/compare/assumptions.js";
+import {listPrintableSettings} from "../lib/compare/assumptions.js";
 import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/scenario/link.js";
 import {initialExampleScenario} from "../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/scenario/scenario.js";
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, el, markBackgroundResultsStale} from "./dom.js";
-import {createInputBar} from "./scenario/bar.js";
+import {createScenarioInputBar} from "./scenario/bar.js";
 import {createBaselineChangesBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
@@ -49,7 +49,7 @@ export function createScenarioInput(
   const root = el(
     "section",
     {class: "scenario", "aria-label": "Scenario"},
-    createInputBar(store, drawer.edit, drawer.toggle),
+    createScenarioInputBar(store, drawer.edit, drawer.toggle),
     createBaselineChangesBar(store),
     linkProblems
   );
@@ -219,7 +219,11 @@ function createHeadingAnnouncer(): HTMLElement {
 function createPrintedInputs(store: ScenarioStore): HTMLElement {
   const element = el("div", "printed-inputs print-only");
   addEventListener("beforeprint", () => {
-    const assumptions = listAssumptions(completeScenario(store.value, store.catalog), store.catalog, getTodayIsoDate());
+    const assumptions = listPrintableSettings(
+      completeScenario(store.value, store.catalog),
+      store.catalog,
+      getTodayIsoDate()
+    );
     element.replaceChildren(renderAssumptionList(assumptions, [`Data version: ${store.catalog.version}.`]));
   });
   return element;

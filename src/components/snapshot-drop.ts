@@ -5,7 +5,7 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import {el} from "./dom.js";
 
 /** Listens for files dropped anywhere on the page, and returns the element in which the snapshot input then appears. */
-export function createSnapshotDropArea(catalog: Catalog): HTMLElement {
+export function createHealthCheckFileDropArea(catalog: Catalog): HTMLElement {
   const root = el("div", "");
 
   async function onDrop(event: DragEvent): Promise<void> {
@@ -15,7 +15,7 @@ export function createSnapshotDropArea(catalog: Catalog): HTMLElement {
     removeEventListener("drop", onDrop); // The snapshot input handles later drops.
 
     const tables = FileAttachment("../data/verify.json").json();
-    const {createSnapshotInput: ownCluster} = await import("./snapshot-input.js");
+    const {createHealthCheckFileInput: ownCluster} = await import("./snapshot-input.js");
     const box = ownCluster(await tables, catalog);
     root.append(box);
     box.read(files);

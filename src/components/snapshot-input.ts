@@ -5,13 +5,13 @@ import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {detectScenarioFromFiles} from "../lib/operations/detected-scenario.js";
 import {
-  detectMeasurementFileKind,
+  detectMeasurementFileFormat,
   type ParsedHealthCheckFiles,
   parseMeasurementFiles
 } from "../lib/operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
 import type {NamedTextFile} from "../lib/operations/health-check/snapshot-history.js";
-import type {HealthCheckData} from "../lib/operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioFile} from "../lib/scenario/file.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../lib/scenario/link.js";
@@ -47,7 +47,7 @@ const clusterSpecificResets = {
 };
 
 /** An Observable input whose value holds the parsed snapshots and measurements of a running management cluster. */
-export interface SnapshotInput extends HTMLElement {
+export interface HealthCheckFileInput extends HTMLElement {
   value: ParsedHealthCheckFiles;
   /** Adds files as if the user had chosen them. */
   readonly read: (files: ArrayLike<File> | Promise<File[]> | undefined | null) => Promise<void>;
@@ -58,7 +58,7 @@ export interface SnapshotInput extends HTMLElement {
  * them anywhere on the page, and the scenario is updated to match the measured cluster. If the URL has no scenario, it
  * is restored from the files loaded earlier in the same browser tab.
  */
-export function createSnapshotInput(tables: HealthCheckData, catalog: Catalog): SnapshotInput {
+export function createHealthCheckFileInput(tables: HealthCheckDefinitions, catalog: Catalog): HealthCheckFileInput {
   let files: readonly NamedTextFile[] = JSON.parse(readBrowserStorage(STORAGE_KEY, "sessionStorage") || "[]");
   const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
   const status = html`<p role="status"></p>`;
@@ -116,7 +116,7 @@ export function createSnapshotInput(tables: HealthCheckData, catalog: Catalog): 
       const isReplaced = (old: NamedTextFile) =>
         added.some((file) => file.name === old.name && readSnapshotTime(file) === readSnapshotTime(old));
       const retained = files.filter((old) => !isReplaced(old));
-      const isFirst = !files.length && added.some((file) => detectMeasurementFileKind(file) === "looks");
+      const isFirst = !files.length && added.some((file) => detectMeasurementFileFormat(file) === "looks");
       if (added.length) setFiles([...(isFirst ? exportLinkedPlan(catalog) : []), ...retained, ...added]);
     } catch (error) {
       status.textContent = `${getErrorMessage(error)}. Previously loaded files are still in use.`;

@@ -1,7 +1,7 @@
 // Renders accessible tables, and the clickable numbers that open an explanation.
 
 import {html} from "htl";
-import type {Range} from "../lib/engine/estimates.js";
+import type {LowPlanHigh} from "../lib/engine/estimates.js";
 import {type ColumnDefinitions, isRangeCell, keyColumnsByTitle, toPlannedCellValue} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 
@@ -29,7 +29,7 @@ export function renderExplainableNumber(
  * `path` is the dotted path to the range in the plan, such as "totals.vcpu".
  */
 export const renderExplainableRange = (
-  range: Range | undefined,
+  range: LowPlanHigh | undefined,
   path: string,
   format?: (value: number) => string
 ): HTMLElement | string => renderExplainableNumber(range?.plan, `${path}.plan`, format);

@@ -1,12 +1,12 @@
 // Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
 
 import {FileAttachment, Generators} from "observablehq:stdlib";
-import type {FleetSizeSliderKind} from "../lib/plan/design-zones.js";
+import type {FleetSizeSliderQuantity} from "../lib/plan/design-zones.js";
 import type {
   PlannerQuery,
-  PlannerQueryContext,
-  PlannerQueryKind,
-  PlannerQueryResults
+  PlannerQueryName,
+  PlannerQueryResults,
+  PlannerQueryScenarioAndPrices
 } from "../lib/queries/protocol.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
@@ -42,13 +42,13 @@ const simulator = createWorkerQueue();
  * The Web Worker queues that compute the scale map's plans in parallel. They are shared with the page's other queries,
  * because each new Web Worker would have to load and compile the model again.
  */
-export const scaleMapWorkers = [forecaster, comparer] as const;
+export const scaleMapWebWorkerQueues = [forecaster, comparer] as const;
 
 /**
  * Sends a query to a Web Worker and resolves to its result. A new query replaces a queued query with the same `channel`
  * name, and the replaced query's promise never settles.
  */
-export function queryWorker<S extends PlannerQueryKind>(
+export function sendWebWorkerQuery<S extends PlannerQueryName>(
   queue: WorkerQueue,
   channel: string,
   input: ScenarioInput,
@@ -62,43 +62,47 @@ export function queryWorker<S extends PlannerQueryKind>(
 
 /** Requests the current scenario's growth forecast from a Web Worker. */
 export const requestForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  queryWorker(forecaster, "forecast", input, {about: "forecast", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "forecast", input, {about: "forecast", today: getTodayIsoDate()});
 
 /**
  * Requests the baseline's growth forecast from a Web Worker, without canceling a pending request for the current plan.
  */
 export const requestBaselineForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  queryWorker(forecaster, "baseline", input, {about: "forecast", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "baseline", input, {about: "forecast", today: getTodayIsoDate()});
 
 /** Requests a growth forecast for a file export, without canceling a pending request for the forecast on screen. */
 export const requestForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  queryWorker(forecaster, "export", input, {about: "forecast", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "export", input, {about: "forecast", today: getTodayIsoDate()});
 
 /**
  * Requests the Overview's secondary data, such as risks and optional BOM tier prices. It queues the growth forecast
  * first, so that the key numbers and the chart are not delayed.
  */
-export async function requestOverviewDetails(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
+export async function requestOverviewSecondaryResults(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
   const forecast = requestForecast(input);
-  const details = queryWorker(forecaster, "overview", input, {about: "overview", today: getTodayIsoDate()});
+  const details = sendWebWorkerQuery(forecaster, "overview", input, {about: "overview", today: getTodayIsoDate()});
   return (await Promise.all([details, forecast]))[0];
 }
 
 /** Requests the scenario's payments over the planning horizon from a Web Worker. */
-export const requestPayments = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
-  queryWorker(forecaster, "money", input, {about: "money", today: getTodayIsoDate()});
+export const requestPaymentForecast = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
+  sendWebWorkerQuery(forecaster, "money", input, {about: "money", today: getTodayIsoDate()});
 
 /** Requests the cost and blast radius of each regional layout from a Web Worker. */
 export const requestLayoutComparison = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
-  queryWorker(comparer, "layouts", input, {about: "layouts", today: getTodayIsoDate()});
+  sendWebWorkerQuery(comparer, "layouts", input, {about: "layouts", today: getTodayIsoDate()});
 
 /** Requests the intervals of a slider's range within which the number of management clusters stays the same. */
-export const requestSliderZones = (
+export const requestManagementClusterCountRanges = (
   input: ScenarioInput,
-  kind: FleetSizeSliderKind,
+  kind: FleetSizeSliderQuantity,
   range: SliderRange
 ): Promise<PlannerQueryResults["zones"]> =>
-  queryWorker(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
+  sendWebWorkerQuery(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {
+    about: "zones",
+    kind,
+    range
+  });
 
 /**
  * Requests the P90 budget: the TCO in USD that 90% of simulations stay below. It uses the uncertainty ranges in the
@@ -109,17 +113,23 @@ export async function requestP90Budget(input: ScenarioInput): Promise<PlannerQue
   const uncertainty = readUncertaintyParameters();
 
   // The forecast worker usually has this forecast already, so the simulator need not repeat it.
-  const {money} = await queryWorker(forecaster, "budget-money", input, {about: "money", today});
-  return queryWorker(simulator, "budget", input, {about: "budget", today, money}, uncertainty);
+  const {money} = await sendWebWorkerQuery(forecaster, "budget-money", input, {about: "money", today});
+  return sendWebWorkerQuery(simulator, "budget", input, {about: "budget", today, money}, uncertainty);
 }
 
 /** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
 export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
-  queryWorker(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
+  sendWebWorkerQuery(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
 
 /** Requests a simulation of the fleet's growth, using the uncertainty ranges in the page's URL. */
 export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
-  queryWorker(simulator, "growth", input, {about: "growth", today: getTodayIsoDate()}, readUncertaintyParameters());
+  sendWebWorkerQuery(
+    simulator,
+    "growth",
+    input,
+    {about: "growth", today: getTodayIsoDate()},
+    readUncertaintyParameters()
+  );
 
 function readUncertaintyParameters(): string {
   const parameters = location.search.slice(1).split("&");
@@ -131,7 +141,7 @@ const SIMULATION_DELAY_MS = 200;
 /**
  * Yields `undefined` immediately, and then a Monte Carlo query's result. The query starts after a short debounce delay.
  */
-export function watchSimulation<S extends PlannerQueryKind>(
+export function watchMonteCarloQuery<S extends PlannerQueryName>(
   input: ScenarioInput,
   question: PlannerQuery & {readonly about: S},
   uncertainty = ""
@@ -139,14 +149,14 @@ export function watchSimulation<S extends PlannerQueryKind>(
   return Generators.observe((notify) => {
     notify(undefined);
     const timer = setTimeout(
-      async () => notify(await queryWorker<S>(simulator, question.about, input, question, uncertainty)),
+      async () => notify(await sendWebWorkerQuery<S>(simulator, question.about, input, question, uncertainty)),
       SIMULATION_DELAY_MS
     );
     return () => clearTimeout(timer);
   });
 }
 
-function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryContext {
+function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryScenarioAndPrices {
   const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
   const customBook = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
   return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};

@@ -38,7 +38,7 @@ const rowSchema = z.strictObject({
  * A row of the Scale map page's table: the management plane hardware and cost for the example fleet of one scale tier
  * (Small to Extreme), sized either from calculated load or by the NKP scaling guide.
  */
-export type ScaleTierRow = z.infer<typeof rowSchema>;
+export type ScaleTierCostRow = z.infer<typeof rowSchema>;
 
 type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", number>;
 
@@ -49,7 +49,7 @@ type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", n
  * @param catalog The tables with the on-premises price book.
  * @throws ZodError if a value is missing or implausible, which fails the build.
  */
-export function buildScaleTierTable(catalog: Catalog): ScaleTierRow[] {
+export function buildScaleTierTable(catalog: Catalog): ScaleTierCostRow[] {
   const plans = scaleTierPresets.flatMap(({id, input}) =>
     methods.map((method) => ({tier: id, method, planned: plan({...input, basis: method}, catalog)}))
   );
@@ -74,7 +74,7 @@ export function buildScaleTierTable(catalog: Catalog): ScaleTierRow[] {
   return z.array(rowSchema).length(plans.length).parse(designs.join(hardware).objects());
 }
 
-function summarizeDesign(planned: Plan, catalog: Catalog): Partial<Record<keyof ScaleTierRow, unknown>> {
+function summarizeDesign(planned: Plan, catalog: Catalog): Partial<Record<keyof ScaleTierCostRow, unknown>> {
   const {management, targets, cost} = planned;
   return {
     managementClusters: management.clusters,

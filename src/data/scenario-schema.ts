@@ -1,8 +1,8 @@
 // Builds the Zod schema and the published JSON Schema of a scenario file from the table of settings.
 
 import {z} from "zod";
-import {type FieldDefinition, getFieldKeyword} from "../lib/scenario/field-kinds.js";
-import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../lib/scenario/fields.js";
+import {type FieldDefinition, getAutoOrNoneKeyword} from "../lib/scenario/field-kinds.js";
+import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../lib/scenario/fields.js";
 import {scenarioSchemaId} from "../lib/scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION} from "../lib/scenario/legacy-defaults.js";
 import {
@@ -61,13 +61,13 @@ const environmentSchema = z.strictObject({
 
 const milestoneSchema = z.strictObject({
   date: z.string().describe("A date such as 2027-01-31. It must be later than the previous milestone"),
-  clusters: z.int().min(1).max(fields.clusters.max),
-  machines: z.int().min(1).max(fields.machines.max).optional()
+  clusters: z.int().min(1).max(scenarioFields.clusters.max),
+  machines: z.int().min(1).max(scenarioFields.machines.max).optional()
 });
 
 /** Returns the Zod schema of one setting, which checks its JSON type and then applies Headroom's own validation. */
 function fieldSchema(key: FieldKey): z.ZodType {
-  const field: FieldDefinition = fields[key];
+  const field: FieldDefinition = scenarioFields[key];
   return buildTypeSchema(field)
     .superRefine((value, context) => {
       const checked = validateFieldValue(field, value);
@@ -101,7 +101,7 @@ function buildTypeSchema(field: FieldDefinition): z.ZodType {
       return z.array(regionSchema, {error}).min(1).max(field.most);
     case "number": {
       const number = (field.whole ? z.int({error}) : z.number({error})).min(field.min, {error}).max(field.max, {error});
-      const specialValue = getFieldKeyword(field);
+      const specialValue = getAutoOrNoneKeyword(field);
       if (field.among) return z.literal([...(specialValue ? [specialValue] : []), ...field.among], {error});
       return specialValue ? z.union([z.literal(specialValue), number], {error}) : number;
     }
@@ -121,7 +121,7 @@ export const scenarioFileSchema = z
       .max(CURRENT_DEFAULTS_VERSION)
       .describe("Version of the defaults that apply to omitted fields"),
     ...fieldSchemas,
-    regions: z.array(inputRegionSchema).min(1).max(fields.regions.most)
+    regions: z.array(inputRegionSchema).min(1).max(scenarioFields.regions.most)
   })
   .partial()
   .superRefine((input, context) => {

@@ -5,11 +5,11 @@ import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
 import {resolveMovedSection} from "../components/redirects.js";
 import {sitePages} from "../components/site-pages.js";
-import type {CatalogBundle} from "../lib/catalog/load.js";
+import type {CatalogWithSupportingTables} from "../lib/catalog/load.js";
 import {demandMetrics} from "../lib/catalog/vocabulary.js";
 import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/optional-files.js";
-import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
-import {formatExact, formatQuantity} from "../lib/text/format.js";
+import {type FieldKey, fieldKeys, scenarioFields} from "../lib/scenario/fields.js";
+import {formatQuantity, formatUpToTenDecimals} from "../lib/text/format.js";
 import type {SearchDocument, SearchVocabulary} from "../lib/text/search.js";
 import {readDataFile} from "./read-data.js";
 
@@ -33,7 +33,7 @@ export type SearchIndex = SearchVocabulary & {readonly entries: readonly SearchE
 const weights = {section: 2, fault: 1.3, setting: 1, row: 0.7, constant: 0.35};
 
 /** Builds the site's search index from the sections of each page's Markdown, the settings, and the table rows. */
-export function buildSearchIndex(library: CatalogBundle): SearchIndex {
+export function buildSearchIndex(library: CatalogWithSupportingTables): SearchIndex {
   const {synonyms, ignored}: {synonyms: string[]; ignored: string} = parse(readDataFile("search/words.yaml"));
   return {
     entries: [...buildSectionEntries(), ...fieldKeys.map(buildSettingEntry), ...buildRowEntries(library)],
@@ -94,14 +94,14 @@ function extractStaticText(markdown: string): string {
 }
 
 function buildSettingEntry(key: FieldKey): SearchEntry {
-  const field = fields[key];
+  const field = scenarioFields[key];
   const options =
     field.type === "choice" ? [...field.options, ...Object.values({...("words" in field && field.words)})] : [];
   const content = {title: field.label, note: field.help, text: options.join(" ")};
   return {...content, place: "Setting", address: "", field: key, weight: weights.setting};
 }
 
-function buildRowEntries({catalog, operations, reference}: CatalogBundle): SearchEntry[] {
+function buildRowEntries({catalog, operations, reference}: CatalogWithSupportingTables): SearchEntry[] {
   const row = (location: EntryLocation, title: string, note: string, text = "", weight = weights.row): SearchEntry => ({
     title,
     note,
@@ -142,7 +142,7 @@ function buildRowEntries({catalog, operations, reference}: CatalogBundle): Searc
       row(
         locateSection("measurements#sources", source),
         label,
-        `${formatQuantity(value, unit ?? "", formatExact)} (${kind})`,
+        `${formatQuantity(value, unit ?? "", formatUpToTenDecimals)} (${kind})`,
         id,
         weights.constant
       )

@@ -53,7 +53,7 @@ export async function downloadJson(url: URL, options: DownloadOptions): Promise<
  *
  * @throws Error with a one-line message that names the URL and the failure.
  */
-export async function downloadLines<T>(
+export async function downloadTextByLine<T>(
   url: URL,
   options: DownloadOptions,
   collect: (lines: AsyncIterable<string>) => Promise<T>

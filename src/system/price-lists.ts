@@ -5,10 +5,10 @@ import {csvParseRows} from "d3-dsv";
 import type {CloudWithPublicPriceList} from "../lib/catalog/price-books.js";
 import type {CommitmentTerm} from "../lib/catalog/vocabulary.js";
 import type {CloudListPrice, PriceListClient, PriceListRequest} from "../lib/cli/environment.js";
-import {downloadJson, downloadLines} from "./download.js";
+import {downloadJson, downloadTextByLine} from "./download.js";
 
 /** The client for each cloud's public pricing API. Each client expects the response format that its cloud documents. */
-export const priceListClients: Readonly<Record<CloudWithPublicPriceList, PriceListClient>> = {
+export const cloudPricingApiClients: Readonly<Record<CloudWithPublicPriceList, PriceListClient>> = {
   azure: {
     name: "Azure Retail Prices",
     address: "https://prices.azure.com/api/retail/prices",
@@ -117,7 +117,7 @@ const AWS_LINUX_MARKERS = ['"Compute Instance"', '"Linux"', '"Shared"', '"Used"'
 async function readAws({region, shapes, address, download}: PriceListRequest): Promise<CloudListPrice[]> {
   const url = new URL(`${address}/${region}/index.csv`);
   const wanted = new Set(shapes.map(({instance}) => instance));
-  return downloadLines(url, download, async (lines) => {
+  return downloadTextByLine(url, download, async (lines) => {
     const prices: CloudListPrice[] = [];
     let columns: string[] | undefined;
     let asOf = "";

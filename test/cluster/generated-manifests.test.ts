@@ -2,7 +2,7 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
 import type {Provider} from "../../src/lib/catalog/vocabulary.js";
-import type {ConfigVersions} from "../../src/lib/operations/config/context.js";
+import type {TargetComponentVersions} from "../../src/lib/operations/config/context.js";
 import {providers} from "../../src/lib/scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../src/lib/scenario/scenario.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
@@ -11,7 +11,7 @@ import {startControlPlane} from "./control-plane.js";
 import {type GeneratedObject, generatedObjects} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
 
-type Fleet = readonly [scenario: Parameters<typeof fleetContextFor>[0], versions?: Partial<ConfigVersions>];
+type Fleet = readonly [scenario: Parameters<typeof fleetContextFor>[0], versions?: Partial<TargetComponentVersions>];
 
 const older = {capi: "v1.10", kubernetes: "v1.33"} as const;
 /**

@@ -7,7 +7,7 @@ import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {createWorkloadClusters, installClusterClass, readFleetAvailability} from "../../lab/workload-clusters.js";
 import type {ClusterRemediation} from "../../src/lib/operations/cluster-assessment.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../src/lib/operations/health-check/snapshot.js";
-import {findLargestClusterDemand, plan} from "../../src/lib/plan/plan.js";
+import {findLargestManagementClusterDemand, plan} from "../../src/lib/plan/plan.js";
 import {headroom} from "../headroom.js";
 import {catalog, verify} from "../library.js";
 import {installRelease} from "./capi-releases.js";
@@ -103,7 +103,7 @@ describe("the health check on a real management cluster", () => {
 
   test.skipIf(inject("leftOut"))("a plan built from the cluster snapshot uses the measured API server memory", () => {
     const snapshot = parseClusterSnapshot(text);
-    const demand = findLargestClusterDemand(
+    const demand = findLargestManagementClusterDemand(
       plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog)
     );
     const memory = snapshot.answers.get("api-memory");

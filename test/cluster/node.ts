@@ -10,7 +10,7 @@ import type {LabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram, prepareGoModule} from "../../lab/go-programs.js";
 import {waitUntil} from "../../lab/processes.js";
 import {toMinorVersion} from "../../src/lib/catalog/versions.js";
-import {isFlagSupported} from "../../src/lib/operations/config/flags.js";
+import {isFlagSupportedInVersion} from "../../src/lib/operations/config/flags.js";
 import {tables} from "../config-context.js";
 import {capiProviders} from "./capi-releases.js";
 
@@ -136,7 +136,7 @@ function managerKubelet({kubernetes: {apiServer}, clusterApi}: LabManagementClus
       await stop();
       return start([...args, "--leader-elect=false", `--diagnostics-address=127.0.0.1:${ports.metrics}`]);
     }
-    const unknown = args.find((word) => !isFlagSupported(tables, name, word.replace(/=.*/, ""), version));
+    const unknown = args.find((word) => !isFlagSupportedInVersion(tables, name, word.replace(/=.*/, ""), version));
     if (unknown) throw new Error(`${name} ${version}: unknown flag: ${unknown}`);
   };
   return async () => {

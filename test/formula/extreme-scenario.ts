@@ -3,14 +3,14 @@
 import fc from "fast-check";
 import {costInputMinimums} from "../../src/lib/catalog/price-books.js";
 import type {FieldDefinition} from "../../src/lib/scenario/field-kinds.js";
-import {fields, type ScenarioInput} from "../../src/lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../src/lib/scenario/fields.js";
 import type {onprem} from "../price-books.js";
 import {scenario} from "../scenarios.js";
 
 /** Generates the minimum or maximum of each numeric field, except `machines`, which depends on the cluster count. */
 const extremes = fc.record(
   Object.fromEntries(
-    Object.entries<FieldDefinition>(fields).flatMap(([key, field]) =>
+    Object.entries<FieldDefinition>(scenarioFields).flatMap(([key, field]) =>
       field.type === "number" && !field.among && key !== "machines"
         ? [[key, fc.constantFrom(field.min, field.max)]]
         : []

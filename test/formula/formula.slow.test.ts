@@ -3,11 +3,11 @@ import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../../src/lib/catalog/price-books.js";
 import {quantityInPriceTierFormula} from "../../src/lib/cost/pricing.js";
 import type {Formula} from "../../src/lib/engine/formula.js";
-import {figure, fromScenario} from "../../src/lib/engine/value.js";
+import {citeScenarioField, figure} from "../../src/lib/engine/value.js";
 import {analyzeSingleFailure} from "../../src/lib/failure/failure.js";
 import {computeBlastRadii} from "../../src/lib/failure/losses.js";
 import {explainForecastValue, forecastGrowth} from "../../src/lib/growth/forecast.js";
-import {computeLayoutMetrics} from "../../src/lib/layout/layouts.js";
+import {computeLayoutBlastRadiusAndLatency} from "../../src/lib/layout/layouts.js";
 import {evaluateWithExplanations} from "../../src/lib/model/explanation.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {buildPlanValues, plan} from "../../src/lib/plan/plan.js";
@@ -91,14 +91,14 @@ describe("explanation formulas", () => {
     ]) {
       const planned = evaluateWithExplanations(() => buildPlanValues(input, catalog));
       check(evaluateWithExplanations(() => buildRolloutValues(planned, catalog)));
-      check(evaluateWithExplanations(() => computeLayoutMetrics(planned, catalog)));
+      check(evaluateWithExplanations(() => computeLayoutBlastRadiusAndLatency(planned, catalog)));
     }
     const regions = ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
     for (const layout of ["multi", "regional", "hierarchical"] as const) {
       const planned = evaluateWithExplanations(() =>
         buildPlanValues({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, catalogWithCoordinates)
       );
-      check(evaluateWithExplanations(() => computeLayoutMetrics(planned, catalogWithCoordinates)));
+      check(evaluateWithExplanations(() => computeLayoutBlastRadiusAndLatency(planned, catalogWithCoordinates)));
       for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, catalogWithCoordinates)))
         check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, catalogWithCoordinates)));
     }
@@ -141,7 +141,7 @@ describe("explanation formulas", () => {
     const findMismatches = (rule: Omit<Formula, "names">) => {
       const found = emptyFindings();
       const half = evaluateWithExplanations(() => {
-        const terms = [7, 2].map((value) => fromScenario("clusters", "Clusters", "", value));
+        const terms = [7, 2].map((value) => citeScenarioField("clusters", "Clusters", "", value));
         return figure("Half", "", {names: ["all", "two"], ...rule}, ...terms);
       });
       textChecker(found)(half);

@@ -6,7 +6,7 @@ import {formatPriceBook, parseCustomPriceBook} from "../../src/lib/cost/custom-p
 import {parseClusterList} from "../../src/lib/lists/clusters.js";
 import {parseHostList} from "../../src/lib/lists/hosts.js";
 import {parseVendorQuote} from "../../src/lib/lists/quote.js";
-import {checkConfigText} from "../../src/lib/operations/config/check/check.js";
+import {validateFlagsAndServiceAccounts} from "../../src/lib/operations/config/check/check.js";
 import {parseFioResults} from "../../src/lib/operations/health-check/fio.js";
 import {parseObjectLists, summarizeObjectLists} from "../../src/lib/operations/health-check/objects.js";
 import {parsePrometheusResults} from "../../src/lib/operations/health-check/prometheus.js";
@@ -14,7 +14,7 @@ import {plan} from "../../src/lib/plan/plan.js";
 import {parseGrowthFile, parseScenarioFile} from "../../src/lib/scenario/file.js";
 import {parseScenarioQuery} from "../../src/lib/scenario/link.js";
 import {parseMilestonesTable} from "../../src/lib/scenario/milestones-table.js";
-import {parseWorkloadParameters} from "../../src/lib/workload/fields.js";
+import {parseWorkloadClusterQuery} from "../../src/lib/workload/fields.js";
 import {newest, tables} from "../config-context.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {healthyResponses} from "../lib/operations/health-check/prometheus-responses.js";
@@ -42,7 +42,7 @@ export const readers: readonly Reader[] = [
     texts: links,
     read: (text) => [plan(parseScenarioQuery(text, catalog).input, catalog), parseComparisonQuery(text, catalog)]
   },
-  {name: "links of other pages", texts: links, read: (text) => parseWorkloadParameters(text)},
+  {name: "links of other pages", texts: links, read: (text) => parseWorkloadClusterQuery(text)},
   {
     name: "scenario files",
     texts: [
@@ -90,6 +90,6 @@ export const readers: readonly Reader[] = [
   {
     name: "manifests",
     texts: readdirSync(manifests).map((file) => readFileSync(`${manifests}/${file}`, "utf8")),
-    read: (text) => checkConfigText(text, newest, tables)
+    read: (text) => validateFlagsAndServiceAccounts(text, newest, tables)
   }
 ];

@@ -10,7 +10,7 @@ import {
   sumOfProductsFormula,
   variadicProductFormula
 } from "../../src/lib/engine/common-formulas.js";
-import {buildEstimate, type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
+import {buildEstimate, createZeroWidthEstimate, type Estimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {cpuBoundCreationMinutesFormula, workersAboveContentionLimitFormula} from "../../src/lib/rollout/creation.js";
 import {restartApiCallsFormula} from "../../src/lib/sizing/demand/controllers.js";
@@ -152,7 +152,9 @@ function controllerPredictions(manager: "core" | "kcp" | "cabpk"): Record<string
     [`${manager} memory`]: fromDemand((demand) => of(demand).restMemoryGiB, inMB),
     [`${manager} peak-memory`]: fromDemand((demand) => of(demand).memoryGiB, inMB),
     [`${manager} cpu`]: cpuToCreate(manager, manager),
-    [`${manager} duration`]: fromDemand((demand) => of(demand).restartMinutes ?? fixedEstimate(0), {times: 60}),
+    [`${manager} duration`]: fromDemand((demand) => of(demand).restartMinutes ?? createZeroWidthEstimate(0), {
+      times: 60
+    }),
     [`${manager} requests`]: {predicted: calls}
   };
 }
@@ -255,7 +257,7 @@ function catalogForRun(run: CapiRunRow, catalog: Catalog, reference: Reference):
   };
   const constants = catalog.constants.map((row) => {
     const value = own[row.id];
-    if (value !== undefined) return {...row, ...fixedEstimate(value)};
+    if (value !== undefined) return {...row, ...createZeroWidthEstimate(value)};
     const isWrites = row.id === "writes-per-cluster" || row.id === "writes-per-machine";
     return isWrites ? {...row, ...buildEstimate((level) => share * row[level])} : row;
   });

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {modelTables, referenceTables} from "../../src/lib/catalog/tables.js";
+import {referenceTableDefinitions, sizingTableDefinitions} from "../../src/lib/catalog/tables.js";
 import {formatPredictionError, summarizePredictionAccuracy} from "../../src/lib/compare/evidence.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {plan} from "../../src/lib/plan/plan.js";
@@ -138,7 +138,7 @@ describe("the model, compared with benchmarks,", () => {
   });
 
   /** The rows of every table in measurements/, as table and ID. */
-  const measured = Object.entries({...modelTables, ...referenceTables})
+  const measured = Object.entries({...sizingTableDefinitions, ...referenceTableDefinitions})
     .filter(([, {file}]) => file.startsWith("measurements/"))
     .flatMap(([table]) =>
       ({...catalog, ...reference})[table as keyof typeof reference].map(({id}) => [table, id] as const)

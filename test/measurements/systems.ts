@@ -2,13 +2,13 @@
 
 import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {ControllerManagerId, OperatorId} from "../../src/lib/catalog/vocabulary.js";
+import type {AuxiliaryControllerId, ControllerManagerId} from "../../src/lib/catalog/vocabulary.js";
 import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
-import {type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
+import {createZeroWidthEstimate, type Estimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {parseScenarioQuery} from "../../src/lib/scenario/link.js";
-import {getLimitRow} from "../../src/lib/sizing/base/context.js";
+import {getCapacityLimitRow} from "../../src/lib/sizing/base/context.js";
 import {
   etcdMemoryFormula,
   type ManagementClusterDemand,
@@ -89,7 +89,7 @@ function memoryBySeries(program: string, series: number, churn: number, catalog:
 
 /** Compares the model's write limit with etcd's published benchmark. */
 export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Measured[] {
-  const limit = getLimitRow("etcd-writes", catalog);
+  const limit = getCapacityLimitRow("etcd-writes", catalog);
   const limitSource = requireDefined(
     catalog.sources.find(({id}) => id === limit.source),
     limit.source
@@ -100,7 +100,7 @@ export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Me
     figure: "etcd-benchmarks/writes",
     at: "1,000 clients",
     measured: value,
-    predicted: fixedEstimate(limit.value),
+    predicted: createZeroWidthEstimate(limit.value),
     rows: [`etcdBenchmarks/${id}`],
     source,
     section,
@@ -144,9 +144,9 @@ export function acm(catalog: Catalog, {acmHub}: Reference): Measured[] {
     ...compareRows(["acmHub", "acm-hub"], acmHub, at, {
       "observability-memory": ({obsMemoryGB, timeSeries}) => [
         obsMemoryGB,
-        fixedEstimate(observabilityMemoryGB(timeSeries, catalog.acmObservability))
+        createZeroWidthEstimate(observabilityMemoryGB(timeSeries, catalog.acmObservability))
       ],
-      series: ({timeSeries, clusters}) => [timeSeries, fixedEstimate(clusters * perCluster)]
+      series: ({timeSeries, clusters}) => [timeSeries, createZeroWidthEstimate(clusters * perCluster)]
     })
   ];
 }
@@ -167,7 +167,7 @@ const coefficient = (id: string, rows: Catalog["acmObservability"]) =>
     id
   ).value;
 
-const findOperator = ({operators}: ManagementClusterDemand, operator: OperatorId) =>
+const findOperator = ({operators}: ManagementClusterDemand, operator: AuxiliaryControllerId) =>
   requireDefined(
     operators.find(({id}) => id === operator),
     operator
@@ -211,7 +211,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
     const {restMemoryGiB, cores} = findController(demand, id);
     return [figure(`${name}-memory`, component, restMemoryGiB), figure(`${name}-cpu`, component, cores)];
   };
-  const operator = (id: OperatorId, component: string) => {
+  const operator = (id: AuxiliaryControllerId, component: string) => {
     const {memoryGiB, cores} = findOperator(demand, id);
     return [figure(`${id}-memory`, component, memoryGiB), figure(`${id}-cpu`, component, cores)];
   };
@@ -254,7 +254,7 @@ function predictReport(
 ): Estimate {
   const bySeries = (program: string) => memoryBySeries(program, series ?? 0, seriesChurn ?? 1, catalog);
   const planned = () => plan(parseScenarioQuery(scenario, catalog).input, catalog);
-  const operator = (id: OperatorId) => findOperator(demandIn(planned()), id);
+  const operator = (id: AuxiliaryControllerId) => findOperator(demandIn(planned()), id);
   switch (figure) {
     case "prometheus-memory":
       return bySeries("prometheus");

@@ -22,7 +22,7 @@ import {
   textCellSchema,
   yesNoCellSchema
 } from "../../src/lib/catalog/read-table.js";
-import {referenceTables, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";
+import {referenceTableDefinitions, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";
 
 /** One component of a Loki installation, sized for an ingest range that excludes its upper bound. */
 const lokiSizeRow = createRowWithNoteSchema({
@@ -183,7 +183,7 @@ const scaleSetupRow = createRowWithNoteSchema({
 });
 
 function loadTable<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
-  const {file} = referenceTables[name];
+  const {file} = referenceTableDefinitions[name];
   return parseDataTable(file, readDataFile(file), row);
 }
 

@@ -1,13 +1,13 @@
 // Defines the results of the independent cost calculation.
 
-import type {CostKind} from "../../src/lib/cost/pricing.js";
+import type {CostCategory} from "../../src/lib/cost/pricing.js";
 import type {Bounds} from "./tables.js";
 
 /** One charge, in whole cents. */
 export interface Entry {
   /** The BOM line that the charge belongs to, or null if there is none. */
   readonly lineId: string | null;
-  readonly kind: CostKind;
+  readonly kind: CostCategory;
   readonly region: string;
   readonly cents: Bounds<number>;
   readonly upfront?: Bounds<number>;

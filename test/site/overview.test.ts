@@ -26,7 +26,9 @@ describe("the Overview page", () => {
     expect(await textOf(page, "#steps desc")).toMatch(
       new RegExp(`capacity of ${capacity} clusters in ${date}: .*memory`)
     );
-    expect(await textOf(page, ".do li:has-text('1 more host')")).toMatch(new RegExp(`${date}.*${capacity} workload clusters`));
+    expect(await textOf(page, ".do li:has-text('1 more host')")).toMatch(
+      new RegExp(`${date}.*${capacity} workload clusters`)
+    );
     expect(await textOf(page, ".utilization tbody tr")).toMatch(new RegExp(`of 256 GiB.*${capacity} clusters${date}`));
     expect(problems).toEqual([]);
   });

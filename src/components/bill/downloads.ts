@@ -4,16 +4,16 @@ import type {Catalog} from "../../lib/catalog/tables.js";
 import {renderBomCsv} from "../../lib/export/bom.js";
 import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import type {PercentileRange} from "../../lib/risk/summary.js";
+import type {P10P50P90} from "../../lib/risk/summary.js";
 import {downloadBomCsv} from "../bom-table.js";
 import {createButton} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDropdownMenu, downloadFile, formatDownloadFileName} from "../files.js";
-import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
+import {buildBomInCurrency, type RenderablePlan} from "../live-plan.js";
 import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 import {getTodayIsoDate} from "../today.js";
 import {requestForecastForExport, requestP90Budget} from "../worker-queries.js";
-import {type DisplayedBom, planReservedHardware} from "./selection.js";
+import {computeReserveNowPlan, type DisplayedBom} from "./selection.js";
 
 export function createDisplayedBomExportButton({scope, today: live}: DisplayedBom): HTMLElement {
   return createButton(
@@ -27,12 +27,12 @@ export function createDisplayedBomExportButton({scope, today: live}: DisplayedBo
  * Downloads the "Reserve now" BOM (hardware that also covers growth) as CSV. It requests a fresh growth forecast,
  * because the forecast on screen may be outdated.
  */
-async function exportReservedBom(live: LivePlan): Promise<void> {
+async function exportReservedBom(live: RenderablePlan): Promise<void> {
   const forecast = await requestForecastForExport(live.input);
   if (!forecast.reserve) return downloadBomCsv(live);
 
-  const reserved = planReservedHardware({...live, value: forecast});
-  const bom = buildLivePlanBom(reserved, live.currency, reserved.value.addedPurchase);
+  const reserved = computeReserveNowPlan({...live, value: forecast});
+  const bom = buildBomInCurrency(reserved, live.currency, reserved.value.addedPurchase);
   const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
   downloadFile(
     formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"),
@@ -107,7 +107,7 @@ export async function loadPurchaseOrderExportArgs(
  * Returns the P10 to P90 range of the amortized monthly cost from a Monte Carlo simulation. The simulation applies any
  * uncertainty ranges that the user has set in the page's URL.
  */
-async function simulateCost(plan: Plan, catalog: Catalog): Promise<PercentileRange | undefined> {
+async function simulateCost(plan: Plan, catalog: Catalog): Promise<P10P50P90 | undefined> {
   const {simulateCostPercentiles} = await import("../../lib/risk/risk.js");
   const {parseSimulationUrlQuery} = await import("../../lib/risk/link.js");
   return simulateCostPercentiles(plan, catalog, parseSimulationUrlQuery(location.search).uncertainty);

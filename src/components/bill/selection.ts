@@ -2,20 +2,20 @@
 // grouped.
 
 import type {BomGrouping} from "../../lib/bom/groups.js";
-import {withFixedServerModel} from "../../lib/cost/servers.js";
+import {restrictCatalogToServerModel} from "../../lib/cost/servers.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import {plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
-import type {BomTableState} from "../bom-table.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BomTablePlans} from "../bom-table.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {observeScenario} from "../scenario.js";
 
 /** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
-export type BomScope = "today" | "reserve";
+export type BomTodayOrReserve = "today" | "reserve";
 
 /** The user's choices on the BOM page: which hardware to show, and how to group the rows. */
 export interface BomSelection {
-  readonly scope: BomScope;
+  readonly scope: BomTodayOrReserve;
   readonly grouping: BomGrouping;
 }
 
@@ -38,8 +38,8 @@ export function updateBomSelection(change: Partial<BomSelection>): void {
 /** The BOM that the page displays for the user's selection, with its labels. */
 export interface DisplayedBom extends BomSelection {
   /** The plan for today's fleet, even while the page shows the "Reserve now" BOM for a future fleet. */
-  readonly today: LivePlan;
-  readonly view: BomTableState;
+  readonly today: RenderablePlan;
+  readonly view: BomTablePlans;
   /** The title of the displayed BOM, such as "Required today" or "Reserve now (covers growth to July 2028)". */
   readonly label: string;
   /**
@@ -51,7 +51,7 @@ export interface DisplayedBom extends BomSelection {
 }
 
 /** Returns the BOM that the user selected, or the "Required today" BOM if the plan reserves no hardware for growth. */
-export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomSelection): DisplayedBom {
+export function resolveDisplayedBom(view: BomTablePlans, {scope, grouping}: BomSelection): DisplayedBom {
   const {live, baseline, forecast, baselineForecast} = view;
   const reserve = forecast?.value.reserve;
   const reserveLabel = reserve && `Reserve now (covers growth to ${reserve.until})`;
@@ -59,9 +59,9 @@ export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomS
   if (scope === "today" || !forecast || !reserveLabel)
     return {...common, scope: "today", view, label: "Required today", isCurrent: true};
 
-  const reserved = planReservedHardware(forecast);
+  const reserved = computeReserveNowPlan(forecast);
   const hasBaseline = baseline.input !== forecast.input && baselineForecast?.input === baseline.input;
-  const reservedBaseline = hasBaseline ? planReservedHardware(baselineForecast) : reserved;
+  const reservedBaseline = hasBaseline ? computeReserveNowPlan(baselineForecast) : reserved;
   return {
     ...common,
     scope,
@@ -82,12 +82,12 @@ export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomS
  * Purchased servers that this fleet does not use become an extra line item, so that "Required today" and "Reserve now"
  * show the same upfront cost.
  */
-export const planReservedHardware = memoize(
-  (forecast: BackgroundResult<OverviewForecast>): BackgroundResult<OverviewForecast> => {
+export const computeReserveNowPlan = memoize(
+  (forecast: BackgroundCalculationResult<OverviewForecast>): BackgroundCalculationResult<OverviewForecast> => {
     const {reservedFor, money} = forecast.value;
     if (!reservedFor) return forecast;
 
-    const catalog = withFixedServerModel(reservedFor.server, forecast.catalog);
+    const catalog = restrictCatalogToServerModel(reservedFor.server, forecast.catalog);
     const reserved = plan(reservedFor.scenario, catalog);
     const unusedUsd = Math.round((money?.atStart ?? 0) - (reserved.cost?.upfront.plan ?? 0));
     const addedPurchase = unusedUsd > 0 ? {name: "Other servers in the first order", usd: unusedUsd} : undefined;

@@ -1,12 +1,12 @@
 // Lists the servers and the networking of the first order, for a plan that buys its hardware.
 
-import {formatMoney} from "../../lib/text/currency.js";
+import {formatUsdInCurrency} from "../../lib/text/currency.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderTable} from "../table.js";
 import {loadPurchaseOrderExportArgs} from "./downloads.js";
 
-export async function renderServerPurchaseTable({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
+export async function renderServerPurchaseTable({plan, catalog, currency}: RenderablePlan): Promise<HTMLElement> {
   const regionCount = plan.cost?.hosts.length;
   if (!regionCount) return el("div", "");
 
@@ -19,7 +19,7 @@ export async function renderServerPurchaseTable({plan, catalog, currency}: LiveP
     Specification: specification,
     Region: regionCount > 1 ? place : "",
     Quantity: quantity,
-    Upfront: upfront ? el("span", "number", formatMoney(upfront, currency)) : ""
+    Upfront: upfront ? el("span", "number", formatUsdInCurrency(upfront, currency)) : ""
   }));
 
   const title = "Servers and networking to order";

@@ -7,7 +7,11 @@ import {
 } from "../../lib/bom/disk-targets.js";
 import {buildDiskSizeExplanationPath, buildDiskTargetExplanationPath} from "../../lib/bom/explain.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {getBomRoleDisplayName, type ScalingGuideTierId, targetMetricLabels} from "../../lib/catalog/vocabulary.js";
+import {
+  controlPlaneTargetLabels,
+  getBomRoleDisplayName,
+  type ScalingGuideTierId
+} from "../../lib/catalog/vocabulary.js";
 import {describeInfeasibility} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {
@@ -17,7 +21,7 @@ import {
 } from "../../lib/sizing/demand/targets.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const formatMaxLatency = (ms: number) => `≤ ${formatNumber(ms)} ms`;
@@ -35,7 +39,7 @@ export function formatStorageTargetsHeading({targets, scenario}: Plan): string {
  * Renders any caveats for the storage section: why the plan is infeasible, and the IOPS required if etcd shares a disk
  * with other workloads.
  */
-export function renderStorageCaveats({plan, catalog}: LivePlan): HTMLElement {
+export function renderStorageCaveats({plan, catalog}: RenderablePlan): HTMLElement {
   const problem = describeInfeasibility(plan, catalog);
   const etcdIops = findNumericTarget(plan.targets, "iops") ?? 0;
   const sharedIops = Math.max(0, ...plan.bill.map(({hostsEtcd, iops}) => (hostsEtcd ? (iops ?? 0) : 0)));
@@ -49,7 +53,7 @@ export function renderStorageCaveats({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-export function renderDiskRequirementsTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderDiskRequirementsTable({plan, catalog}: RenderablePlan): HTMLElement {
   const guide = findScalingGuideDiskTargets(plan.tier.id, catalog);
   const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
@@ -94,13 +98,13 @@ function guideCell({iops, latency}: ScalingGuideDiskTargets): HTMLElement {
   );
 }
 
-export function renderEtcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderEtcdSettingsTable({plan, catalog}: RenderablePlan): HTMLElement {
   const rows = plan.targets.map((target) => {
     const {metric, role, value, unit, reason} = target;
     return {
       Setting: metric.startsWith("write-")
-        ? `${targetMetricLabels[metric]}: ${getBomRoleDisplayName(role)}`
-        : targetMetricLabels[metric],
+        ? `${controlPlaneTargetLabels[metric]}: ${getBomRoleDisplayName(role)}`
+        : controlPlaneTargetLabels[metric],
       Value:
         typeof value === "string"
           ? value

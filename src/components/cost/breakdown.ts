@@ -6,7 +6,7 @@ import {type BomCostKey, bomCostKeys, GROWTH_PURCHASE_LINE_ID} from "../../lib/b
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../../lib/bom/groups.js";
 import {FLEET_WIDE_COST_ID, roundPreservingTotal} from "../../lib/cost/cost.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
-import {getCostKindLabel} from "../../lib/cost/pricing.js";
+import {getCostCategoryLabel} from "../../lib/cost/pricing.js";
 import {formatMessage} from "../../lib/model/messages.js";
 import {describeHostSharingCost} from "../../lib/plan/headline.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
@@ -14,8 +14,8 @@ import {escapePathSegment, formatPercent, upperFirst} from "../../lib/text/forma
 import {mayBuyHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDelta} from "../delta.js";
 import {createSegmentedControl, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
-import {renderMeter} from "../meter.js";
+import type {RenderablePlan} from "../live-plan.js";
+import {renderInlineStackedBar} from "../meter.js";
 import {renderExplainableNumber} from "../table.js";
 import {type AmountTableRow, renderAmountTable} from "./amount-table.js";
 import {buildCostPageBoms, type CostPageData} from "./view.js";
@@ -61,7 +61,7 @@ export function renderGroupedCostSection(view: CostPageData): HTMLElement {
 /**
  * Renders a footnote on how the cost of shared hardware is split among the table's rows. Returns "" for a cloud plan.
  */
-export function renderCostAllocationFootnote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
+export function renderCostAllocationFootnote({plan, catalog, currency}: RenderablePlan): HTMLElement | "" {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem") return "";
 
@@ -126,7 +126,7 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
 /**
  * Renders the cost by management cluster or by cost type. The plan provides only amortized cost for these groupings.
  */
-function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | "kind"): HTMLElement {
+function amortizedBreakdown({plan: {cost}, currency}: RenderablePlan, by: "cluster" | "kind"): HTMLElement {
   if (!cost) return el("div", "");
 
   const field = by === "cluster" ? "byManagementCluster" : "byKind";
@@ -137,7 +137,7 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
           month,
           name: id === FLEET_WIDE_COST_ID ? "Shared by the fleet" : id
         }))
-      : cost.byKind.map(({id, month}) => ({id, month, name: upperFirst(getCostKindLabel(id))}));
+      : cost.byKind.map(({id, month}) => ({id, month, name: upperFirst(getCostCategoryLabel(id))}));
   const categories = allCategories.filter(({month}) => month.plan > 0);
   const total = Math.round(cost.month.plan * currency.rate);
   const amounts = roundPreservingTotal(
@@ -161,5 +161,7 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
 
 /** Returns two table cells for an amount: a bar scaled to the largest row, and its percentage of the total. */
 function shareCells(amount: number, largest: number, total: number, color: string): ElementChild[] {
-  return amount ? [renderMeter([{share: amount / largest, color}]), formatPercent(amount / total)] : ["", "–"];
+  return amount
+    ? [renderInlineStackedBar([{share: amount / largest, color}]), formatPercent(amount / total)]
+    : ["", "–"];
 }

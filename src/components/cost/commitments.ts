@@ -5,17 +5,17 @@ import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
 import {formatMessage} from "../../lib/model/messages.js";
-import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
 import {type AmountTableRow, formatAmountOrDash, renderAmountTable} from "./amount-table.js";
 import {createTableCsvExportButton} from "./export-button.js";
 import type {CommitmentCostForecast} from "./forecasts.js";
 
 export function renderCommitmentComparisonSection(
-  result: BackgroundResult<readonly CommitmentCostForecast[]>
+  result: BackgroundCalculationResult<readonly CommitmentCostForecast[]>
 ): HTMLElement {
   const {plan, currency, value: options} = result;
   const [onDemand] = options;
@@ -80,19 +80,25 @@ export function renderCommitmentComparisonSection(
   );
 }
 
-function describeCommitmentKind({plan: {cost, scenario}, catalog}: LivePlan): string {
+function describeCommitmentKind({plan: {cost, scenario}, catalog}: RenderablePlan): string {
   if (cost?.ownBook) return `${priceBookNames[scenario.priceBook]} commitments, with prices from "${cost.ownBook}"`;
   return formatMessage(catalog, `commitment-kind/${scenario.priceBook}`);
 }
 
-function describePrepayments({value: options, currency}: BackgroundResult<readonly CommitmentCostForecast[]>): string {
+function describePrepayments({
+  value: options,
+  currency
+}: BackgroundCalculationResult<readonly CommitmentCostForecast[]>): string {
   const prepaid = options.filter(({money}) => money.atStart > money.ownAtStart);
   const [first] = prepaid;
   if (!first) return "";
 
   const residuals = prepaid
     .filter(({residualValue}) => residualValue > 1)
-    .map(({commitment, residualValue}) => `${formatMoney(residualValue, currency)} (${commitmentLabels[commitment]})`);
+    .map(
+      ({commitment, residualValue}) =>
+        `${formatUsdInCurrency(residualValue, currency)} (${commitmentLabels[commitment]})`
+    );
   const timing = "Annual totals include the initial prepayment and each renewal in the year it is paid.";
   if (!residuals.length) return timing;
   return `${timing} The TCO includes prepayments for usage after ${formatForecastDate(first.money.until)}: ${formatList(residuals)}.`;

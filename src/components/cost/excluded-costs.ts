@@ -6,13 +6,13 @@ import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/scen
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {createAmountOverrideInput} from "../amounts.js";
 import {el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderTable} from "../table.js";
 
 const recurringIds: readonly string[] = recurringCostItems;
 const oneTimeIds: readonly string[] = oneTimeCostItems;
 
-export function createExcludedCostsForm({input, plan, catalog, currency}: LivePlan): HTMLElement {
+export function createExcludedCostsForm({input, plan, catalog, currency}: RenderablePlan): HTMLElement {
   const createAmountInput = (id: string, item: string) => {
     if (oneTimeIds.includes(id))
       return createAmountOverrideInput(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {

@@ -11,7 +11,7 @@ import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
 import {isCurrentScenario} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
-import {createWorkerQueue, queryWorker} from "../worker-queries.js";
+import {createWorkerQueue, sendWebWorkerQuery} from "../worker-queries.js";
 import type {WorkerQueue} from "../worker-queue.js";
 
 // The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.
@@ -23,7 +23,7 @@ function requestCostForecast(
   channel: string,
   input: ScenarioInput
 ): Promise<CostForecast | undefined> {
-  return queryWorker(queue, channel, input, {about: "cost", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(queue, channel, input, {about: "cost", today: getTodayIsoDate()});
 }
 
 export function requestPlanCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
@@ -35,7 +35,7 @@ export function requestBaselineCostForecast(input: ScenarioInput): Promise<CostF
 }
 
 export function requestMarginalCost(input: ScenarioInput): Promise<MarginalCost | undefined> {
-  return queryWorker(currentPlanQueue, "marginal", input, {about: "marginal"});
+  return sendWebWorkerQuery(currentPlanQueue, "marginal", input, {about: "marginal"});
 }
 
 /** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */

@@ -4,24 +4,24 @@ import {getProviderPriceBookId, priceBookNames} from "../../lib/catalog/price-bo
 import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
 import {describePlanCost, hasAmortizedCost} from "../../lib/plan/headline.js";
 import {describePlanProblem} from "../../lib/plan/summary.js";
-import {convertDollarAmountsInText, formatMoney, USD} from "../../lib/text/currency.js";
-import {formatCount, formatExact, splitSentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText, formatUsdInCurrency, USD} from "../../lib/text/currency.js";
+import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 
 /**
  * Formats the Cost page's heading, such as "The management plane costs $7,673/month on-premises, including hardware".
  */
-export function formatCostPageHeading({plan: {cost, scenario}, currency}: LivePlan): string {
+export function formatCostPageHeading({plan: {cost, scenario}, currency}: RenderablePlan): string {
   const isOnPremises = scenario.priceBook === "onprem";
   const hosting = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
   if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${hosting}`;
 
   const included = hasAmortizedCost(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
-  return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${hosting}${included}`;
+  return `The management plane costs ${formatUsdInCurrency(cost.month.plan, currency)}/month ${hosting}${included}`;
 }
 
-export function renderCostLeadParagraph(live: LivePlan): HTMLElement {
+export function renderCostLeadParagraph(live: RenderablePlan): HTMLElement {
   const {plan, catalog, currency} = live;
   const problem = describePlanProblem(plan, catalog);
   // The first sentence repeats the heading.
@@ -29,7 +29,7 @@ export function renderCostLeadParagraph(live: LivePlan): HTMLElement {
   const rate =
     currency.code === USD.code
       ? []
-      : [`1 USD = ${formatExact(currency.rate)} ${currency.code}.`.replaceAll(" ", "\u00a0")];
+      : [`1 USD = ${formatUpToTenDecimals(currency.rate)} ${currency.code}.`.replaceAll(" ", "\u00a0")];
   return el(
     "span",
     "",
@@ -38,14 +38,14 @@ export function renderCostLeadParagraph(live: LivePlan): HTMLElement {
   );
 }
 
-function describeScope({plan, catalog: {prices}, currency}: LivePlan): string {
+function describeScope({plan, catalog: {prices}, currency}: RenderablePlan): string {
   if (plan.bill.some(({role}) => role === "hosted-control-planes"))
     return "Hosted control planes are included, but the machines of the workload clusters are out of scope.";
 
   const scope = "Workload clusters are out of scope";
   const fees = prices && estimateWorkloadControlPlaneFees(plan.scenario, prices);
   if (fees) {
-    const amount = `${formatMoney(fees.monthly, currency)}/month for ${formatCount(fees.clusters, "clusters")}`;
+    const amount = `${formatUsdInCurrency(fees.monthly, currency)}/month for ${formatCount(fees.clusters, "clusters")}`;
     return `${scope}, including their managed control plane fees (${amount} at list price).`;
   }
   return getProviderPriceBookId(plan.scenario.provider) === "onprem"

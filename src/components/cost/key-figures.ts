@@ -6,16 +6,19 @@ import {sumBomLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/cost/cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
-import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {mayBuyHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDelta} from "../delta.js";
 import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {buildCostPageBoms, type CostPageData} from "./view.js";
 
-export function renderCostKeyFigures(view: CostPageData, budget?: BackgroundResult<number | undefined>): HTMLElement {
+export function renderCostKeyFigures(
+  view: CostPageData,
+  budget?: BackgroundCalculationResult<number | undefined>
+): HTMLElement {
   const {live, forecast} = view;
   const {currency} = live;
   const {bom, before} = buildCostPageBoms(view);
@@ -57,7 +60,7 @@ function keyFigure(name: string, value: ElementChild, ...notes: ElementChild[]):
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
 }
 
-function describeUpfront({plan: {cost, bought, scenario}}: LivePlan, addedPurchase: string | undefined): string {
+function describeUpfront({plan: {cost, bought, scenario}}: RenderablePlan, addedPurchase: string | undefined): string {
   const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
   const oneTime = cost ? sumOneTimeCosts(cost) : 0;
   const isCloud = scenario.priceBook !== "onprem";
@@ -70,14 +73,17 @@ function describeUpfront({plan: {cost, bought, scenario}}: LivePlan, addedPurcha
   return upperFirst(formatList(items.filter(Boolean))) || (isCloud ? "No prepayment" : "Runs on existing hosts");
 }
 
-function describeMonthly({plan: {cost, scenario}}: LivePlan): string {
+function describeMonthly({plan: {cost, scenario}}: RenderablePlan): string {
   const discount = scenario.discountPercent ? ` after a ${formatNumber(scenario.discountPercent)}% discount` : "";
   const charges = scenario.priceBook === "onprem" ? "Power, rack space and support" : `Cloud charges${discount}`;
   const hasOwnCosts = cost?.lines.some(({kind, month}) => kind === "own" && month.plan > 0);
   return hasOwnCosts ? `${charges}, plus costs that you entered` : charges;
 }
 
-function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: LivePlan, amortizedExtra: number): string {
+function describeAmortized(
+  {plan: {scenario}, catalog: {prices}, currency}: RenderablePlan,
+  amortizedExtra: number
+): string {
   if (!amortizedExtra || !prices) return "Same as OpEx, because nothing is prepaid";
   const costName = scenario.priceBook === "onprem" ? "hardware depreciation" : "prepayments";
   const term = formatCount(getPrepaidTermMonths(scenario, prices), "months");
@@ -92,7 +98,7 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostPageData): 
   const hasBaseline = baselineForecast?.input === baseline.input && baseline.input !== live.input;
   const before = hasBaseline && baselineForecast.value?.money;
   const change = before && renderMoneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
-  const value = el("a", {href: "#payments"}, formatMoney(money.tco, currency));
+  const value = el("a", {href: "#payments"}, formatUsdInCurrency(money.tco, currency));
 
   const until = formatForecastDate(money.until);
   const growth = money.toClusters && `Assumes ${formatCount(money.toClusters, "clusters")} by ${until}`;
@@ -101,12 +107,15 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostPageData): 
     formatTcoLabel(money.months),
     [value, change],
     growth || `Through ${until}, with no growth`,
-    depreciation > 0 && `Includes ${formatMoney(depreciation, currency)} in depreciation`
+    depreciation > 0 && `Includes ${formatUsdInCurrency(depreciation, currency)} in depreciation`
   );
 }
 
-function budgetFigure({currency}: LivePlan, budget: BackgroundResult<number | undefined> | undefined): HTMLElement {
+function budgetFigure(
+  {currency}: RenderablePlan,
+  budget: BackgroundCalculationResult<number | undefined> | undefined
+): HTMLElement {
   const usd = budget?.value;
-  const value = usd === undefined ? "…" : el("a", {href: "#uncertainty"}, formatMoney(usd, currency));
+  const value = usd === undefined ? "…" : el("a", {href: "#uncertainty"}, formatUsdInCurrency(usd, currency));
   return keyFigure("P90 budget", value, "90% chance that the TCO stays below this amount");
 }

@@ -3,19 +3,25 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../lib/catalog/vocabulary.js";
 import {type CostLine, groupIdenticalCostLines, roundPreservingTotal} from "../../lib/cost/cost.js";
-import {getCostKindLabel} from "../../lib/cost/pricing.js";
+import {getCostCategoryLabel} from "../../lib/cost/pricing.js";
 import {buildCostTableColumns} from "../../lib/export/cost-lines.js";
-import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, formatPrice, formatUnitPrice, upperFirst} from "../../lib/text/format.js";
+import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/text/currency.js";
+import {
+  formatCount,
+  formatNumber,
+  formatPriceWithoutSymbol,
+  formatUnitPrice,
+  upperFirst
+} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 import {formatPriceItemName, renderPriceSourceLink} from "./price-names.js";
 
 /** Unit prices below this amount show up to six decimals, so that users can verify hourly prices. */
 const SMALL_PRICE = 10;
 
-export function renderCostLineItemTable({plan, catalog, currency}: LivePlan): HTMLElement {
+export function renderCostLineItemTable({plan, catalog, currency}: RenderablePlan): HTMLElement {
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
@@ -28,7 +34,7 @@ export function renderCostLineItemTable({plan, catalog, currency}: LivePlan): HT
   const columns = buildCostTableColumns(plan, catalog);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const formatLinePrice = (price: number) =>
-    formatFractionalAmount(price, currency, price < SMALL_PRICE ? formatUnitPrice : formatPrice);
+    formatCurrencyWithDecimals(price, currency, price < SMALL_PRICE ? formatUnitPrice : formatPriceWithoutSymbol);
 
   const rows = lineGroups.map((group, index) => {
     const {line, path, month} = group;
@@ -65,7 +71,7 @@ export function renderCostLineItemTable({plan, catalog, currency}: LivePlan): HT
 
 /** Formats a cost line's component name, such as "Control plane (mc1)" or "Control plane (6 management clusters)". */
 function formatComponentName({role, kind, managementCluster}: CostLine, count: number): string {
-  const name = upperFirst(role ? getBomRoleDisplayName(role) : getCostKindLabel(kind));
+  const name = upperFirst(role ? getBomRoleDisplayName(role) : getCostCategoryLabel(kind));
   if (!role || !managementCluster) return name;
   return `${name} (${count > 1 ? formatCount(count, "management clusters") : managementCluster})`;
 }

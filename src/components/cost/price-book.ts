@@ -8,18 +8,18 @@ import {
   filterPriceTableEntries,
   listPriceTableEntries,
   type PriceTableEntry,
-  priceFilterLabels
+  priceTableFilterLabels
 } from "../../lib/cost/custom-price-book.js";
-import {formatCount, formatExact, formatNumber, roundToThreeDigits} from "../../lib/text/format.js";
+import {formatCount, formatNumber, formatUpToTenDecimals, roundToThreeDigits} from "../../lib/text/format.js";
 import {createAmountOverrideInput, createPriceBookControls, formatPriceEntryName} from "../amounts.js";
 import {el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderTable} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
 import {formatPriceItemName, renderPriceSourceLink} from "./price-names.js";
 
 export interface PriceTableFilter {
-  readonly filter: keyof typeof priceFilterLabels;
+  readonly filter: keyof typeof priceTableFilterLabels;
   readonly search: string;
 }
 
@@ -27,7 +27,7 @@ const MAX_ROWS = 200;
 
 /** Creates the price table's filter menu and search box as one input for Observable's `view`. */
 export function createPriceTableFilterInput(): HTMLElement & {readonly value: PriceTableFilter} {
-  const options = Object.entries(priceFilterLabels).map(([value, text]) => el("option", {value}, text));
+  const options = Object.entries(priceTableFilterLabels).map(([value, text]) => el("option", {value}, text));
   const filter = Object.assign(el("select", "", options), {value: "used"});
   const search = el("input", {type: "search", placeholder: "m6i, object storage, 3-year…"});
   const root = el("p", "row", el("label", "row", "Show", filter), el("label", "row", "Search prices", search));
@@ -35,12 +35,12 @@ export function createPriceTableFilterInput(): HTMLElement & {readonly value: Pr
   return Object.defineProperty(root, "value", {get: read}) as typeof root & {readonly value: PriceTableFilter};
 }
 
-export function createPriceBookFileControls({input, catalog: {prices}}: LivePlan): HTMLElement {
+export function createPriceBookFileControls({input, catalog: {prices}}: RenderablePlan): HTMLElement {
   return prices ? createPriceBookControls(input, prices) : el("div", "");
 }
 
 export function renderEditablePriceTable(
-  {input, plan: {cost, scenario}, catalog}: LivePlan,
+  {input, plan: {cost, scenario}, catalog}: RenderablePlan,
   query: PriceTableFilter
 ): HTMLElement {
   const {prices} = catalog;
@@ -55,7 +55,7 @@ export function renderEditablePriceTable(
   const rows = entries.slice(0, MAX_ROWS).map((entry) => ({
     Item: entry.what,
     "Applies to": entry.where,
-    Default: formatExact(entry.usd),
+    Default: formatUpToTenDecimals(entry.usd),
     "Low to high": describeRange(entry),
     "Your price": createAmountOverrideInput(input, "prices", entry.id, `Price of ${formatPriceEntryName(entry)}`, {
       unit: entry.unit,
@@ -99,9 +99,11 @@ function describeDerivation(row: PriceRow, base: PriceRow | undefined, book: Pri
   const term = base.term !== row.term && base.term && commitmentLabels[base.term].replace("on demand", "on-demand");
   const item = base.item !== row.item && `of ${formatPriceItemName(base.item, book)}`;
   const price = [region, term, "price", item].filter(Boolean).join(" ");
-  return `Calculated as ${formatExact(roundToThreeDigits(row.ratio))}× the ${price}`;
+  return `Calculated as ${formatUpToTenDecimals(roundToThreeDigits(row.ratio))}× the ${price}`;
 }
 
 function describeRange({span}: PriceTableEntry): string {
-  return span && span.low !== span.high ? `${formatExact(span.low)} to ${formatExact(span.high)}` : "";
+  return span && span.low !== span.high
+    ? `${formatUpToTenDecimals(span.low)} to ${formatUpToTenDecimals(span.high)}`
+    : "";
 }

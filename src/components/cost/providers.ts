@@ -4,24 +4,26 @@ import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
 import {commitmentLabels, priceBookNames} from "../../lib/catalog/price-books.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {roundAnnualCosts, tcoParts} from "../../lib/growth/annual-cost.js";
+import {roundAnnualCosts, tcoComponentIds} from "../../lib/growth/annual-cost.js";
 import {
   type Currency,
   convertDollarAmountsInText,
-  formatFractionalAmount,
-  formatMoney
+  formatCurrencyWithDecimals,
+  formatUsdInCurrency
 } from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {describeMetricsCostOptions} from "../../lib/whatif/alternatives.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
 import {type AmountTableRow, formatAmountOrDash, renderAmountTable} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
 import {renderTcoComponentLegendLabel, tcoComponentColors} from "./tco-parts.js";
 
-export function renderProviderCostComparison(result: BackgroundResult<readonly ProviderCostForecast[]>): HTMLElement {
+export function renderProviderCostComparison(
+  result: BackgroundCalculationResult<readonly ProviderCostForecast[]>
+): HTMLElement {
   const {plan, currency, value} = result;
   const current = value.find(({book}) => book === plan.scenario.priceBook);
   if (!current) return el("div", "");
@@ -40,7 +42,7 @@ export function renderProviderCostComparison(result: BackgroundResult<readonly P
       label: [getProviderName(option), el("small", "", describeTerms(option, current))],
       cells: [
         ...amounts.map((usd) => formatAmountOrDash(usd * currency.rate, currency)),
-        formatFractionalAmount(perThread * currency.rate, currency)
+        formatCurrencyWithDecimals(perThread * currency.rate, currency)
       ],
       kind: option === current ? "selected" : undefined
     };
@@ -67,11 +69,11 @@ function describeAssumptions({
   plan: {scenario},
   currency,
   value
-}: BackgroundResult<readonly ProviderCostForecast[]>): string {
+}: BackgroundCalculationResult<readonly ProviderCostForecast[]>): string {
   const residuals = value
     .filter(({residualValue}) => residualValue > 1)
     .map(({book, residualValue}) => {
-      const amount = formatMoney(residualValue, currency);
+      const amount = formatUsdInCurrency(residualValue, currency);
       return book === "onprem"
         ? `The on-premises TCO includes the full server price, of which ${amount} is undepreciated at the end of the period.`
         : `The ${priceBookNames[book]} TCO includes ${amount} prepaid for usage after the planning horizon.`;
@@ -103,10 +105,10 @@ function describeTerms(option: ProviderCostForecast, current: ProviderCostForeca
 function tcoChart(label: string, options: readonly ProviderCostForecast[], currency: Currency): HTMLElement {
   const segments = options.flatMap((option) => {
     const costs = roundAnnualCosts(option, currency);
-    return tcoParts.map((part) => ({provider: getProviderName(option), part, amount: costs[part].total}));
+    return tcoComponentIds.map((part) => ({provider: getProviderName(option), part, amount: costs[part].total}));
   });
   const describeTco = ({money, unpriced}: ProviderCostForecast) =>
-    formatMoney(money.tco, currency) + (unpriced ? "+" : "");
+    formatUsdInCurrency(money.tco, currency) + (unpriced ? "+" : "");
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,
@@ -115,9 +117,9 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
     marginRight: 90,
     x: {axis: null},
     y: {label: null, tickSize: 0, domain: options.map(getProviderName), padding: 0.35},
-    color: {domain: tcoParts, range: tcoParts.map((part) => tcoComponentColors[part])},
+    color: {domain: tcoComponentIds, range: tcoComponentIds.map((part) => tcoComponentColors[part])},
     marks: [
-      Plot.barX(segments, {x: "amount", y: "provider", fill: "part", order: [...tcoParts]}),
+      Plot.barX(segments, {x: "amount", y: "provider", fill: "part", order: [...tcoComponentIds]}),
       Plot.text(options, {
         x: ({money}) => money.tco * currency.rate,
         y: getProviderName,
@@ -131,13 +133,15 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
 
   const description = formatList(options.map((option) => `${getProviderName(option)} ${describeTco(option)}`));
   const figure = renderChart(`${label} by provider`, plotOptions, `${description}.`);
-  const usedParts = tcoParts.filter((part) => segments.some((segment) => segment.part === part && segment.amount));
+  const usedParts = tcoComponentIds.filter((part) =>
+    segments.some((segment) => segment.part === part && segment.amount)
+  );
   figure.append(el("p", "legend", usedParts.map(renderTcoComponentLegendLabel)));
   return figure;
 }
 
 /** Renders a button that switches to or from the cloud's managed Prometheus, and any control plane fee warnings. */
-function managedServiceNotes({plan, catalog, currency}: LivePlan): HTMLElement[] {
+function managedServiceNotes({plan, catalog, currency}: RenderablePlan): HTMLElement[] {
   const {managedMetrics} = plan.scenario;
   const comparison = describeMetricsCostOptions(plan, catalog);
   const destination = managedMetrics ? "on the management cluster" : "in the managed service";

@@ -2,12 +2,12 @@
 
 import * as Plot from "@observablehq/plot";
 import type {OutcomeSensitivity} from "../../lib/risk/sensitivity.js";
-import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
-import {formatExact, roundToThreeDigits} from "../../lib/text/format.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
+import {formatUpToTenDecimals, roundToThreeDigits} from "../../lib/text/format.js";
 import {createUncertaintyRangeInput} from "../amounts.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {BackgroundResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
 import {changeScenario} from "../scenario.js";
 import {renderTable} from "../table.js";
 
@@ -16,15 +16,15 @@ const MAX_PARAMETERS = 8;
 export function renderCostSensitivitySection({
   value,
   currency
-}: BackgroundResult<OutcomeSensitivity | undefined>): HTMLElement {
+}: BackgroundCalculationResult<OutcomeSensitivity | undefined>): HTMLElement {
   const bars = value?.bars.slice(0, MAX_PARAMETERS) ?? [];
   if (!value || !bars.length) return el("p", "", "No uncertain parameter affects the cost.");
 
   type Bar = (typeof bars)[number];
   const describeCost = ({label, atFrom, atTo}: Bar) =>
-    `${label}: ${formatMoney(atFrom, currency)} to ${formatMoney(atTo, currency)}.`;
+    `${label}: ${formatUsdInCurrency(atFrom, currency)} to ${formatUsdInCurrency(atTo, currency)}.`;
   const describeRange = ({from, to, unit}: Bar) =>
-    `Parameter range: ${formatExact(roundToThreeDigits(from))} to ${formatExact(roundToThreeDigits(to))} ${unit}`;
+    `Parameter range: ${formatUpToTenDecimals(roundToThreeDigits(from))} to ${formatUpToTenDecimals(roundToThreeDigits(to))} ${unit}`;
   const labels = bars.map(({label}) => label);
 
   const plotOptions = (width: number): Plot.PlotOptions => ({

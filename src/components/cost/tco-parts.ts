@@ -1,23 +1,23 @@
 // Defines the names and colors of the TCO components, which the Cost page's tables and charts share.
 
-import type {TcoPart} from "../../lib/growth/annual-cost.js";
+import type {TcoComponentId} from "../../lib/growth/annual-cost.js";
 import {el} from "../dom.js";
 
-export const tcoComponentNames: Readonly<Record<TcoPart, string>> = {
+export const tcoComponentNames: Readonly<Record<TcoComponentId, string>> = {
   upfront: "Upfront (CapEx)",
   later: "Later purchases and prepayments",
   recurring: "Recurring payments (OpEx)",
   depreciation: "Depreciation of existing hosts"
 };
 
-export const tcoComponentColors: Readonly<Record<TcoPart, string>> = {
+export const tcoComponentColors: Readonly<Record<TcoComponentId, string>> = {
   upfront: "var(--tier-fleet)",
   later: "var(--tier-observability)",
   recurring: "var(--accent)",
   depreciation: "var(--tier-platform)"
 };
 
-export function renderTcoComponentLegendLabel(part: TcoPart): HTMLElement {
+export function renderTcoComponentLegendLabel(part: TcoComponentId): HTMLElement {
   return el(
     "span",
     "",

@@ -1,23 +1,23 @@
 // Renders the average cost per workload cluster and per machine, and the marginal cost of adding clusters.
 
 import {hasAmortizedCost} from "../../lib/plan/headline.js";
-import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {type AmountTableRow, renderAmountTable} from "./amount-table.js";
 
 export function renderUnitCostTable(
-  live: LivePlan,
-  marginal?: BackgroundResult<MarginalCost | undefined>
+  live: RenderablePlan,
+  marginal?: BackgroundCalculationResult<MarginalCost | undefined>
 ): HTMLElement {
   const {plan, currency} = live;
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
-  const formatWithCents = (usd: number) => formatFractionalAmount(usd * currency.rate, currency);
+  const formatWithCents = (usd: number) => formatCurrencyWithDecimals(usd * currency.rate, currency);
   const average = (label: string, count: number, field: "perCluster" | "perMachine"): AmountTableRow => ({
     label,
     cells: [

@@ -3,17 +3,17 @@
 import type {Bom} from "../../lib/bom/bom.js";
 import type {CostForecast} from "../../lib/growth/annual-cost.js";
 import {mayBuyHardwareForGrowth} from "../bom-table.js";
-import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
+import {type BackgroundCalculationResult, buildBomInCurrency, type RenderablePlan} from "../live-plan.js";
 
 /**
  * The current and baseline plans for the Cost page. Their cost forecasts are `undefined` until a Web Worker returns
  * them.
  */
 export interface CostPageData {
-  readonly live: LivePlan;
-  readonly baseline: LivePlan;
-  readonly forecast?: BackgroundResult<CostForecast | undefined> | undefined;
-  readonly baselineForecast?: BackgroundResult<CostForecast | undefined> | undefined;
+  readonly live: RenderablePlan;
+  readonly baseline: RenderablePlan;
+  readonly forecast?: BackgroundCalculationResult<CostForecast | undefined> | undefined;
+  readonly baselineForecast?: BackgroundCalculationResult<CostForecast | undefined> | undefined;
 }
 
 /**
@@ -21,8 +21,8 @@ export interface CostPageData {
  * for growth, so that the amounts match the Overview page.
  */
 export function buildCostPageBoms({live, baseline, forecast, baselineForecast}: CostPageData): {bom: Bom; before: Bom} {
-  const build = (plan: LivePlan, result: CostPageData["forecast"]) =>
-    buildLivePlanBom(plan, live.currency, mayBuyHardwareForGrowth(plan) ? result?.value?.addedPurchase : undefined);
+  const build = (plan: RenderablePlan, result: CostPageData["forecast"]) =>
+    buildBomInCurrency(plan, live.currency, mayBuyHardwareForGrowth(plan) ? result?.value?.addedPurchase : undefined);
   const bom = build(live, forecast);
   return {bom, before: baseline.input === live.input ? bom : build(baseline, baselineForecast)};
 }

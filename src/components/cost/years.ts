@@ -2,37 +2,37 @@
 
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {
-  type AnnualAmounts,
-  type AnnualCosts,
   type CostForecast,
   roundAnnualCosts,
   subtractAnnualAmounts,
-  type TcoPart,
-  tcoParts
+  type TcoComponentId,
+  tcoComponentIds,
+  type YearlyCostsAndTotal,
+  type YearlyCostsByTcoComponent
 } from "../../lib/growth/annual-cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
-import {type Currency, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {BackgroundResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
 import {type AmountTableRow, formatAmountOrDash, renderAmountTable} from "./amount-table.js";
 import {createTableCsvExportButton} from "./export-button.js";
 import type {NetAndListPriceForecasts} from "./forecasts.js";
 import {renderTcoComponentLegendLabel, tcoComponentNames} from "./tco-parts.js";
 
-interface AnnualCostRow extends AnnualAmounts {
+interface AnnualCostRow extends YearlyCostsAndTotal {
   readonly name: string;
-  readonly part?: TcoPart;
+  readonly part?: TcoComponentId;
   readonly kind?: AmountTableRow["kind"];
 }
 
-export function renderCostByYearSection(result: BackgroundResult<NetAndListPriceForecasts>): HTMLElement {
+export function renderCostByYearSection(result: BackgroundCalculationResult<NetAndListPriceForecasts>): HTMLElement {
   const {plan, currency, value} = result;
   const {net, list} = value;
   if (!net) return el("div", "");
 
   const costs = roundAnnualCosts(net, currency);
-  const componentRows = tcoParts.flatMap((part): AnnualCostRow[] =>
+  const componentRows = tcoComponentIds.flatMap((part): AnnualCostRow[] =>
     costs[part].total ? [{...costs[part], name: tcoComponentNames[part], part}] : []
   );
   const totals: AnnualCostRow[] = [{...costs.tco, name: "Total", kind: "total"}];
@@ -72,16 +72,20 @@ export function renderCostByYearSection(result: BackgroundResult<NetAndListPrice
   );
 }
 
-function describeForecast({money, residualValue}: CostForecast, costs: AnnualCosts, currency: Currency): string {
+function describeForecast(
+  {money, residualValue}: CostForecast,
+  costs: YearlyCostsByTcoComponent,
+  currency: Currency
+): string {
   const until = formatForecastDate(money.until);
-  const residual = formatMoney(residualValue, currency);
+  const residual = formatUsdInCurrency(residualValue, currency);
   const residualNote = money.isOnHosts
     ? `The TCO includes the full server price, of which ${residual} is still undepreciated in ${until}.`
     : `The TCO includes ${residual} prepaid for usage after ${until}.`;
   const payments = formatCurrencyAmount(costs.tco.total - costs.depreciation.total, currency);
   const notes = [
     money.lastMonth !== money.eachMonth &&
-      `Monthly OpEx reaches ${formatMoney(money.lastMonth, currency)} in ${until}.`,
+      `Monthly OpEx reaches ${formatUsdInCurrency(money.lastMonth, currency)} in ${until}.`,
     money.depreciation > 0 && `Depreciation is a non-cash cost. Excluding it, total payments are ${payments}.`,
     residualValue > 1 && residualNote,
     money.lacksNetwork && "Networking for the new servers is not included."

@@ -1,6 +1,6 @@
 // Creates the inputs that select which configuration files are generated.
 
-import type {ConfigTables} from "../../lib/catalog/tables.js";
+import type {DeploymentConfigTables} from "../../lib/catalog/tables.js";
 import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/optional-files.js";
 import {
   getDefaultComponentVersion,
@@ -8,11 +8,11 @@ import {
   type SelectedComponentVersions,
   type VersionSelectableComponent
 } from "../../lib/operations/config/versions.js";
-import {listAllClusterDemands, type Plan} from "../../lib/plan/plan.js";
+import {listManagementClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import {syncInputWithUrl} from "../url-parameters.js";
 
-export interface ConfigVersionsAndCluster {
+export interface DeployConfigSelection {
   readonly versions: SelectedComponentVersions;
   /** The id of the management cluster that the generated configuration files are sized for. */
   readonly managementCluster: string;
@@ -23,7 +23,7 @@ type Input<Value> = HTMLElement & {value: Value};
 /**
  * Creates the input that selects the Kubernetes and etcd versions and a management cluster. The URL stores the choices.
  */
-export function createVersionAndClusterInput(plan: Plan, tables: ConfigTables): Input<ConfigVersionsAndCluster> {
+export function createVersionAndClusterInput(plan: Plan, tables: DeploymentConfigTables): Input<DeployConfigSelection> {
   const versionSelect = (component: VersionSelectableComponent, label: string) => {
     const initial = getDefaultComponentVersion(tables, component, {}, plan.scenario.capiVersion);
     return syncInputWithUrl(
@@ -33,15 +33,15 @@ export function createVersionAndClusterInput(plan: Plan, tables: ConfigTables): 
   };
   const kubernetes = versionSelect("kubernetes", "Kubernetes");
   const etcd = versionSelect("etcd", "etcd");
-  const ids = listAllClusterDemands(plan).map(({id}) => id);
+  const ids = listManagementClusterDemands(plan).map(({id}) => id);
   const sizedFor = syncInputWithUrl("c.for", labeledSelect("Sized for", ids, plan.ladder.largestManagementCluster));
 
   const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
-  const get = (): ConfigVersionsAndCluster => ({
+  const get = (): DeployConfigSelection => ({
     versions: {kubernetes: kubernetes.value, etcd: etcd.value},
     managementCluster: sizedFor.value
   });
-  return Object.defineProperty(root, "value", {get}) as typeof root & Input<ConfigVersionsAndCluster>;
+  return Object.defineProperty(root, "value", {get}) as typeof root & Input<DeployConfigSelection>;
 }
 
 /** Creates a labeled drop-down menu. Setting its `value` to anything other than one of its options has no effect. */

@@ -1,8 +1,8 @@
 // Shows the generated configuration files, their notices and the settings that they change.
 
 import {sort} from "d3-array";
-import type {ConfigFile, ConfigSetting} from "../../lib/operations/config/config-file.js";
-import type {FleetConfigContext} from "../../lib/operations/config/context.js";
+import type {ConfigFile, ExplainedConfigSetting} from "../../lib/operations/config/config-file.js";
+import type {ConfigInputsWithAlerts} from "../../lib/operations/config/context.js";
 import {generateConfigFiles} from "../../lib/operations/config/files.js";
 import {formatSettingsSummary, listConfigNotices, listDistinctSettings} from "../../lib/operations/config/notices.js";
 import {resolveConfigVersions} from "../../lib/operations/config/versions.js";
@@ -11,27 +11,30 @@ import {withConfigSizedForCluster} from "../../lib/plan/plan.js";
 import {createButton, el, markAsBackgroundResult} from "../dom.js";
 import {downloadFile, formatDownloadFileName, renderCopyableCode} from "../files.js";
 import {collapseWithShowAllButton, renderTable} from "../table.js";
-import type {ConfigVersionsAndCluster} from "./file-options.js";
+import type {DeployConfigSelection} from "./file-options.js";
 
-export interface GeneratedConfiguration {
-  readonly context: FleetConfigContext;
+export interface GeneratedDeploymentConfig {
+  readonly context: ConfigInputsWithAlerts;
   readonly files: readonly ConfigFile[];
 }
 
 const FILES_SHOWN_FIRST = 10;
 
-export function generateConfiguration(
-  {plan, ...data}: Omit<FleetConfigContext, "versions">,
-  target: ConfigVersionsAndCluster,
+export function generateDeploymentConfig(
+  {plan, ...data}: Omit<ConfigInputsWithAlerts, "versions">,
+  target: DeployConfigSelection,
   optionalGroups: readonly string[]
-): GeneratedConfiguration {
+): GeneratedDeploymentConfig {
   const versions = resolveConfigVersions(plan.scenario, target.versions, data.tables);
   const targetPlan = target.managementCluster ? withConfigSizedForCluster(plan, target.managementCluster) : plan;
   const context = {...data, plan: targetPlan, versions};
   return {context, files: generateConfigFiles(context, optionalGroups)};
 }
 
-export function createConfigZipDownloadButton({context, files}: GeneratedConfiguration, className = ""): HTMLElement {
+export function createConfigZipDownloadButton(
+  {context, files}: GeneratedDeploymentConfig,
+  className = ""
+): HTMLElement {
   const download = () =>
     downloadFile(
       formatDownloadFileName("config", context.plan.scenario, "zip"),
@@ -41,7 +44,7 @@ export function createConfigZipDownloadButton({context, files}: GeneratedConfigu
   return markAsBackgroundResult(createButton(`Download ${files.length} files (ZIP)`, download, className));
 }
 
-export function renderConfigurationSummary({context, files}: GeneratedConfiguration): HTMLElement {
+export function renderConfigurationSummary({context, files}: GeneratedDeploymentConfig): HTMLElement {
   const notices = listConfigNotices(context).map(({message}) => el("li", "", message));
   return markAsBackgroundResult(
     el(
@@ -53,7 +56,7 @@ export function renderConfigurationSummary({context, files}: GeneratedConfigurat
   );
 }
 
-export function renderGeneratedFileList({files}: GeneratedConfiguration): HTMLElement {
+export function renderGeneratedFileList({files}: GeneratedDeploymentConfig): HTMLElement {
   const items = files.map(fileItem);
   return markAsBackgroundResult(el("div", "files", items, collapseWithShowAllButton(items, FILES_SHOWN_FIRST)));
 }
@@ -65,8 +68,8 @@ function fileItem({path, about, text}: ConfigFile): HTMLElement {
   return details;
 }
 
-export function renderNonDefaultSettingsTable({files}: GeneratedConfiguration): HTMLElement {
-  const hasDefault = (setting: ConfigSetting) => setting.default !== null && setting.default !== "";
+export function renderNonDefaultSettingsTable({files}: GeneratedDeploymentConfig): HTMLElement {
+  const hasDefault = (setting: ExplainedConfigSetting) => setting.default !== null && setting.default !== "";
   const changed = listDistinctSettings(files).filter(({isDefault}) => !isDefault);
   const rows = sort(changed, (setting) => !hasDefault(setting)).map((setting) => ({
     Setting: settingName(setting),
@@ -78,7 +81,7 @@ export function renderNonDefaultSettingsTable({files}: GeneratedConfiguration): 
 }
 
 /** Renders a setting's name and its component. A long name can wrap after any dot. */
-function settingName({name, component, of}: ConfigSetting): HTMLElement {
+function settingName({name, component, of}: ExplainedConfigSetting): HTMLElement {
   const segments = name.split(/(?<=\.)/).map((segment) => [segment, el("wbr", "")]);
   return el("span", "", el("code", "", segments), " ", el("small", "", of ?? component));
 }

@@ -1,7 +1,11 @@
 // Checks the flags in a manifest that the user pastes.
 
-import {checkConfigText, type FlagFinding, formatCheckCoverage} from "../../lib/operations/config/check/check.js";
-import type {ConfigContext} from "../../lib/operations/config/context.js";
+import {
+  type FlagFinding,
+  formatCheckedAndSkippedSummary,
+  validateFlagsAndServiceAccounts
+} from "../../lib/operations/config/check/check.js";
+import type {ConfigGenerationInputs} from "../../lib/operations/config/context.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
 
@@ -23,11 +27,11 @@ export function createManifestTextArea(): HTMLTextAreaElement {
   return el("textarea", {placeholder, rows: "5", spellcheck: "false", "aria-label": "Manifest to check"});
 }
 
-export function renderManifestCheckResults(text: string, {versions, tables}: ConfigContext): HTMLElement {
+export function renderManifestCheckResults(text: string, {versions, tables}: ConfigGenerationInputs): HTMLElement {
   if (!text.trim()) return el("div", "");
 
-  const result = checkConfigText(text, versions, tables);
-  const scope = formatCheckCoverage(result).map((line) => [el("br", ""), el("small", "", line)]);
+  const result = validateFlagsAndServiceAccounts(text, versions, tables);
+  const scope = formatCheckedAndSkippedSummary(result).map((line) => [el("br", ""), el("small", "", line)]);
   const rows = result.findings.map(({line, name, problem, message}) => ({
     Line: line,
     Flag: name,

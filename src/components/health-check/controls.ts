@@ -3,10 +3,10 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import type {ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
 import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
-import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
 import {downloadFile} from "../files.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {createScenarioInput} from "../scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
@@ -55,11 +55,14 @@ function scriptButton(text: string, name: string, buildScript: () => string): HT
   return createButton(text, () => downloadFile(name, buildScript(), "text/x-shellscript"));
 }
 
-export function createSnapshotScriptButton({clusterScript}: HealthCheckData): HTMLElement {
+export function createClusterSnapshotScriptButton({clusterScript}: HealthCheckDefinitions): HTMLElement {
   return scriptButton("Download script", "headroom-cluster.sh", () => clusterScript);
 }
 
-export function createMeasurementScriptButtons({plan, catalog}: LivePlan, tables: HealthCheckData): HTMLElement {
+export function createMeasurementScriptButtons(
+  {plan, catalog}: RenderablePlan,
+  tables: HealthCheckDefinitions
+): HTMLElement {
   return el(
     "div",
     "row",

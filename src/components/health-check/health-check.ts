@@ -1,25 +1,25 @@
 // Runs a health check on the user's files or on the sample. The snapshot review code loads with the first snapshot.
 
-import type {Catalog, ConfigTables} from "../../lib/catalog/tables.js";
+import type {Catalog, DeploymentConfigTables} from "../../lib/catalog/tables.js";
 import {detectScenarioFromFiles, type ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
-import {describeAssumedInputs} from "../../lib/operations/health-check/assumptions.js";
+import {describeAssumedScenarioSettings} from "../../lib/operations/health-check/assumptions.js";
 import {parseMeasurementFiles, runHealthCheck} from "../../lib/operations/health-check/measurements.js";
 import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js";
-import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/operations/health-check/verdict.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {registerPagePlan} from "../explain.js";
-import {computeLivePlan, type LivePlan} from "../live-plan.js";
+import {computeRenderablePlan, type RenderablePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
 
-export interface HealthCheckPageTables {
+export interface HealthCheckPageReferenceData {
   readonly catalog: Catalog;
-  readonly verify: HealthCheckData;
-  readonly flags: ConfigTables;
+  readonly verify: HealthCheckDefinitions;
+  readonly flags: DeploymentConfigTables;
 }
 
-export interface CompletedHealthCheck extends LivePlan {
+export interface CompletedHealthCheck extends RenderablePlan {
   readonly isSample: boolean;
   readonly files: ParsedHealthCheckFiles;
   readonly results: HealthCheckResults;
@@ -40,7 +40,7 @@ export function runHealthCheckOnFilesOrSample(
   showsSample: boolean,
   files: ParsedHealthCheckFiles,
   input: ScenarioInput,
-  tables: HealthCheckPageTables
+  tables: HealthCheckPageReferenceData
 ): Promise<CompletedHealthCheck | undefined> {
   return showsSample ? checkSample(tables) : checkFiles(files, input, tables);
 }
@@ -49,10 +49,10 @@ export function runHealthCheckOnFilesOrSample(
 async function checkFiles(
   files: ParsedHealthCheckFiles,
   input: ScenarioInput,
-  tables: HealthCheckPageTables
+  tables: HealthCheckPageReferenceData
 ): Promise<CompletedHealthCheck | undefined> {
   const {verify} = tables;
-  const live = await computeLivePlan(tables.catalog, input);
+  const live = await computeRenderablePlan(tables.catalog, input);
   const {plan, catalog} = live;
   const results = runHealthCheck(files, plan, {...verify, catalog});
   if (!results.fio && !results.measured) return undefined;
@@ -61,7 +61,7 @@ async function checkFiles(
   const detected = detectScenarioFromFiles(files, verify, tables.catalog);
   const describesFleet = files.own || (files.answers && input.clusters);
   const assumptions = describesFleet
-    ? describeAssumedInputs({...detected, ...input}, plan.scenario, verify, files.own)
+    ? describeAssumedScenarioSettings({...detected, ...input}, plan.scenario, verify, files.own)
     : [];
 
   const review = files.own && (await reviewSnapshots(files, live, results, tables));
@@ -79,7 +79,7 @@ async function checkFiles(
 }
 
 /** Runs the health check on the sample snapshots. It neither reads nor changes the user's plan and files. */
-async function checkSample(tables: HealthCheckPageTables): Promise<CompletedHealthCheck | undefined> {
+async function checkSample(tables: HealthCheckPageReferenceData): Promise<CompletedHealthCheck | undefined> {
   const files = parseMeasurementFiles(createSampleSnapshots(getTodayIsoDate()), tables.verify);
   const check = await checkFiles(files, detectScenarioFromFiles(files, tables.verify, tables.catalog), tables);
   return check && {...check, isSample: true};
@@ -87,12 +87,12 @@ async function checkSample(tables: HealthCheckPageTables): Promise<CompletedHeal
 
 async function reviewSnapshots(
   files: ParsedHealthCheckFiles,
-  {plan, catalog}: LivePlan,
+  {plan, catalog}: RenderablePlan,
   results: HealthCheckResults,
-  tables: HealthCheckPageTables
+  tables: HealthCheckPageReferenceData
 ): Promise<ClusterReview> {
   const {reviewRunningCluster} = await import("../../lib/operations/review.js");
-  const original = files.madeBy && (await computeLivePlan(tables.catalog, files.madeBy));
+  const original = files.madeBy && (await computeRenderablePlan(tables.catalog, files.madeBy));
   return reviewRunningCluster(files.looks, plan, {
     catalog,
     tables: {...tables.flags, ...tables.verify},

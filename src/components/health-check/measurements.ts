@@ -1,7 +1,7 @@
 // Compares what was measured with the model's load and the plan's targets.
 
 import type {MetricComparison, ObjectKindComparison} from "../../lib/operations/health-check/compare.js";
-import type {TargetCheck} from "../../lib/operations/health-check/limits.js";
+import type {ThresholdCheckResult} from "../../lib/operations/health-check/limits.js";
 import {getTightUtilizationThreshold} from "../../lib/sizing/base/limits.js";
 import {formatQuantity, formatRoundedNumber} from "../../lib/text/format.js";
 import type {ElementChild} from "../dom.js";
@@ -62,7 +62,7 @@ function objectTable(kinds: readonly ObjectKindComparison[]): HTMLElement {
   return renderTable("Objects by kind, largest total size first", rows);
 }
 
-function targetTable(checks: readonly TargetCheck[]): HTMLElement {
+function targetTable(checks: readonly ThresholdCheckResult[]): HTMLElement {
   const rows = checks.flatMap(({label, unit, measured, target, atLeast, status, why}) => {
     if (measured === null) return [];
     const bound = atLeast ? "at least " : "at most ";

@@ -1,6 +1,6 @@
 // Renders the body of a health check: bottlenecks, recommended actions, recent changes and measurements.
 
-import type {HeadroomRow} from "../../lib/growth/headroom/table.js";
+import type {ResourceHeadroomRow} from "../../lib/growth/headroom/table.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
@@ -9,7 +9,7 @@ import {renderCopyableCode} from "../files.js";
 import {renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 import {renderMeasurementTables} from "./measurements.js";
-import {isSettingAssumed} from "./summary.js";
+import {isSettingDefaulted} from "./summary.js";
 
 export async function renderHealthCheckReportBody(check: CompletedHealthCheck | undefined): Promise<HTMLElement> {
   if (!check) return el("div", "");
@@ -24,7 +24,7 @@ export async function renderHealthCheckReportBody(check: CompletedHealthCheck | 
 }
 
 async function reviewSections(review: ClusterReview, check: CompletedHealthCheck): Promise<ElementChild> {
-  const [{formatStepReason, formatTrendRow}, {renderHeadroomTable: roomTable}] = await Promise.all([
+  const [{formatReasonAsSentence, formatGrowthTrendTableRow}, {renderHeadroomTable: roomTable}] = await Promise.all([
     import("../../lib/operations/review.js"),
     import("../headroom-table.js")
   ]);
@@ -41,7 +41,7 @@ async function reviewSections(review: ClusterReview, check: CompletedHealthCheck
       "",
       el("b", "", `${when}: ${summary}`),
       ` ${instructions.join(" ")}`,
-      why && el("small", "", formatStepReason(convertAmounts(why))),
+      why && el("small", "", formatReasonAsSentence(convertAmounts(why))),
       command && renderCopyableCode(command, `Command: ${problem}`)
     );
   });
@@ -55,7 +55,7 @@ async function reviewSections(review: ClusterReview, check: CompletedHealthCheck
       section(
         "pace",
         "Growth rate",
-        renderTable(trendCaption, pace.trends.map(formatTrendRow)),
+        renderTable(trendCaption, pace.trends.map(formatGrowthTrendTableRow)),
         bulletList(pace.notes)
       ),
     differences.length > 0 && section("differences", "Differences from the original plan", bulletList(differences))
@@ -65,11 +65,11 @@ async function reviewSections(review: ClusterReview, check: CompletedHealthCheck
 /** The IDs of the capacity limits whose usage depends directly on the fleet's machine count. */
 const machineCountLimitIds = ["prism-vms", "nodes-per-workload-cluster"];
 
-function markAssumptions(row: HeadroomRow, check: CompletedHealthCheck): HeadroomRow {
+function markAssumptions(row: ResourceHeadroomRow, check: CompletedHealthCheck): ResourceHeadroomRow {
   const limit = check.catalog.limits.find(({id}) => id === row.id);
   const isProviderLimit = limit && "provider" in limit && Boolean(limit.provider);
-  if (isProviderLimit && isSettingAssumed("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
-  if (machineCountLimitIds.includes(row.id) && isSettingAssumed("machines", check))
+  if (isProviderLimit && isSettingDefaulted("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
+  if (machineCountLimitIds.includes(row.id) && isSettingDefaulted("machines", check))
     return {...row, name: `${row.name} (assumed count)`};
   return row;
 }

@@ -1,7 +1,7 @@
 // Renders the top of a health check: its heading, the snapshot's key figures and the assumptions behind the result.
 
 import {sum} from "d3-array";
-import {getProviderFacts} from "../../lib/catalog/vocabulary.js";
+import {getProviderMetadata} from "../../lib/catalog/vocabulary.js";
 import type {FieldKey} from "../../lib/scenario/fields.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
@@ -41,12 +41,12 @@ function listResultSentences({review, verdict, currency}: CompletedHealthCheck):
 /**
  * Returns whether the plan uses a setting's default, because neither the loaded files nor the user supplied a value.
  */
-export function isSettingAssumed(key: "machines" | "provider", {detected, input}: CompletedHealthCheck): boolean {
+export function isSettingDefaulted(key: "machines" | "provider", {detected, input}: CompletedHealthCheck): boolean {
   if (key === "machines" && input.classes?.length) return false;
   return detected[key] === undefined && input[key] === undefined;
 }
 
-export function renderSnapshotSummary(check: CompletedHealthCheck | undefined): HTMLElement {
+export function renderClusterSnapshotSummary(check: CompletedHealthCheck | undefined): HTMLElement {
   if (!check) return el("div", "");
   return markAsBackgroundResult(el("div", "", snapshotFigures(check), assumptionNote(check)));
 }
@@ -59,7 +59,7 @@ function snapshotFigures(check: CompletedHealthCheck): ElementChild {
   const {scenario} = plan;
   const fromSnapshot = isSample ? "Synthetic" : "From the snapshot";
   const describeOrigin = (key: "clusters" | "machines" | "provider"): ElementChild => {
-    if (key !== "clusters" && isSettingAssumed(key, check)) return el("span", "tag assumed", "Assumed");
+    if (key !== "clusters" && isSettingDefaulted(key, check)) return el("span", "tag assumed", "Assumed");
     return scenario[key] === detected[key] ? fromSnapshot : "From your settings";
   };
   const figure = (name: string, value: string, note: ElementChild) =>
@@ -73,7 +73,7 @@ function snapshotFigures(check: CompletedHealthCheck): ElementChild {
     "key-figures",
     figure("Workload clusters", formatNumber(scenario.clusters), describeOrigin("clusters")),
     figure("Machines", formatNumber(scenario.machines), describeOrigin("machines")),
-    figure("Provider", getProviderFacts(scenario.provider).name, describeOrigin("provider")),
+    figure("Provider", getProviderMetadata(scenario.provider).name, describeOrigin("provider")),
     snapshot.pools.count > 0 && figure("MachinePools", formatNumber(snapshot.pools.count), fromSnapshot),
     nodes > 0 && figure("Management cluster nodes", formatNumber(nodes), fromSnapshot),
     snapshot.taken && figure("Snapshot date", formatLongDate(snapshot.taken.slice(0, 10)), series)
@@ -87,8 +87,8 @@ function assumptionNote(check: CompletedHealthCheck): ElementChild {
   const actions = el(
     "span",
     "row",
-    isSettingAssumed("provider", check) && editButton("Set provider", "provider"),
-    isSettingAssumed("machines", check) && editButton("Enter machine count", "machines")
+    isSettingDefaulted("provider", check) && editButton("Set provider", "provider"),
+    isSettingDefaulted("machines", check) && editButton("Enter machine count", "machines")
   );
   return el(
     "div",

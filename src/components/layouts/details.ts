@@ -6,16 +6,16 @@ import {memoize} from "../../lib/engine/memoize.js";
 import type {FailureScope} from "../../lib/failure/losses.js";
 import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/failure/messages.js";
 import {buildLayoutCostTable, getLayoutLabel, roundLayoutCostColumn} from "../../lib/layout/compare.js";
-import {type LayoutOption, planAllLayouts} from "../../lib/layout/layouts.js";
+import {type ComparedManagementLayout, planAllLayouts} from "../../lib/layout/layouts.js";
 import {getPlannedHardware} from "../../lib/plan/plan.js";
-import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
+import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
 import {scheduleUpgradeStages} from "../../lib/rollout/upgrade-order.js";
 import {formatLimitUsage} from "../../lib/sizing/base/limits.js";
-import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber, renderExplainableRange, renderTable} from "../table.js";
 
@@ -30,7 +30,7 @@ export function renderLayoutCostDifferenceTable({
   catalog,
   currency,
   value
-}: BackgroundResult<LayoutForecasts>): HTMLElement {
+}: BackgroundCalculationResult<ClusterLayoutComparison>): HTMLElement {
   const allLayouts = plansByLayout(input, catalog);
   const options = value.columns.flatMap((column) => allLayouts.filter(({id}) => id === column.id));
   const costItems = buildLayoutCostTable(options, catalog);
@@ -51,7 +51,9 @@ export function renderLayoutCostDifferenceTable({
     return {
       name: getLayoutLabel(plan, catalog).name,
       cells: cells.map(({path}, row) => amountCell(amounts[row], path)),
-      total: renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
+      total: renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) =>
+        formatUsdInCurrency(usd, currency)
+      )
     };
   });
 
@@ -72,7 +74,7 @@ function plainNumber(text: string): HTMLElement {
   return el("span", "number", text);
 }
 
-export function renderUpgradeScheduleTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderUpgradeScheduleTable({plan, catalog}: RenderablePlan): HTMLElement {
   const stages = scheduleUpgradeStages(plan, catalog);
   if (stages.length < 2)
     return markAsBackgroundResult(
@@ -95,7 +97,7 @@ export function renderUpgradeScheduleTable({plan, catalog}: LivePlan): HTMLEleme
 
 const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Assumed"} as const;
 
-export function renderCrossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement {
+export function renderCrossRegionLatencyTable({input, catalog}: RenderablePlan): HTMLElement {
   const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>
     fleetRtt.map((link, index) => ({
       ...link,
@@ -133,12 +135,12 @@ export function renderCrossRegionLatencyTable({input, catalog}: LivePlan): HTMLE
 }
 
 /** Renders a note on why the plan does not run a single etcd cluster across the fleet's regions. */
-export function renderStretchedEtcdNote({input, catalog}: LivePlan): HTMLElement {
+export function renderStretchedEtcdNote({input, catalog}: RenderablePlan): HTMLElement {
   const current = plansByLayout(input, catalog).find((option) => option.isCurrent);
   return markAsBackgroundResult(el("span", "", current?.stretched));
 }
 
-export function renderAllLayoutsTable({input, catalog}: LivePlan): HTMLElement {
+export function renderAllLayoutsTable({input, catalog}: RenderablePlan): HTMLElement {
   const rows = plansByLayout(input, catalog).map((option) => {
     const {id, plan} = option;
     const hardware = getPlannedHardware(plan);
@@ -159,7 +161,7 @@ export function renderAllLayoutsTable({input, catalog}: LivePlan): HTMLElement {
   );
 }
 
-function blastRadiusCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
+function blastRadiusCell({id, losses}: ComparedManagementLayout, scope: FailureScope): HTMLElement | string {
   const loss = findLargestBlastRadius(losses, scope);
   return renderExplainableNumber(
     loss.clusterShare,
@@ -168,7 +170,7 @@ function blastRadiusCell({id, losses}: LayoutOption, scope: FailureScope): HTMLE
   );
 }
 
-function clustersDownCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
+function clustersDownCell({id, losses}: ComparedManagementLayout, scope: FailureScope): HTMLElement | string {
   const down = countMaxClustersDown(losses, scope);
   const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
   return renderExplainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);

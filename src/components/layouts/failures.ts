@@ -1,17 +1,21 @@
 // Renders the failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires.
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
-import {describeFailureTolerance, describeRedundancyGap, type FailureRow} from "../../lib/failure/messages.js";
+import {
+  describeFailureTolerance,
+  explainMissingNPlusOneRedundancy,
+  type FailureAnalysisRow
+} from "../../lib/failure/messages.js";
 import {groupIdenticalFailures} from "../../lib/layout/compare.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatDuration, splitSentences} from "../../lib/text/format.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function renderFailureAnalysisSection({plan, catalog, currency}: LivePlan): HTMLElement {
+export function renderFailureAnalysisSection({plan, catalog, currency}: RenderablePlan): HTMLElement {
   const failure = analyzeFailures(plan, catalog);
-  const gap = describeRedundancyGap(failure, catalog);
+  const gap = explainMissingNPlusOneRedundancy(failure, catalog);
 
   const rows = groupIdenticalFailures(failure.rows).map(({name, first: row, index}) => {
     const figure = (value: number, path: string, format?: (value: number) => string) =>
@@ -56,7 +60,7 @@ export function renderFailureAnalysisSection({plan, catalog, currency}: LivePlan
 /**
  * Formats a failure's row label. `names` is the failed management cluster, or the regions that fail with equal impact.
  */
-function formatFailureName({scope, region}: FailureRow, names: string): string {
+function formatFailureName({scope, region}: FailureAnalysisRow, names: string): string {
   if (scope === "site") return `Zone outage in ${region}`;
   return scope === "region" ? `Region outage in ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
 }

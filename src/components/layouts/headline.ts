@@ -4,17 +4,17 @@ import {evaluateAsNumbers} from "../../lib/engine/value.js";
 import {computeBlastRadii} from "../../lib/failure/losses.js";
 import {describeWorstRegionFailure} from "../../lib/layout/compare.js";
 import {isInfeasible} from "../../lib/plan/headline.js";
-import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
+import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 
 /**
  * Renders the Layouts page's lead paragraph. It describes the worst region failure immediately, and adds the layouts'
  * cost comparison once that is calculated.
  */
 export function renderLayoutsLeadParagraph(
-  {plan, catalog, input}: LivePlan,
-  layouts?: BackgroundResult<LayoutForecasts>
+  {plan, catalog, input}: RenderablePlan,
+  layouts?: BackgroundCalculationResult<ClusterLayoutComparison>
 ): HTMLElement {
   const losses = evaluateAsNumbers(() => computeBlastRadii(plan, catalog));
   return el(

@@ -2,7 +2,7 @@
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
 import {findWorstFailure} from "../../lib/failure/messages.js";
-import {doesQuestionAffectPlan, type LayoutAdvice, recommendLayout} from "../../lib/layout/advice.js";
+import {doesLayoutAnswerAffectPlan, type LayoutAdvice, recommendLayout} from "../../lib/layout/advice.js";
 import {formatMessage} from "../../lib/model/messages.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {type Currency, convertDollarAmountsInText} from "../../lib/text/currency.js";
@@ -10,13 +10,13 @@ import {formatDuration} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {insertNonBreakingCharacters} from "../../lib/text/unbroken.js";
 import {createButton, el, markAsBackgroundResult} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 type Question = LayoutAdvice["questions"][number];
 
-export function renderLayoutQuestionnaire(live: LivePlan): HTMLElement {
+export function renderLayoutQuestionnaire(live: RenderablePlan): HTMLElement {
   const {input, plan, catalog, currency} = live;
   // Without a display currency the advice states each amount once, in USD, which is converted below.
   const advice = recommendLayout({...input, currency: {}}, catalog);
@@ -28,7 +28,7 @@ export function renderLayoutQuestionnaire(live: LivePlan): HTMLElement {
       questions.map((question) => questionItem(question, live))
     );
 
-  const decisive = advice.questions.filter((question) => doesQuestionAffectPlan(question, catalog));
+  const decisive = advice.questions.filter((question) => doesLayoutAnswerAffectPlan(question, catalog));
   const others = advice.questions.filter((question) => !decisive.includes(question));
   const apply =
     advice.changes &&
@@ -74,7 +74,7 @@ export function renderLayoutQuestionnaire(live: LivePlan): HTMLElement {
   return markAsBackgroundResult(root);
 }
 
-function questionItem({id, question, reason, answers}: Question, live: LivePlan): HTMLElement {
+function questionItem({id, question, reason, answers}: Question, live: RenderablePlan): HTMLElement {
   const explanation = id === "outage" ? `${reason} ${describePlannedRto(live)}` : reason;
   return el(
     "li",
@@ -103,7 +103,7 @@ function answerItem({answer, instead}: Question["answers"][number], currency: Cu
  * Returns a sentence that gives the recovery time (RTO) for the plan's actual number of management clusters. The
  * questionnaire's RTO question assumes a single management cluster, so this returns "" if the plan has only one.
  */
-function describePlannedRto({plan, catalog}: LivePlan): string {
+function describePlannedRto({plan, catalog}: RenderablePlan): string {
   const {clusters} = plan.management;
   if (clusters === 1) return "";
   const {recoveryMinutes} = findWorstFailure(analyzeFailures(plan, catalog), "management-cluster");

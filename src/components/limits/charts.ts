@@ -5,14 +5,14 @@ import {max, range, sort} from "d3-array";
 import {formatForecastDate, formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import {plan} from "../../lib/plan/plan.js";
-import {fields} from "../../lib/scenario/fields.js";
+import {scenarioFields} from "../../lib/scenario/fields.js";
 import {getTightUtilizationThreshold} from "../../lib/sizing/base/limits.js";
-import {scaleScenario} from "../../lib/sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../lib/sizing/placement/placement.js";
 import {formatNumber, formatPercent} from "../../lib/text/format.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import {formatLimitChartLabel, renderLimitUtilizationChart} from "../limits.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 
 const MAX_BARS = 7;
 
@@ -25,7 +25,7 @@ interface UtilizationPoint {
   readonly utilization: number | undefined;
 }
 
-export function renderCurrentUtilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
+export function renderCurrentUtilizationChart({plan: {limits, scenario}, catalog}: RenderablePlan): HTMLElement {
   const threshold = getTightUtilizationThreshold(scenario, catalog);
   const title = "Utilization today, with uncertainty range (%)";
   return renderLimitUtilizationChart(
@@ -36,7 +36,7 @@ export function renderCurrentUtilizationChart({plan: {limits, scenario}, catalog
   );
 }
 
-export function renderForecastUtilizationChart(result: BackgroundResult<LimitsPageForecast>): HTMLElement {
+export function renderForecastUtilizationChart(result: BackgroundCalculationResult<LimitsPageForecast>): HTMLElement {
   const {months, limits} = result.value;
   const findPeakUtilization = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
   const highest = sort(limits, ({id}) => -findPeakUtilization(id)).slice(0, lineColors.length);
@@ -65,14 +65,14 @@ const SWEEP_STEPS = 10;
 /**
  * Charts limit utilization for fleets from one cluster up to three times the current size, or at least 1,000 clusters.
  */
-export function renderUtilizationByFleetSizeChart(live: LivePlan): HTMLElement {
+export function renderUtilizationByFleetSizeChart(live: RenderablePlan): HTMLElement {
   const {scenario, limits} = live.plan;
   const closest = limits.slice(0, lineColors.length);
-  const largest = Math.min(fields.clusters.max, Math.max(1_000, 3 * scenario.clusters));
+  const largest = Math.min(scenarioFields.clusters.max, Math.max(1_000, 3 * scenario.clusters));
   const steps = range(SWEEP_STEPS + 1).map((step) => Math.max(1, Math.round((largest * step) / SWEEP_STEPS)));
 
   const points = sort(new Set([scenario.clusters, ...steps])).flatMap((clusters) => {
-    const plannedLimits = plan(scaleScenario(scenario, clusters), live.catalog).limits;
+    const plannedLimits = plan(scaleScenarioToClusterCount(scenario, clusters), live.catalog).limits;
     return closest.map((limit): UtilizationPoint => {
       const utilization = plannedLimits.find(({id}) => id === limit.id)?.utilisation;
       return {x: clusters, limit: formatLimitChartLabel(limit), utilization};
@@ -99,7 +99,12 @@ interface LineChartData {
   readonly markerName: string;
 }
 
-function lineChart(title: string, description: string, {plan, catalog}: LivePlan, lines: LineChartData): HTMLElement {
+function lineChart(
+  title: string,
+  description: string,
+  {plan, catalog}: RenderablePlan,
+  lines: LineChartData
+): HTMLElement {
   const {points, x, markers, markerName} = lines;
   const names = [...new Set(points.map(({limit}) => limit))];
   const thresholds = [

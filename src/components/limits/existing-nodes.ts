@@ -4,7 +4,7 @@ import {checkExistingNodeCapacity} from "../../lib/growth/existing-node-check.js
 import {plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import {renderHeadroomTable} from "../headroom-table.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 
 const nodeFields = {
   controlPlanes: {label: "Control plane nodes", initial: 3, max: 99},
@@ -38,7 +38,7 @@ export function createExistingNodesInput(initialSizes: NodeSizes = {}): NodesInp
 }
 
 export function renderExistingNodesCapacityReport(
-  {plan: {scenario}, catalog}: LivePlan,
+  {plan: {scenario}, catalog}: RenderablePlan,
   nodes: NodeSizes | null
 ): HTMLElement {
   if (!nodes) return el("p", "message", "A highlighted field is empty or out of range. Enter a number such as 4.");

@@ -8,12 +8,12 @@ import type {Explanation} from "../../lib/model/explanation.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {getTodayIsoDate} from "../today.js";
-import {createWorkerQueue, queryWorker} from "../worker-queries.js";
+import {createWorkerQueue, sendWebWorkerQuery} from "../worker-queries.js";
 
 const queue = createWorkerQueue();
 
 export function requestLimitsForecast(input: ScenarioInput): Promise<LimitsPageForecast> {
-  return queryWorker(queue, "limits", input, {about: "limits", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(queue, "limits", input, {about: "limits", today: getTodayIsoDate()});
 }
 
 /** Computes a plan for every month of the growth forecast. It blocks the main thread, so call it only on a click. */

@@ -3,22 +3,26 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {formatLimitUsage, type PlanLimit, summarizeMostUtilizedLimit} from "../../lib/sizing/base/limits.js";
+import {
+  type EvaluatedCapacityLimit,
+  formatLimitUsage,
+  summarizeMostUtilizedLimit
+} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, lowerFirst} from "../../lib/text/format.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 
 /** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central, 60% used". */
-export function formatLimitsPageHeading({plan, catalog}: LivePlan): string {
+export function formatLimitsPageHeading({plan, catalog}: RenderablePlan): string {
   const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
   if (!nearest) return "No limits apply";
   const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
   return `${subject}: ${lowerFirst(formatLimitChartLabel(nearest))}, ${formatPercent(nearest.utilisation)} used`;
 }
 
-export function renderLimitsLeadParagraph({plan, catalog}: LivePlan): HTMLElement {
+export function renderLimitsLeadParagraph({plan, catalog}: RenderablePlan): HTMLElement {
   const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
   const flags = plan.notices.find(({code}) => code === "flags-needed")?.message;
   const text = [
@@ -29,7 +33,7 @@ export function renderLimitsLeadParagraph({plan, catalog}: LivePlan): HTMLElemen
   return el("span", "", text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
 }
 
-function describeHeadroom({usable, capacity, status, label}: PlanLimit, {scenario}: Plan): string {
+function describeHeadroom({usable, capacity, status, label}: EvaluatedCapacityLimit, {scenario}: Plan): string {
   if (usable >= capacity || status === "over") return "";
   const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatRoundedNumber(usable)}`;
   const isAutomatic =

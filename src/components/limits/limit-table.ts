@@ -1,20 +1,20 @@
 // Renders the table of all limits. Today's figures update immediately, and the two forecast columns come from a worker.
 
-import {limitClassLabels} from "../../lib/catalog/vocabulary.js";
+import {limitSeverityLabels} from "../../lib/catalog/vocabulary.js";
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitCrossingDates, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
-import type {PlanLimit} from "../../lib/sizing/base/limits.js";
+import type {EvaluatedCapacityLimit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, upperFirst} from "../../lib/text/format.js";
 import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const INITIAL_ROW_COUNT = 7;
 
 export function renderLimitUtilizationTable(
-  live: LivePlan,
-  forecast?: BackgroundResult<LimitsPageForecast>
+  live: RenderablePlan,
+  forecast?: BackgroundCalculationResult<LimitsPageForecast>
 ): HTMLElement {
   const {limits} = live.plan;
   const rows = limits.map((limit) => ({
@@ -32,10 +32,10 @@ export function renderLimitUtilizationTable(
   );
 }
 
-function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
+function todayCells(limit: EvaluatedCapacityLimit): Record<string, HTMLElement | string> {
   const {id, demand, usable, capacity, unit, utilisation, withoutFlags, needs} = limit;
   const getPath = (field: string) => `limits.${id}.${field}`;
-  const source = `${upperFirst(limitClassLabels[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
+  const source = `${upperFirst(limitSeverityLabels[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
   const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
   return {
     Resource: el("span", "", formatLimitChartLabel(limit), el("small", "", source)),
@@ -53,7 +53,11 @@ function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
   };
 }
 
-function forecastCells({id}: PlanLimit, forecast: LimitsPageForecast, isCurrent: boolean): Record<string, HTMLElement> {
+function forecastCells(
+  {id}: EvaluatedCapacityLimit,
+  forecast: LimitsPageForecast,
+  isCurrent: boolean
+): Record<string, HTMLElement> {
   const {months, limits, resources} = forecast;
   const cell = (value: ElementChild, note: ElementChild) =>
     markAsBackgroundResult(el("span", "", value, el("small", "", note)), isCurrent);
@@ -79,7 +83,7 @@ function describeOutlook({nearFrom, overFrom, mend: remedyId}: LimitCrossingDate
   return nearFrom ? `Close to the limit starting in ${formatShortMonth(nearFrom)}` : "";
 }
 
-function describeColumns({plan: {limits, scenario}}: LivePlan): string[] {
+function describeColumns({plan: {limits, scenario}}: RenderablePlan): string[] {
   const forecast =
     "“Runs out at” is the fleet size at which today's management clusters reach the usable limit. " +
     "Forecast utilization assumes that you add management clusters and Prometheus instances as planned.";

@@ -1,14 +1,14 @@
 // Renders the estimated load on the largest management cluster and on each of its controllers.
 
 import {type ControllerManagerId, demandMetricKeys, demandMetrics} from "../../lib/catalog/vocabulary.js";
-import {findLargestClusterDemand} from "../../lib/plan/plan.js";
+import {findLargestManagementClusterDemand} from "../../lib/plan/plan.js";
 import {formatRoundedNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function renderEstimatedLoadTable({plan}: LivePlan): HTMLElement {
-  const cluster = findLargestClusterDemand(plan);
+export function renderEstimatedLoadTable({plan}: RenderablePlan): HTMLElement {
+  const cluster = findLargestManagementClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = demandMetricKeys.map((key) => {
@@ -27,8 +27,8 @@ const controllerNames: Readonly<Record<ControllerManagerId, string>> = {
   infrastructure: "Infrastructure provider"
 };
 
-export function renderControllerLoadTable({plan}: LivePlan): HTMLElement {
-  const cluster = findLargestClusterDemand(plan);
+export function renderControllerLoadTable({plan}: RenderablePlan): HTMLElement {
+  const cluster = findLargestManagementClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = cluster.controllers.map(

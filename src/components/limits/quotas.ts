@@ -10,11 +10,11 @@ import {renderCsv} from "../../lib/text/columns.js";
 import {createAmountOverrideInput} from "../amounts.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {openFieldEditor} from "../scenario.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 
-export function renderProviderQuotaTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderProviderQuotaTable({plan, catalog}: RenderablePlan): HTMLElement {
   const {scenario} = plan;
   const defaults = catalog.providerLimits.filter(({id}) => id.startsWith(`${scenario.provider}/`));
   const findDefaultIndex = ({id}: QuotaTableRow) => defaults.findIndex((row) => row.id === id);
@@ -47,8 +47,8 @@ export function renderProviderQuotaTable({plan, catalog}: LivePlan): HTMLElement
   return el("div", "", renderTable("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
 }
 
-export function renderOtherProviderLimitsTable(
-  {plan, catalog}: LivePlan,
+export function renderNonQuotaProviderLimitsTable(
+  {plan, catalog}: RenderablePlan,
   operations: Pick<OperationsPageTables, "prismSizes">
 ): HTMLElement {
   const rows = checkProviderLimits(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({

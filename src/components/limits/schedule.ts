@@ -2,12 +2,12 @@
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitsPageForecast, LimitsPageMonth} from "../../lib/growth/limits-forecast.js";
-import {isDueNow} from "../../lib/growth/purchases.js";
-import {convertDollarAmountsInText, formatMoney} from "../../lib/text/currency.js";
+import {isDueWithinOneMonth} from "../../lib/growth/purchases.js";
+import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {renderHeadroomTable} from "../headroom-table.js";
-import type {BackgroundResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
 import {openFieldEditor} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
@@ -15,11 +15,11 @@ import {getTodayIsoDate} from "../today.js";
 export function renderPurchaseScheduleTable({
   value: {orders, months},
   currency
-}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+}: BackgroundCalculationResult<LimitsPageForecast>): HTMLElement {
   if (!orders.length) return el("p", "", "Nothing needs to be ordered within the planning horizon.");
 
   const rows = orders.map(({date, neededBy, what, why}) => ({
-    "Order by": isDueNow(date, getTodayIsoDate()) ? "Now" : formatShortMonth(date),
+    "Order by": isDueWithinOneMonth(date, getTodayIsoDate()) ? "Now" : formatShortMonth(date),
     "Needed by": formatShortMonth(neededBy),
     Clusters: months.find((month) => month.date >= neededBy)?.clusters,
     Order: convertDollarAmountsInText(what, currency),
@@ -37,7 +37,7 @@ let interval: Interval = "6";
 export function renderMonthlyForecastSection({
   value: {months, growth},
   currency
-}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+}: BackgroundCalculationResult<LimitsPageForecast>): HTMLElement {
   const toRow = ({month, date, clusters, machines, managementClusters, vcpu, memoryGiB, monthly}: LimitsPageMonth) => ({
     Month: formatShortMonth(date),
     Clusters: clusters,
@@ -45,7 +45,7 @@ export function renderMonthlyForecastSection({
     "Management clusters": renderExplainableNumber(managementClusters, `growth.${month}.management.clusters`),
     vCPU: renderExplainableNumber(vcpu, `growth.${month}.bought.totals.vcpu.plan`),
     "RAM (GiB)": renderExplainableNumber(memoryGiB, `growth.${month}.bought.totals.memoryGiB.plan`),
-    "Monthly (OpEx)": monthly === undefined ? "" : formatMoney(monthly, currency)
+    "Monthly (OpEx)": monthly === undefined ? "" : formatUsdInCurrency(monthly, currency)
   });
 
   const root = el("div", "");
@@ -72,6 +72,6 @@ export function renderMonthlyForecastSection({
 
 export function renderCapacityWithoutExpansionTable({
   value: {resources, months}
-}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+}: BackgroundCalculationResult<LimitsPageForecast>): HTMLElement {
   return renderHeadroomTable(resources, months.at(-1)?.date);
 }

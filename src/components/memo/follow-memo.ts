@@ -1,15 +1,15 @@
 // Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {shortlistLayouts} from "../../lib/compare/compare.js";
-import {comparisonLetters} from "../../lib/compare/comparison.js";
-import {buildDecisionMemo, type DecisionMemo, type MemoOption} from "../../lib/compare/memo.js";
-import {arrangeMemoOptions, nameMemoOptions} from "../../lib/compare/options.js";
+import {shortlistScenariosByLayout} from "../../lib/compare/compare.js";
+import {comparedScenarioLetters} from "../../lib/compare/comparison.js";
+import {type AnalyzedDecisionMemoPlan, buildDecisionMemo, type DecisionMemo} from "../../lib/compare/memo.js";
+import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/compare/options.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import {pinStartDate} from "../../lib/growth/fleet.js";
+import {withExplicitStartDate} from "../../lib/growth/fleet.js";
 import {buildOverviewForecast, type OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {type BackgroundResult, computeLivePlan} from "../live-plan.js";
+import {type BackgroundCalculationResult, computeRenderablePlan} from "../live-plan.js";
 import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import type {ScenarioStore} from "../scenario/store.js";
 import {changeScenario, observeScenario} from "../scenario.js";
@@ -20,11 +20,11 @@ export interface DecisionMemoState {
   readonly memo: DecisionMemo;
   /** The scenario input of each memo option, in the same order as the memo's options. */
   readonly inputs: readonly ScenarioInput[];
-  readonly selected: MemoOption;
+  readonly selected: AnalyzedDecisionMemoPlan;
   /**
    * The selected option's growth forecast. The memo is up to date if this forecast's `input` is the current scenario.
    */
-  readonly forecast: BackgroundResult<OverviewForecast>;
+  readonly forecast: BackgroundCalculationResult<OverviewForecast>;
   /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
   /**
@@ -79,10 +79,10 @@ export function setLayoutComparisonEnabled(isOn: boolean): void {
  * Switches the page to the scenario of the memo option at `index`, keeping the display currency. It first saves the
  * list of compared scenarios, so that the switch does not drop or reorder any option.
  */
-export function selectMemoOption({memo: {options}, inputs, forecast}: DecisionMemoState, index: number): void {
+export function switchToComparedScenario({memo: {options}, inputs, forecast}: DecisionMemoState, index: number): void {
   const {catalog} = forecast;
   setComparedScenarios(
-    inputs.slice(1).map((input) => pinStartDate(input, catalog, getTodayIsoDate())),
+    inputs.slice(1).map((input) => withExplicitStartDate(input, catalog, getTodayIsoDate())),
     catalog
   );
 
@@ -103,34 +103,34 @@ function afterNextPaint(): Promise<void> {
  * new scenario objects from the URL.
  */
 const planAlternative = memoize(
-  (tables: Catalog, input: ScenarioInput) => computeLivePlan(tables, input),
+  (tables: Catalog, input: ScenarioInput) => computeRenderablePlan(tables, input),
   (tables, input) => [tables, JSON.stringify(input)],
   MAX_CACHED_PLANS
 );
 
 async function buildState({catalog: tables, value: current, baseline}: ScenarioStore): Promise<DecisionMemoState> {
   const alternatives = readComparedScenarios(tables).comparison.scenarios;
-  const arranged = arrangeMemoOptions({baseline, alternatives, current}, tables, getTodayIsoDate());
-  const live = await computeLivePlan(tables, current);
-  const layouts = arranged.inputs.length === 1 ? shortlistLayouts(current, live.catalog) : [];
+  const arranged = orderDecisionMemoScenarios({baseline, alternatives, current}, tables, getTodayIsoDate());
+  const live = await computeRenderablePlan(tables, current);
+  const layouts = arranged.inputs.length === 1 ? shortlistScenariosByLayout(current, live.catalog) : [];
   const inputs = layouts.length && isLayoutComparisonEnabled() ? layouts : arranged.inputs;
 
   const livePlans = await Promise.all(
     inputs.map((input) => (input === current ? live : planAlternative(tables, input)))
   );
-  const names = nameMemoOptions(
+  const names = namePlansByDifferingSettings(
     livePlans.map(({plan}) => plan),
     tables
   );
   const options = livePlans.map(({plan, catalog}, index) => ({
-    letter: comparisonLetters[index] ?? "",
+    letter: comparedScenarioLetters[index] ?? "",
     name: names[index] ?? "",
     plan,
     catalog
   }));
 
   const memo = buildDecisionMemo(options, tables, new Date(), arranged.selected);
-  const selected = memo.options[memo.selected] as MemoOption;
+  const selected = memo.options[memo.selected] as AnalyzedDecisionMemoPlan;
   return {
     memo,
     inputs,

@@ -3,10 +3,10 @@
 import {explainPlanOrBomValue} from "../../lib/bom/explain.js";
 import {formatDeltaWithPercent} from "../../lib/compare/compare.js";
 import {
-  buildOptionFailureRows,
+  buildDecisionMemoTable,
+  buildFailureComparisonRows,
   compareBomTierCosts,
-  compareMemoOptions,
-  type MemoOptionRow
+  type DecisionMemoTableRow
 } from "../../lib/compare/option-rows.js";
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
@@ -14,12 +14,12 @@ import {createButton, type ElementChild, el, markAsBackgroundResult} from "../do
 import {registerPagePlan} from "../explain.js";
 import {isCurrentScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
-import {type DecisionMemoState, selectMemoOption} from "./follow-memo.js";
+import {type DecisionMemoState, switchToComparedScenario} from "./follow-memo.js";
 
 /**
  * Renders the table that compares the memo's options. With only one option, it shows the impact of failures instead.
  */
-export function renderMemoOptionsSection(state: DecisionMemoState): HTMLElement {
+export function renderScenarioComparisonSection(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;
   const content =
     memo.options.length > 1
@@ -29,7 +29,7 @@ export function renderMemoOptionsSection(state: DecisionMemoState): HTMLElement 
 }
 
 function failureList({memo}: DecisionMemoState): HTMLElement {
-  const entries = buildOptionFailureRows(memo.options).map(({name, values}) =>
+  const entries = buildFailureComparisonRows(memo.options).map(({name, values}) =>
     el("div", "", el("dt", "", name), el("dd", "", String(values[0])))
   );
   return el("dl", "failure-impact", entries);
@@ -44,10 +44,10 @@ function optionsTable(state: DecisionMemoState): HTMLElement {
     index === selected
       ? el("span", "tag", "Selected")
       : Object.assign(
-          createButton("Select", () => selectMemoOption(state, index)),
+          createButton("Select", () => switchToComparedScenario(state, index)),
           {ariaLabel: `Select option ${letter.toUpperCase()}`}
         );
-  const bodies = compareMemoOptions(options, currency, catalog).map(({name, rows}) =>
+  const bodies = buildDecisionMemoTable(options, currency, catalog).map(({name, rows}) =>
     el(
       "tbody",
       "",
@@ -92,7 +92,7 @@ function comparisonTable(
   );
 }
 
-function optionRow(row: MemoOptionRow, {memo, forecast}: DecisionMemoState): HTMLElement {
+function optionRow(row: DecisionMemoTableRow, {memo, forecast}: DecisionMemoState): HTMLElement {
   const cells = memo.options.map(({letter}, index) =>
     el(
       "td",
@@ -103,7 +103,7 @@ function optionRow(row: MemoOptionRow, {memo, forecast}: DecisionMemoState): HTM
   return el("tr", "", el("th", {scope: "row"}, row.name), cells);
 }
 
-function cellContent({values, isMoney, path}: MemoOptionRow, index: number, currency: Currency): ElementChild {
+function cellContent({values, isMoney, path}: DecisionMemoTableRow, index: number, currency: Currency): ElementChild {
   const value = values[index];
   if (typeof value !== "number") return value;
 

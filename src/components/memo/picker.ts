@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
-import {pinStartDate} from "../../lib/growth/fleet.js";
+import {withExplicitStartDate} from "../../lib/growth/fleet.js";
 import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import type {SavedScenario} from "../../lib/scenario/file.js";
@@ -27,13 +27,13 @@ interface ComparableScenario {
 /** The browser storage key under which earlier versions of Headroom saved a single baseline scenario. */
 const OLD_BASELINE_KEY = "today";
 
-export function createMemoOptionPicker(
+export function createComparedScenarioPicker(
   {memo, inputs, omitted, canCompareLayouts}: DecisionMemoState,
   catalog: Catalog
 ): HTMLElement {
   const compared = readComparedScenarios(catalog).comparison.scenarios;
   const toLink = (input: ScenarioInput) => formatScenarioQuery(input, catalog);
-  const withStartDate = (input: ScenarioInput) => pinStartDate(input, catalog, getTodayIsoDate());
+  const withStartDate = (input: ScenarioInput) => withExplicitStartDate(input, catalog, getTodayIsoDate());
   const listOtherScenarios = (input: ScenarioInput) => compared.filter((other) => toLink(other) !== toLink(input));
 
   const entryRow = ({name, input, readings, saved}: ComparableScenario): HTMLElement => {

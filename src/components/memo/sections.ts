@@ -9,13 +9,13 @@ import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {renderAssumptionList} from "../assumptions.js";
 import {COST_ROUNDING_NOTE, renderBomTable} from "../bom-table.js";
 import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
-import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
+import {buildBomInCurrency, type RenderablePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
-export function renderMemoArchitectureDiagram(live: LivePlan): HTMLElement {
-  const architecture = buildArchitectureDiagram(live.plan, buildLivePlanBom(live, live.currency, undefined));
+export function renderMemoArchitectureDiagram(live: RenderablePlan): HTMLElement {
+  const architecture = buildArchitectureDiagram(live.plan, buildBomInCurrency(live, live.currency, undefined));
   const markup = renderArchitectureSvg(architecture, live.plan, {hasTitle: false});
   const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
   return makeFocusableWhenScrollable(
@@ -24,7 +24,7 @@ export function renderMemoArchitectureDiagram(live: LivePlan): HTMLElement {
 }
 
 /** Renders the memo's BOM by tier. It omits changes from the baseline, because the options table already shows them. */
-export function renderMemoBomTable(live: LivePlan, state?: DecisionMemoState): HTMLElement {
+export function renderMemoBomTable(live: RenderablePlan, state?: DecisionMemoState): HTMLElement {
   const {bought, cost} = live.plan;
   const servers = bought && cost && describeServersToOrder(bought, cost, live.catalog);
   return el(

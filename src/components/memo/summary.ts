@@ -2,23 +2,23 @@
 
 import {sumBomLines} from "../../lib/bom/groups.js";
 import {MAX_SELECTION_REASON_LENGTH} from "../../lib/compare/comparison.js";
-import {summarizeSelectedOption} from "../../lib/compare/memo.js";
+import {summarizeSelectedPlan} from "../../lib/compare/memo.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
 import {formatMessage} from "../../lib/model/messages.js";
-import {convertDollarAmountsInText, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {buildCurrentAndBaselineBoms, mayBuyHardwareForGrowth} from "../bom-table.js";
 import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
 import {syncInputWithUrl} from "../url-parameters.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
-export function renderMemoDocumentTitle({plan, catalog}: LivePlan): HTMLElement {
+export function renderMemoDocumentTitle({plan, catalog}: RenderablePlan): HTMLElement {
   const title = formatMessage(catalog, "memo-title", {name: plan.scenario.name});
   return el(
     "p",
@@ -32,7 +32,7 @@ export function renderMemoDocumentTitle({plan, catalog}: LivePlan): HTMLElement 
 export function renderMemoSummary({memo, selected, forecast}: DecisionMemoState): HTMLElement {
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
-  const summary = summarizeSelectedOption(memo.options, memo.fleet, catalog, memo.selected);
+  const summary = summarizeSelectedPlan(memo.options, memo.fleet, catalog, memo.selected);
   return markAsBackgroundResult(
     el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)),
     isCurrentScenario(input)
@@ -41,9 +41,9 @@ export function renderMemoSummary({memo, selected, forecast}: DecisionMemoState)
 
 /** Renders the memo's key hardware and cost numbers. Those from the growth forecast are dimmed while it is outdated. */
 export function renderMemoKeyFigures(
-  live: LivePlan,
+  live: RenderablePlan,
   state?: DecisionMemoState,
-  budget?: BackgroundResult<number | undefined>
+  budget?: BackgroundCalculationResult<number | undefined>
 ): HTMLElement {
   const {currency, input, plan} = live;
   const forecast = state?.forecast;
@@ -51,7 +51,7 @@ export function renderMemoKeyFigures(
   const isForecastCurrent = forecast?.input === input;
   const total = sumBomLines(buildCurrentAndBaselineBoms({live, baseline: live, forecast}).bom.lines);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
+  const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatUsdInCurrency(usd, currency));
 
   const required = keyFigure(
     "Required today",

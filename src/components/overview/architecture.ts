@@ -12,7 +12,7 @@ import {
 import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/bom/bom.js";
 import {describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
 import {getBomTierSwitch, switchableBomTierIds} from "../../lib/bom/switches.js";
-import type {OverviewDetails} from "../../lib/queries/overview.js";
+import type {OverviewSecondaryResults} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
@@ -23,27 +23,27 @@ import {
   createSegmentedControl,
   type ElementChild,
   el,
-  type LiveSection,
-  markAsBackgroundResult
+  markAsBackgroundResult,
+  type UpdatablePageSection
 } from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
+import {type BackgroundCalculationResult, buildBomInCurrency, type RenderablePlan} from "../live-plan.js";
 import {patchChildren} from "../patch.js";
 import {changeScenario} from "../scenario.js";
 
 /** The current and baseline plans for the architecture diagram, and the prices of optional BOM tiers (in `details`). */
 export interface ArchitectureDiagramState {
-  readonly live: LivePlan;
-  readonly baseline: LivePlan;
-  readonly details: BackgroundResult<OverviewDetails> | undefined;
+  readonly live: RenderablePlan;
+  readonly baseline: RenderablePlan;
+  readonly details: BackgroundCalculationResult<OverviewSecondaryResults> | undefined;
 }
 
 interface Diagram {
-  readonly live: LivePlan;
+  readonly live: RenderablePlan;
   readonly bom: Bom;
   readonly before: Bom;
-  readonly details: BackgroundResult<OverviewDetails> | undefined;
+  readonly details: BackgroundCalculationResult<OverviewSecondaryResults> | undefined;
   readonly blastRadius: RegionBlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }
@@ -60,15 +60,15 @@ const MAX_CONNECTED_REGIONS = 3;
 const clusterTiers = bomTiers.filter(({scope}) => scope === "cluster").map(({id}) => id);
 
 /** Creates the Overview's architecture diagram. Clicking a region shows the blast radius of its failure. */
-export function createArchitectureSection(): LiveSection<ArchitectureDiagramState> {
+export function createArchitectureSection(): UpdatablePageSection<ArchitectureDiagramState> {
   const element = el("div", "architecture");
   /** The region whose failure the diagram shows, or `undefined` if no region is selected. */
   let failedRegion: string | undefined;
 
   function show(state: ArchitectureDiagramState): void {
     const {live, baseline, details} = state;
-    const bom = buildLivePlanBom(live, live.currency);
-    const before = buildLivePlanBom(baseline, live.currency);
+    const bom = buildBomInCurrency(live, live.currency);
+    const before = buildBomInCurrency(baseline, live.currency);
     const architecture = buildArchitectureDiagram(live.plan, bom);
     const blastRadius =
       failedRegion === undefined ? undefined : findRegionBlastRadius(failedRegion, live.plan, live.catalog);
@@ -97,7 +97,7 @@ export function createArchitectureSection(): LiveSection<ArchitectureDiagramStat
   return {element, show};
 }
 
-function renderHeading({plan}: LivePlan, architecture: ArchitectureDiagram): HTMLElement {
+function renderHeading({plan}: RenderablePlan, architecture: ArchitectureDiagram): HTMLElement {
   const {basis} = plan.scenario;
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = createSegmentedControl("Sizing method", methods, basis, (next) => changeScenario({basis: next}));

@@ -5,13 +5,13 @@ import type {OverviewForecast} from "../../lib/queries/overview.js";
 import {listExistingNodeGroups} from "../../lib/sizing/nodes/existing-nodes.js";
 import {renderCapacityChart, renderGrowthActionList} from "../capacity-chart.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 
 /** Renders the capacity chart with the action plan below it, or a placeholder until the forecast is available. */
 export function renderForecastSection(
-  current?: BackgroundResult<OverviewForecast>,
-  baseline?: BackgroundResult<OverviewForecast>
+  current?: BackgroundCalculationResult<OverviewForecast>,
+  baseline?: BackgroundCalculationResult<OverviewForecast>
 ): HTMLElement {
   if (!current) return el("p", "aside", "Calculating the forecast…");
 

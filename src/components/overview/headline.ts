@@ -1,16 +1,16 @@
 // Renders the paragraph below the Overview's heading.
 
-import {describeAlternativeSizingMethod, describePlanProblem, describeTightestLimit} from "../../lib/plan/summary.js";
+import {describePlanProblem, describeTightestLimit, describeUnselectedSizingMethod} from "../../lib/plan/summary.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {createButton, el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {changeScenario} from "../scenario.js";
 
 /**
  * Renders the Overview's lead paragraph, which says what constrains the plan. For NKP, it also compares Headroom's
  * calculated sizing with the NKP scaling guide's.
  */
-export function renderOverviewLead({plan, catalog}: LivePlan): HTMLElement {
+export function renderOverviewLead({plan, catalog}: RenderablePlan): HTMLElement {
   const isGuide = plan.scenario.basis === "guide";
   const problem = describePlanProblem(plan, catalog);
   const showOther = createButton(
@@ -22,5 +22,5 @@ export function renderOverviewLead({plan, catalog}: LivePlan): HTMLElement {
   const constraint = problem ? el("b", "warning", problem) : describeTightestLimit(plan);
   // The guide is about NKP. On other platforms, "Sizing method" still offers its design.
   if (!isGuide && !resolvePlatformId(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
-  return el("span", "", constraint, ` ${describeAlternativeSizingMethod(plan, catalog)} `, showOther);
+  return el("span", "", constraint, ` ${describeUnselectedSizingMethod(plan, catalog)} `, showOther);
 }

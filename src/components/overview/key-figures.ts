@@ -3,24 +3,27 @@
 import {sumBomLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
-import {formatShortMonth, monthsUntil} from "../../lib/growth/dates.js";
+import {countMonthsUntil, formatShortMonth} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
-import {formatCurrencyAmount, formatFractionalAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {type BomTableState, buildCurrentAndBaselineBoms, mayBuyHardwareForGrowth} from "../bom-table.js";
+import {type BomTablePlans, buildCurrentAndBaselineBoms, mayBuyHardwareForGrowth} from "../bom-table.js";
 import {renderDelta, renderMoneyDelta} from "../delta.js";
 import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
 /**
  * Renders the Overview's key numbers: management cluster count, compute, time until capacity runs out, and costs. Each
  * shows its change from the baseline.
  */
-export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<number | undefined>): HTMLElement {
+export function renderKeyFigures(
+  view: BomTablePlans,
+  budget?: BackgroundCalculationResult<number | undefined>
+): HTMLElement {
   const {live, baseline, forecast} = view;
   const {plan, currency} = live;
   const {bom, before} = buildCurrentAndBaselineBoms(view);
@@ -77,12 +80,12 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
 }
 
 /** Describes the cost per hosted control plane, or the workload clusters' managed control plane fees, if either applies. */
-function describeWorkloadClusterCost({plan, catalog: {prices}, currency}: LivePlan): string | undefined {
+function describeWorkloadClusterCost({plan, catalog: {prices}, currency}: RenderablePlan): string | undefined {
   if (plan.cost && plan.bill.some(({role}) => role === "hosted-control-planes"))
-    return `Amortized per cluster: ${formatFractionalAmount(plan.cost.perCluster.plan * currency.rate, currency)}`;
+    return `Amortized per cluster: ${formatCurrencyWithDecimals(plan.cost.perCluster.plan * currency.rate, currency)}`;
 
   const fees = prices && estimateWorkloadControlPlaneFees(plan.scenario, prices);
-  return fees && `Excludes ${formatMoney(fees.monthly, currency)} in workload control plane fees`;
+  return fees && `Excludes ${formatUsdInCurrency(fees.monthly, currency)} in workload control plane fees`;
 }
 
 function renderFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {
@@ -115,10 +118,10 @@ function describeUpfront({cost, scenario, bought}: Plan, addedPurchase: string |
  * horizon.
  */
 function computeRunwayMonths({months: [first], shortages: [shortage]}: OverviewForecast): number | undefined {
-  return first && shortage && monthsUntil(shortage.date, first.date);
+  return first && shortage && countMonthsUntil(shortage.date, first.date);
 }
 
-function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomTableState): HTMLElement {
+function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomTablePlans): HTMLElement {
   const name = "Capacity runway";
   if (!forecast) return renderFigure(name, "…");
 
@@ -136,7 +139,10 @@ function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomTab
   return renderFigure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
 }
 
-function renderTcoFigure(view: BomTableState, budget: BackgroundResult<number | undefined> | undefined): HTMLElement {
+function renderTcoFigure(
+  view: BomTablePlans,
+  budget: BackgroundCalculationResult<number | undefined> | undefined
+): HTMLElement {
   const {live, baseline, forecast, baselineForecast} = view;
   const {currency} = live;
   const money = forecast?.value.money;
@@ -145,10 +151,16 @@ function renderTcoFigure(view: BomTableState, budget: BackgroundResult<number | 
   const before =
     baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value.money;
   const change = before && renderMoneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
-  const value = el("a", {href: `${getSiteRootUrl()}pages/cost.html#payments`}, formatMoney(money.tco, currency));
+  const value = el(
+    "a",
+    {href: `${getSiteRootUrl()}pages/cost.html#payments`},
+    formatUsdInCurrency(money.tco, currency)
+  );
   const depreciation = roundDepreciation(money);
-  const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} in depreciation` : "Includes growth";
-  const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatMoney(budget.value, currency)}`;
+  const includes = depreciation
+    ? `Includes ${formatUsdInCurrency(depreciation, currency)} in depreciation`
+    : "Includes growth";
+  const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatUsdInCurrency(budget.value, currency)}`;
   return renderFigure(
     formatTcoLabel(money.months),
     [value, change],

@@ -1,11 +1,11 @@
 // Renders the Overview's list of risks and assumptions.
 
 import {noticeCodesCoveredByForecast} from "../../lib/plan/notices.js";
-import type {OverviewDetails} from "../../lib/queries/overview.js";
+import type {OverviewSecondaryResults} from "../../lib/queries/overview.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
 import {createButton, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
 import {collapseWithShowAllButton} from "../table.js";
 
@@ -24,7 +24,11 @@ const noticeCodesCoveredByHeadline: readonly string[] = ["raised-by-limit", "gui
  * Renders the plan's warnings, then its assumptions and informational messages. Each entry's first sentence is its
  * title.
  */
-export function renderRiskList({plan, currency, value}: BackgroundResult<OverviewDetails>): HTMLElement {
+export function renderRiskList({
+  plan,
+  currency,
+  value
+}: BackgroundCalculationResult<OverviewSecondaryResults>): HTMLElement {
   const {platform, resilience, managed, compact} = value;
   const renderEntry = (message: string, level = "info", code?: string, action?: ElementChild) => {
     const [title = "", ...details] = splitSentences(convertDollarAmountsInText(message, currency));

@@ -2,15 +2,15 @@
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import {formatHeadroomRow} from "../../lib/growth/headroom/table.js";
-import type {OverviewDetails} from "../../lib/queries/overview.js";
+import type {OverviewSecondaryResults} from "../../lib/queries/overview.js";
 import {formatPercent} from "../../lib/text/format.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult} from "../live-plan.js";
-import {renderMeter} from "../meter.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
+import {renderInlineStackedBar} from "../meter.js";
 import {renderTable} from "../table.js";
 
 /** Renders each resource's current utilization, and the fleet size and date at which it runs out. */
-export function renderUtilizationTable({value}: BackgroundResult<OverviewDetails>): HTMLElement {
+export function renderUtilizationTable({value}: BackgroundCalculationResult<OverviewSecondaryResults>): HTMLElement {
   const cells = value.utilization.map((row) => {
     const {now, enough} = formatHeadroomRow(row);
     const share = row.used / row.capacity || 0;
@@ -21,7 +21,7 @@ export function renderUtilizationTable({value}: BackgroundResult<OverviewDetails
         "span",
         "",
         el("b", "", Number.isFinite(share) ? formatPercent(share) : "Over"),
-        renderMeter([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
+        renderInlineStackedBar([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
         el("small", "", now)
       ),
       "Runs out at": el("span", "", enough, date ? el("small", "", date) : undefined)

@@ -1,11 +1,11 @@
 // Calculates the whole map and its close-up, coarse first and then with more detail in each step.
 
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
-import type {FleetPoint, FleetSummary} from "../../lib/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize, ScaleMapPlanSummary} from "../../lib/sweep/fleet-summary.js";
 import {
-  createClosestLimitClassifier,
-  createClusterCountClassifier,
   createCostBandClassifier,
+  createManagementClusterCountClassifier,
+  createMostUtilizedLimitClassifier,
   type ScaleMapArea,
   type ScaleMapAreaClassifier,
   type ScaleMapColorMode
@@ -14,10 +14,10 @@ import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../..
 import {
   fillScaleMapGrid,
   getFleetSizeKey,
-  listCoarseGridFleets,
+  listCoarseGridFleetSizes,
   type ScaleMapCellPosition
 } from "../../lib/sweep/map-grid.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
 import {getFleetPlanner} from "./fleet-planner.js";
 
@@ -35,12 +35,12 @@ export interface CalculatedScaleMaps {
   readonly whole: ScaleMapGrid;
   readonly closeUp: ScaleMapGrid;
   /** The fleet sizes for which plans were computed to color the full and zoomed-in scale maps. */
-  readonly fleets: readonly FleetPoint[];
+  readonly fleets: readonly ScaleMapFleetSize[];
   readonly isComplete: boolean;
 }
 
 /** Returns placeholders for the full and zoomed-in scale maps, with axes but no map cells. */
-export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedScaleMaps {
+export function createEmptyScaleMaps({plan}: RenderablePlan, baseline: ScaleMapFleetSize): CalculatedScaleMaps {
   const path = projectMonthlyFleets(plan.scenario, getTodayIsoDate());
   return {
     whole: {axes: computeFullMapAxes(path), cells: []},
@@ -55,8 +55,8 @@ export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): Ca
  * are complete or the signal aborts.
  */
 export async function* calculateScaleMaps(
-  live: LivePlan,
-  baseline: FleetPoint,
+  live: RenderablePlan,
+  baseline: ScaleMapFleetSize,
   mode: ScaleMapColorMode,
   signal: AbortSignal
 ): AsyncGenerator<CalculatedScaleMaps> {
@@ -64,15 +64,15 @@ export async function* calculateScaleMaps(
   const planner = getFleetPlanner(live);
   const options = {channel: "map", isPriced: mode === "cost", signal};
 
-  const usedFleets = new Map<string, FleetPoint>();
-  const lookUp = (fleet: FleetPoint) => {
+  const usedFleets = new Map<string, ScaleMapFleetSize>();
+  const lookUp = (fleet: ScaleMapFleetSize) => {
     const summary = planner.lookUp(fleet, options.isPriced);
     if (summary) usedFleets.set(getFleetSizeKey(fleet), fleet);
     return summary;
   };
 
   // The coarse grid comes first, because it sets the range of the cost bands.
-  const coarse = listCoarseGridFleets(whole.axes);
+  const coarse = listCoarseGridFleetSizes(whole.axes);
   await planner.plan(coarse, options);
   const samples = coarse.flatMap((fleet) => lookUp(fleet) ?? []);
   const areas = createAreaClassifiers(mode, samples, live);
@@ -90,24 +90,28 @@ export async function* calculateScaleMaps(
 
 function createAreaClassifiers(
   mode: ScaleMapColorMode,
-  samples: readonly FleetSummary[],
-  {plan, currency}: LivePlan
+  samples: readonly ScaleMapPlanSummary[],
+  {plan, currency}: RenderablePlan
 ): Record<"whole" | "closeUp", ScaleMapAreaClassifier> {
   const regions = plan.scenario.regions.length;
   if (mode === "count")
-    return {whole: createClusterCountClassifier(regions, true), closeUp: createClusterCountClassifier(regions, false)};
+    return {
+      whole: createManagementClusterCountClassifier(regions, true),
+      closeUp: createManagementClusterCountClassifier(regions, false)
+    };
 
-  const classifyArea = mode === "limit" ? createClosestLimitClassifier() : createCostBandClassifier(samples, currency);
+  const classifyArea =
+    mode === "limit" ? createMostUtilizedLimitClassifier() : createCostBandClassifier(samples, currency);
   return {whole: classifyArea, closeUp: classifyArea};
 }
 
 function fillAreas(
   axes: ScaleMapAxes,
-  lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
+  lookUp: (fleet: ScaleMapFleetSize) => ScaleMapPlanSummary | undefined,
   classifyArea: ScaleMapAreaClassifier,
   mode: ScaleMapColorMode
-): ScaleMapGrid & {readonly missing: readonly FleetPoint[]} {
-  const classify = (summary: FleetSummary) => `${classifyArea(summary).label}/${Boolean(summary.problem)}`;
+): ScaleMapGrid & {readonly missing: readonly ScaleMapFleetSize[]} {
+  const classify = (summary: ScaleMapPlanSummary) => `${classifyArea(summary).label}/${Boolean(summary.problem)}`;
 
   // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and
   // change back

@@ -2,14 +2,14 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import {type PlannedMonth, projectMonthlyFleets} from "../../lib/growth/growth-path.js";
+import {type MonthlySizingSummary, projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
-import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
+import {type ScaleMapFleetSize, type ScaleMapPlanSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {getFleetSizeKey} from "../../lib/sweep/map-grid.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
-import {queryWorker, scaleMapWorkers} from "../worker-queries.js";
+import {scaleMapWebWorkerQueues, sendWebWorkerQuery} from "../worker-queries.js";
 
 /**
  * The number of fleets per Web Worker request. Small batches keep both workers busy and let outdated work stop early.
@@ -27,7 +27,7 @@ interface PlanOptions {
 /** Plans fleets of different sizes with otherwise identical settings, and caches a summary of each plan. */
 export class CachingFleetPlanner {
   readonly #settings: ScenarioInput;
-  readonly #summaries = new Map<string, FleetSummary>();
+  readonly #summaries = new Map<string, ScaleMapPlanSummary>();
 
   constructor(settings: ScenarioInput) {
     this.#settings = settings;
@@ -36,18 +36,18 @@ export class CachingFleetPlanner {
   /**
    * Returns a fleet's cached summary, or `undefined` if there is none. With `isPriced`, the summary must include costs.
    */
-  lookUp(fleet: FleetPoint, isPriced: boolean): FleetSummary | undefined {
+  lookUp(fleet: ScaleMapFleetSize, isPriced: boolean): ScaleMapPlanSummary | undefined {
     const summary = this.#summaries.get(getFleetSizeKey(fleet));
     return isPriced && !summary?.bom ? undefined : summary;
   }
 
   /** Plans the fleets that are not cached yet. It stops early if the signal aborts. */
-  async plan(fleets: readonly FleetPoint[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
+  async plan(fleets: readonly ScaleMapFleetSize[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
     const waiting = fleets.filter((fleet) => !this.lookUp(fleet, isPriced));
-    const running = scaleMapWorkers.map(async (worker) => {
+    const running = scaleMapWebWorkerQueues.map(async (worker) => {
       while (waiting.length && !signal?.aborted) {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
-        const summaries = await queryWorker(worker, channel, this.#settings, {
+        const summaries = await sendWebWorkerQuery(worker, channel, this.#settings, {
           about: "fleets",
           fleets: batch,
           isPriced
@@ -63,17 +63,21 @@ export class CachingFleetPlanner {
 /**
  * Returns the fleet planner for a scenario. Scenarios that differ only in fleet size share one planner and its cache.
  */
-export const getFleetPlanner: (live: LivePlan) => CachingFleetPlanner = memoize(
-  ({input}: LivePlan) => new CachingFleetPlanner(withoutFleetSize(input)),
+export const getFleetPlanner: (live: RenderablePlan) => CachingFleetPlanner = memoize(
+  ({input}: RenderablePlan) => new CachingFleetPlanner(withoutFleetSize(input)),
   ({input, catalog}) => [catalog, JSON.stringify(withoutFleetSize(input))],
   REMEMBERED_SETTINGS
 );
 
 /** Computes a plan summary for each month of the fleet's projected growth. */
-export async function planMonthlyGrowth(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
+export async function planMonthlyGrowth(input: ScenarioInput, catalog: Catalog): Promise<MonthlySizingSummary[]> {
   const scenario = completeScenario(input, catalog);
   const path = projectMonthlyFleets(scenario, getTodayIsoDate());
   const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
-  const summaries = await queryWorker(scaleMapWorkers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
+  const summaries = await sendWebWorkerQuery(scaleMapWebWorkerQueues[0], "path", scenario, {
+    about: "fleets",
+    fleets,
+    isPriced: false
+  });
   return summaries.map((summary, month) => ({...summary, date: path[month]?.date ?? ""}));
 }

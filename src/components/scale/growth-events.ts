@@ -5,19 +5,19 @@ import {
   buildGrowthTimeline,
   describeNextRequiredChange,
   type GrowthTimelineEntry,
-  type PlannedMonth
+  type MonthlySizingSummary
 } from "../../lib/growth/growth-path.js";
 import {describeManagementClusterCount, describePlanProblem, describeTightestLimit} from "../../lib/plan/summary.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {formatClusterAndMachineCounts} from "./readout.js";
 
-export type MonthlyGrowthPlans = BackgroundResult<readonly PlannedMonth[]>;
+export type MonthlyGrowthPlans = BackgroundCalculationResult<readonly MonthlySizingSummary[]>;
 
-export interface LabeledSizingChange extends GrowthTimelineEntry {
+export interface LetteredSizingChange extends GrowthTimelineEntry {
   readonly letter: string;
 }
 
@@ -27,14 +27,17 @@ const LETTERS = "ABCDEF";
  * Lists the first month, the last month and each month in which the sizing changes, labeled A to F. If there are more
  * than six, it keeps the first five and the last.
  */
-export function listLabeledSizingChanges(months: readonly PlannedMonth[]): LabeledSizingChange[] {
+export function listLetteredSizingChanges(months: readonly MonthlySizingSummary[]): LetteredSizingChange[] {
   const events = buildGrowthTimeline(months);
   const listedEvents =
     events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
   return listedEvents.map((event, index) => ({...event, letter: LETTERS.charAt(index)}));
 }
 
-export function renderScalePageHeading({plan, input}: LivePlan, path: MonthlyGrowthPlans | undefined): HTMLElement {
+export function renderScalePageHeading(
+  {plan, input}: RenderablePlan,
+  path: MonthlyGrowthPlans | undefined
+): HTMLElement {
   const next = el("span", "", path ? ` and ${describeNextRequiredChange(path.value)}` : "");
   return el(
     "span",
@@ -44,7 +47,7 @@ export function renderScalePageHeading({plan, input}: LivePlan, path: MonthlyGro
   );
 }
 
-export function renderScaleLeadParagraph({plan, catalog, currency}: LivePlan): HTMLElement {
+export function renderScaleLeadParagraph({plan, catalog, currency}: RenderablePlan): HTMLElement {
   const problem = convertDollarAmountsInText(describePlanProblem(plan, catalog), currency);
   return el(
     "span",
@@ -55,7 +58,7 @@ export function renderScaleLeadParagraph({plan, catalog, currency}: LivePlan): H
 }
 
 export function renderSizingChangeList({value: months, input}: MonthlyGrowthPlans): HTMLElement {
-  const events = listLabeledSizingChanges(months);
+  const events = listLetteredSizingChanges(months);
   const omitted = buildGrowthTimeline(months).length - events.length;
   const items = events.map((event) =>
     el(

@@ -1,11 +1,11 @@
 // Converts between fleets, cells and pixels for one map at one width.
 
 import * as Plot from "@observablehq/plot";
-import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
 import type {ScaleMapAxes} from "../../lib/sweep/map-axes.js";
 import type {ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
 
-export type ScaleMapKind = "whole" | "close-up";
+export type ScaleMapZoomLevel = "whole" | "close-up";
 
 /** A position on a scale map, in pixels from its top left corner. */
 export interface PixelPoint {
@@ -22,8 +22,8 @@ export interface PixelBox {
 }
 
 /** The pixel dimensions and axis scales of a scale map, as rendered at a given width. */
-export interface MapGeometry {
-  readonly kind: ScaleMapKind;
+export interface ScaleMapGeometry {
+  readonly kind: ScaleMapZoomLevel;
   readonly axes: ScaleMapAxes;
   readonly width: number;
   readonly height: number;
@@ -34,13 +34,13 @@ export interface MapGeometry {
 }
 
 const margins = {left: 46, top: 24, right: 18, bottom: 40};
-const heights: Readonly<Record<ScaleMapKind, {readonly min: number; readonly max: number}>> = {
+const heights: Readonly<Record<ScaleMapZoomLevel, {readonly min: number; readonly max: number}>> = {
   whole: {min: 380, max: 560},
   "close-up": {min: 280, max: 340}
 };
 const HEIGHT_PER_WIDTH = 0.68;
 
-export function computeMapGeometry(kind: ScaleMapKind, axes: ScaleMapAxes, width: number): MapGeometry {
+export function computeScaleMapGeometry(kind: ScaleMapZoomLevel, axes: ScaleMapAxes, width: number): ScaleMapGeometry {
   const {min, max} = heights[kind];
   const height = Math.round(Math.max(min, Math.min(max, HEIGHT_PER_WIDTH * width)));
   const bounds = {left: margins.left, top: margins.top, right: width - margins.right, bottom: height - margins.bottom};
@@ -52,16 +52,16 @@ export function computeMapGeometry(kind: ScaleMapKind, axes: ScaleMapAxes, width
   return {kind, axes, width, height, bounds, x, y};
 }
 
-export function convertFleetToPixel({x, y}: MapGeometry, {clusters, machines}: FleetPoint): PixelPoint {
+export function convertFleetToPixel({x, y}: ScaleMapGeometry, {clusters, machines}: ScaleMapFleetSize): PixelPoint {
   return {x: x.apply(clusters), y: y.apply(machines)};
 }
 
 /** Converts a pixel position on the map to cluster and machine counts, without rounding them. */
-export function convertPixelToFleet({x, y}: MapGeometry, point: PixelPoint): FleetPoint {
+export function convertPixelToFleet({x, y}: ScaleMapGeometry, point: PixelPoint): ScaleMapFleetSize {
   return {clusters: x.invert?.(point.x), machines: y.invert?.(point.y)};
 }
 
-export function getCellPixelBox({axes, x, y}: MapGeometry, {column, row}: ScaleMapCellPosition): PixelBox {
+export function getCellPixelBox({axes, x, y}: ScaleMapGeometry, {column, row}: ScaleMapCellPosition): PixelBox {
   return {
     left: x.apply(axes.clusters[column - 1]),
     top: y.apply(axes.machines[row]),

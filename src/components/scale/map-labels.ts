@@ -2,7 +2,7 @@
 
 import {groups, mean, sort} from "d3-array";
 import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
-import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {findMapCell} from "../../lib/sweep/map-grid.js";
 import type {ScaleMapCell} from "./calculate-maps.js";
 import {
@@ -11,12 +11,12 @@ import {
   createCenteredBox,
   doBoxesOverlap,
   getCellPixelBox,
-  type MapGeometry,
   type PixelBox,
-  type PixelPoint
+  type PixelPoint,
+  type ScaleMapGeometry
 } from "./map-frame.js";
 
-export interface MapLabel extends FleetPoint {
+export interface MapLabel extends ScaleMapFleetSize {
   readonly text: string;
   readonly isTier: boolean;
   /** Whether the label lies on the map's darkest color, and so needs white text. */
@@ -39,7 +39,7 @@ const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 *
  * Positions the labels of the scale tiers and colored areas on a map, avoiding each other and the `covered` rectangles.
  */
 export function placeMapLabels(
-  frame: MapGeometry,
+  frame: ScaleMapGeometry,
   cells: readonly ScaleMapCell[],
   tiers: readonly ScalingGuideTierRow[],
   covered: readonly PixelBox[]
@@ -98,14 +98,14 @@ export function placeMapLabels(
 }
 
 /** Returns the upper right corner of a scale tier in pixels. The largest scale tier extends to the map's edges. */
-function getTierCorner({x, y, bounds}: MapGeometry, {clustersTo, machinesTo}: ScalingGuideTierRow): PixelPoint {
+function getTierCorner({x, y, bounds}: ScaleMapGeometry, {clustersTo, machinesTo}: ScalingGuideTierRow): PixelPoint {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),
     y: machinesTo === null ? bounds.top : y.apply(machinesTo)
   };
 }
 
-function listTierBoundaryBoxes(frame: MapGeometry, tiers: readonly ScalingGuideTierRow[]): PixelBox[] {
+function listTierBoundaryBoxes(frame: ScaleMapGeometry, tiers: readonly ScalingGuideTierRow[]): PixelBox[] {
   return tiers.flatMap((tier) => {
     const {x, y} = getTierCorner(frame, tier);
     return [
@@ -116,7 +116,7 @@ function listTierBoundaryBoxes(frame: MapGeometry, tiers: readonly ScalingGuideT
 }
 
 /** Returns the pixel positions in a map cell at which a label can be centered. */
-function listLabelAnchors(frame: MapGeometry, cell: ScaleMapCell): PixelPoint[] {
+function listLabelAnchors(frame: ScaleMapGeometry, cell: ScaleMapCell): PixelPoint[] {
   const {left, top, right, bottom} = getCellPixelBox(frame, cell);
   return [top, (top + bottom) / 2].map((y) => ({x: (left + right) / 2, y}));
 }

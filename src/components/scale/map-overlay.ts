@@ -3,28 +3,28 @@
 
 import {pairs} from "d3-array";
 import {svg} from "htl";
-import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
 import type {ScaleMapAxes} from "../../lib/sweep/map-axes.js";
-import {getFleetAtGridPoint, getFleetSizeKey, type ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
+import {getFleetSizeAtGridPoint, getFleetSizeKey, type ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
 import {
   boxContainsPoint,
   convertFleetToPixel,
   createCenteredBox,
   getCellPixelBox,
-  type MapGeometry,
   type PixelBox,
-  type PixelPoint
+  type PixelPoint,
+  type ScaleMapGeometry
 } from "./map-frame.js";
 
-export interface MapOverlay {
+export interface FleetGrowthOverlay {
   /** The fleet size in each month of the growth forecast, starting with today. */
-  readonly path: readonly FleetPoint[];
-  readonly baseline: FleetPoint;
+  readonly path: readonly ScaleMapFleetSize[];
+  readonly baseline: ScaleMapFleetSize;
   /**
    * The sizing changes to mark on the growth line, each with the letter that identifies it in the page's list of
    * changes.
    */
-  readonly events?: readonly (FleetPoint & {readonly letter: string})[];
+  readonly events?: readonly (ScaleMapFleetSize & {readonly letter: string})[];
   /** The axes of the zoomed-in map, whose extent is outlined on the full map. */
   readonly closeUp?: ScaleMapAxes;
 }
@@ -32,7 +32,10 @@ export interface MapOverlay {
 const EVENT_RADIUS = 9;
 const TAG = {width: 70, height: 20, distance: 50};
 
-export function drawMapOverlay(frame: MapGeometry, {path, baseline, events = [], closeUp}: MapOverlay): SVGElement[] {
+export function drawFleetGrowthOverlay(
+  frame: ScaleMapGeometry,
+  {path, baseline, events = [], closeUp}: FleetGrowthOverlay
+): SVGElement[] {
   const [fleet = baseline] = path;
   const isVisible = (point: PixelPoint) => boxContainsPoint(frame.bounds, point);
   const points = path.map((month) => convertFleetToPixel(frame, month)).filter(isVisible);
@@ -54,7 +57,10 @@ export function drawMapOverlay(frame: MapGeometry, {path, baseline, events = [],
 }
 
 /** Returns the parts of the map that the overlay covers, so that the map's own labels can avoid them. */
-export function listBoxesCoveredByOverlay(frame: MapGeometry, {path, baseline, closeUp}: MapOverlay): PixelBox[] {
+export function listBoxesCoveredByOverlay(
+  frame: ScaleMapGeometry,
+  {path, baseline, closeUp}: FleetGrowthOverlay
+): PixelBox[] {
   const [fleet = baseline] = path;
   const size = 2 * EVENT_RADIUS + 4;
   const points = path.map((month) => convertFleetToPixel(frame, month));
@@ -77,9 +83,9 @@ export function listBoxesCoveredByOverlay(frame: MapGeometry, {path, baseline, c
 }
 
 /** Draws the map's cursor: an outline of one map cell, with a dot at the fleet size that the map cell represents. */
-export function drawMapCursor(frame: MapGeometry, cell: ScaleMapCellPosition): SVGElement {
+export function drawMapCursor(frame: ScaleMapGeometry, cell: ScaleMapCellPosition): SVGElement {
   const {left, top, right, bottom} = getCellPixelBox(frame, cell);
-  const {x, y} = convertFleetToPixel(frame, getFleetAtGridPoint(frame.axes, cell));
+  const {x, y} = convertFleetToPixel(frame, getFleetSizeAtGridPoint(frame.axes, cell));
   return svg`<g stroke="var(--ink)" stroke-width="1.5">
     <rect x=${left} y=${top} width=${right - left} height=${bottom - top} fill="var(--bg)" fill-opacity="0.35" />
     <circle cx=${x} cy=${y} r="3" fill="var(--bg)" />
@@ -98,7 +104,7 @@ function baselineLabelCenter({x, y}: PixelPoint): PixelPoint {
   return {x: x + 34, y: y + 10};
 }
 
-function baselineRing(point: PixelPoint, {kind}: MapGeometry): SVGElement {
+function baselineRing(point: PixelPoint, {kind}: ScaleMapGeometry): SVGElement {
   const {x, y} = baselineLabelCenter(point);
   const label = svg`<text x=${x} y=${y} dy="0.32em" stroke="var(--bg)" stroke-width="3" stroke-linejoin="round" paint-order="stroke">Baseline</text>`;
   return svg`<g>
@@ -111,14 +117,14 @@ function baselineRing(point: PixelPoint, {kind}: MapGeometry): SVGElement {
  * Returns the center of the "Your fleet" label: below and right of its dot, clear of the growth line and inside the
  * map.
  */
-function tagCenter({x, y}: PixelPoint, {bounds}: MapGeometry): PixelPoint {
+function tagCenter({x, y}: PixelPoint, {bounds}: ScaleMapGeometry): PixelPoint {
   return {
     x: Math.min(x + TAG.distance, bounds.right - TAG.width / 2),
     y: Math.min(y + TAG.distance, bounds.bottom - TAG.height / 2)
   };
 }
 
-function fleetTag(point: PixelPoint, frame: MapGeometry): SVGElement {
+function fleetTag(point: PixelPoint, frame: ScaleMapGeometry): SVGElement {
   const {x, y} = tagCenter(point, frame);
   return svg`<g>
     <line x1=${point.x} y1=${point.y} x2=${x} y2=${y} stroke="var(--ink)" />
@@ -128,7 +134,7 @@ function fleetTag(point: PixelPoint, frame: MapGeometry): SVGElement {
 }
 
 /** Draws a lettered marker for each sizing change, skipping any marker that would overlap the previous one. */
-function eventMarkers(frame: MapGeometry, events: NonNullable<MapOverlay["events"]>): SVGElement[] {
+function eventMarkers(frame: ScaleMapGeometry, events: NonNullable<FleetGrowthOverlay["events"]>): SVGElement[] {
   const markers: (PixelPoint & {readonly letter: string})[] = [];
   for (const event of events) {
     const point = convertFleetToPixel(frame, event);
@@ -144,7 +150,7 @@ function eventMarkers(frame: MapGeometry, events: NonNullable<MapOverlay["events
   );
 }
 
-function closeUpBox({x, y, axes, bounds}: MapGeometry, closeUp: ScaleMapAxes): PixelBox {
+function closeUpBox({x, y, axes, bounds}: ScaleMapGeometry, closeUp: ScaleMapAxes): PixelBox {
   return {
     left: x.apply(Math.max(closeUp.clusters[0] ?? 0, axes.clusters[0] ?? 1)),
     top: Math.max(bounds.top, y.apply(closeUp.machines.at(-1))),

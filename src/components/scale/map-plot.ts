@@ -6,10 +6,10 @@ import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
 import {formatNumber} from "../../lib/text/format.js";
 import type {ScaleMapCell} from "./calculate-maps.js";
 import type {ScaleMapPalette} from "./legend.js";
-import {convertFleetToPixel, type MapGeometry, type PixelBox} from "./map-frame.js";
+import {convertFleetToPixel, type PixelBox, type ScaleMapGeometry} from "./map-frame.js";
 import {placeMapLabels} from "./map-labels.js";
 
-export interface MapPlotContent {
+export interface ScaleMapPlotContent {
   readonly cells: readonly ScaleMapCell[];
   readonly palette: ScaleMapPalette;
   readonly tiers: readonly ScalingGuideTierRow[];
@@ -24,8 +24,8 @@ const className = "calculated";
  * Builds the Plot options for one scale map. The `overlay` is drawn on top, and can change without a redraw of the map.
  */
 export function buildMapPlotOptions(
-  frame: MapGeometry,
-  content: MapPlotContent,
+  frame: ScaleMapGeometry,
+  content: ScaleMapPlotContent,
   overlay: SVGElement
 ): Plot.PlotOptions {
   const {kind, axes, width, height, bounds} = frame;
@@ -94,12 +94,12 @@ function filterStopsByDigits(stops: readonly number[], digits: readonly string[]
   return stops.filter((stop) => digits.includes(String(stop).replace(/0+$/, "")));
 }
 
-function clusterTicks({kind, axes, width}: MapGeometry): number[] | number {
+function clusterTicks({kind, axes, width}: ScaleMapGeometry): number[] | number {
   if (kind === "close-up") return Math.min(width / PIXELS_PER_LINEAR_TICK.x, axes.clusters.length - 1);
   return filterStopsByDigits(axes.clusters, width < NARROW_WIDTH ? ["1"] : ["1", "2", "5"]);
 }
 
-function machineTicks({kind, axes, height}: MapGeometry): number[] | number {
+function machineTicks({kind, axes, height}: ScaleMapGeometry): number[] | number {
   if (kind === "close-up") return Math.min(height / PIXELS_PER_LINEAR_TICK.y, axes.machines.length - 1);
   return filterStopsByDigits(axes.machines, ["1", "25", "5"]);
 }
@@ -120,7 +120,7 @@ function findDividerCells(cells: readonly ScaleMapCell[], columns: number, rows:
  * Returns the line along a scale tier's top and right edges. Scale tiers form nested rectangles, because a fleet gets
  * the higher of the tier for its cluster count and the tier for its machine count.
  */
-function tierBoundary({clustersTo, machinesTo}: ScalingGuideTierRow, {axes}: MapGeometry): [number, number][] {
+function tierBoundary({clustersTo, machinesTo}: ScalingGuideTierRow, {axes}: ScaleMapGeometry): [number, number][] {
   const [left = 1] = axes.clusters;
   const [bottom = 1] = axes.machines;
   if (clustersTo === null || machinesTo === null || clustersTo <= left || machinesTo <= bottom) return [];
@@ -141,7 +141,7 @@ function hatchPattern(id: string): SVGElement {
 const NOTE_WIDTH = 150;
 
 /** Covers the part of the map below the diagonal, where a fleet would have fewer machines than clusters. */
-function invalidCorner(frame: MapGeometry): SVGElement | null {
+function invalidCorner(frame: ScaleMapGeometry): SVGElement | null {
   const {axes, bounds} = frame;
   const from = Math.max(axes.clusters[0] ?? 1, axes.machines[0] ?? 1);
   const to = Math.min(axes.clusters.at(-1) ?? 1, axes.machines.at(-1) ?? 1);

@@ -2,33 +2,48 @@
 // a fleet.
 
 import {svg} from "htl";
-import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import {findMapCell, getFleetAtGridPoint, isValidMapCell, type ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
+import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
+import {
+  findMapCell,
+  getFleetSizeAtGridPoint,
+  isValidMapCell,
+  type ScaleMapCellPosition
+} from "../../lib/sweep/map-grid.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {ScaleMapGrid} from "./calculate-maps.js";
-import {computeMapGeometry, convertPixelToFleet, type MapGeometry, type ScaleMapKind} from "./map-frame.js";
-import {drawMapCursor, drawMapOverlay, listBoxesCoveredByOverlay, type MapOverlay} from "./map-overlay.js";
-import {buildMapPlotOptions, type MapPlotContent} from "./map-plot.js";
+import {
+  computeScaleMapGeometry,
+  convertPixelToFleet,
+  type ScaleMapGeometry,
+  type ScaleMapZoomLevel
+} from "./map-frame.js";
+import {
+  drawFleetGrowthOverlay,
+  drawMapCursor,
+  type FleetGrowthOverlay,
+  listBoxesCoveredByOverlay
+} from "./map-overlay.js";
+import {buildMapPlotOptions, type ScaleMapPlotContent} from "./map-plot.js";
 
-export interface InteractiveMapOptions {
-  readonly kind: ScaleMapKind;
+export interface InteractiveScaleMapProps {
+  readonly kind: ScaleMapZoomLevel;
   /** The accessible name of the map. */
   readonly name: string;
   /** Called with the fleet size under the cursor, or with `undefined` when the cursor leaves the map. */
-  readonly onPoint: (fleet: FleetPoint | undefined) => void;
-  readonly onSelect: (fleet: FleetPoint) => void;
+  readonly onPoint: (fleet: ScaleMapFleetSize | undefined) => void;
+  readonly onSelect: (fleet: ScaleMapFleetSize) => void;
 }
 
-export interface MapRenderData extends ScaleMapGrid, Pick<MapPlotContent, "palette" | "tiers"> {
+export interface ScaleMapRenderData extends ScaleMapGrid, Pick<ScaleMapPlotContent, "palette" | "tiers"> {
   readonly title: string;
 }
 
-export interface InteractiveMap {
+export interface InteractiveScaleMap {
   readonly element: HTMLElement;
-  readonly draw: (drawing: MapRenderData) => void;
+  readonly draw: (drawing: ScaleMapRenderData) => void;
   /** Redraws the fleet marker and its growth line without redrawing the map cells. */
-  readonly showOverlay: (overlay: MapOverlay) => void;
+  readonly showOverlay: (overlay: FleetGrowthOverlay) => void;
 }
 
 const arrowKeys: Readonly<Record<string, ScaleMapCellPosition>> = {
@@ -38,9 +53,14 @@ const arrowKeys: Readonly<Record<string, ScaleMapCellPosition>> = {
   ArrowUp: {column: 0, row: 1}
 };
 
-export function createInteractiveMap({kind, name, onPoint, onSelect}: InteractiveMapOptions): InteractiveMap {
-  let frame: MapGeometry | undefined;
-  let overlay: MapOverlay | undefined;
+export function createInteractiveScaleMap({
+  kind,
+  name,
+  onPoint,
+  onSelect
+}: InteractiveScaleMapProps): InteractiveScaleMap {
+  let frame: ScaleMapGeometry | undefined;
+  let overlay: FleetGrowthOverlay | undefined;
   let cursor: ScaleMapCellPosition | undefined;
 
   const fleetLayer = svg`<g></g>`;
@@ -54,10 +74,10 @@ export function createInteractiveMap({kind, name, onPoint, onSelect}: Interactiv
     "aria-description": "Use the arrow keys to compare fleet sizes, and press Enter to select one."
   });
 
-  function draw({title, axes, ...content}: MapRenderData): void {
+  function draw({title, axes, ...content}: ScaleMapRenderData): void {
     if (JSON.stringify(axes) !== JSON.stringify(frame?.axes)) moveCursor(undefined);
     const figure = renderChart(title, (width) => {
-      frame = computeMapGeometry(kind, axes, width);
+      frame = computeScaleMapGeometry(kind, axes, width);
       drawOverlay();
       return buildMapPlotOptions(
         frame,
@@ -68,24 +88,24 @@ export function createInteractiveMap({kind, name, onPoint, onSelect}: Interactiv
     element.replaceChildren(figure);
   }
 
-  function showOverlay(next: MapOverlay): void {
+  function showOverlay(next: FleetGrowthOverlay): void {
     overlay = next;
     drawOverlay();
   }
 
   function drawOverlay(): void {
-    if (frame && overlay) fleetLayer.replaceChildren(...drawMapOverlay(frame, overlay));
+    if (frame && overlay) fleetLayer.replaceChildren(...drawFleetGrowthOverlay(frame, overlay));
   }
 
   function moveCursor(next: ScaleMapCellPosition | undefined): void {
     if (!frame || (next?.column === cursor?.column && next?.row === cursor?.row)) return;
     cursor = next;
     cursorLayer.replaceChildren(cursor ? drawMapCursor(frame, cursor) : "");
-    onPoint(cursor && getFleetAtGridPoint(frame.axes, cursor));
+    onPoint(cursor && getFleetSizeAtGridPoint(frame.axes, cursor));
   }
 
   function select(cell: ScaleMapCellPosition | undefined): void {
-    if (frame && cell) onSelect(getFleetAtGridPoint(frame.axes, cell));
+    if (frame && cell) onSelect(getFleetSizeAtGridPoint(frame.axes, cell));
     moveCursor(undefined);
   }
 

@@ -3,25 +3,25 @@
 
 import {formatScaleMapCsv} from "../../lib/export/scale-map.js";
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
-import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
 import type {ScaleMapColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {changeScenario, waitUntilScenarioSettles} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
 import {type CalculatedScaleMaps, calculateScaleMaps, createEmptyScaleMaps} from "./calculate-maps.js";
 import {type CachingFleetPlanner, getFleetPlanner} from "./fleet-planner.js";
-import {listLabeledSizingChanges, type MonthlyGrowthPlans} from "./growth-events.js";
+import {listLetteredSizingChanges, type MonthlyGrowthPlans} from "./growth-events.js";
 import {createScaleMapPalette, renderScaleMapLegend} from "./legend.js";
-import {createInteractiveMap} from "./map-view.js";
+import {createInteractiveScaleMap} from "./map-view.js";
 import {formatClusterAndMachineCounts, renderFleetSummaryPanel} from "./readout.js";
 
 export interface ScalePageState {
-  readonly live: LivePlan;
-  readonly baseline: LivePlan;
+  readonly live: RenderablePlan;
+  readonly baseline: RenderablePlan;
   readonly path: MonthlyGrowthPlans | undefined;
 }
 
@@ -48,15 +48,19 @@ export class ScaleMapController {
   readonly exportButton = createButton("Export map (CSV)", () => this.#export());
 
   readonly #handlers = {
-    onPoint: (fleet: FleetPoint | undefined) => this.#point(fleet),
-    onSelect: (fleet: FleetPoint) => this.#select(fleet)
+    onPoint: (fleet: ScaleMapFleetSize | undefined) => this.#point(fleet),
+    onSelect: (fleet: ScaleMapFleetSize) => this.#select(fleet)
   };
-  readonly whole = createInteractiveMap({kind: "whole", name: "Scale map", ...this.#handlers});
-  readonly closeUp = createInteractiveMap({kind: "close-up", name: "Close-up of the growth path", ...this.#handlers});
+  readonly whole = createInteractiveScaleMap({kind: "whole", name: "Scale map", ...this.#handlers});
+  readonly closeUp = createInteractiveScaleMap({
+    kind: "close-up",
+    name: "Close-up of the growth path",
+    ...this.#handlers
+  });
 
   #state: ScalePageState | undefined;
   #mode: ScaleMapColorMode = "count";
-  #pointed: FleetPoint | undefined;
+  #pointed: ScaleMapFleetSize | undefined;
   #calculation = new AbortController();
   #drawn: RenderedMaps | undefined;
 
@@ -123,7 +127,7 @@ export class ScaleMapController {
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
     this.closeUp.showOverlay({
       ...overlay,
-      events: path?.input === live.input ? listLabeledSizingChanges(path.value) : []
+      events: path?.input === live.input ? listLetteredSizingChanges(path.value) : []
     });
   }
 
@@ -145,13 +149,13 @@ export class ScaleMapController {
     this.#calculate();
   }
 
-  #point(fleet: FleetPoint | undefined): void {
+  #point(fleet: ScaleMapFleetSize | undefined): void {
     this.#pointed = fleet;
     this.readout.ariaLive = fleet ? "polite" : null; // a slider drag would otherwise be announced twice
     if (this.#state) this.readout.replaceChildren(renderFleetSummaryPanel(this.#state.live, fleet));
   }
 
-  #select(fleet: FleetPoint): void {
+  #select(fleet: ScaleMapFleetSize): void {
     const hasProfiles = Boolean(this.#state?.live.input.classes?.length);
     const message = `Fleet set to ${formatClusterAndMachineCounts(fleet)}${hasProfiles ? ", without cluster profiles" : ""}.`;
     changeScenario({...fleet, classes: undefined}, message);

@@ -2,15 +2,15 @@
 // for that fleet.
 
 import {plan} from "../../lib/plan/plan.js";
-import {type FleetPoint, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
+import {type ScaleMapFleetSize, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent, formatScaleTierName, lowerFirst} from "../../lib/text/format.js";
 import {renderDelta, renderMoneyDelta} from "../delta.js";
 import {type ElementChild, el} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
-export function formatClusterAndMachineCounts({clusters, machines}: FleetPoint): string {
+export function formatClusterAndMachineCounts({clusters, machines}: ScaleMapFleetSize): string {
   return `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`;
 }
 
@@ -18,7 +18,10 @@ export function formatClusterAndMachineCounts({clusters, machines}: FleetPoint):
  * Renders the current fleet's key numbers. If `hoveredFleet` is given, it shows that fleet's numbers instead, with
  * their differences from the current fleet.
  */
-export function renderFleetSummaryPanel(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
+export function renderFleetSummaryPanel(
+  live: RenderablePlan,
+  hoveredFleet: ScaleMapFleetSize | undefined
+): HTMLElement {
   const {catalog, currency} = live;
   const current = summarizePlanForScaleMap(live.plan, catalog, true);
   const displayed = hoveredFleet

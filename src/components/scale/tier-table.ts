@@ -1,47 +1,49 @@
 // Renders the five scale tiers side by side, each with the calculated sizing and the guide's. The figures come from a
 // data loader.
 
-import type {ScaleTierRow} from "../../data/scale-tier-table.js";
+import type {ScaleTierCostRow} from "../../data/scale-tier-table.js";
 import {buildTotalDiskExplanationPath, explainPlanOrBomValue} from "../../lib/bom/explain.js";
 import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {plan} from "../../lib/plan/plan.js";
-import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../lib/scenario/fields.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {getScaleTierRow} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
-import {type Currency, formatMoney} from "../../lib/text/currency.js";
+import {type Currency, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {openScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;
   readonly tier: ScalingGuideTierRow;
-  readonly calculated: ScaleTierRow;
-  readonly guide: ScaleTierRow;
+  readonly calculated: ScaleTierCostRow;
+  readonly guide: ScaleTierCostRow;
 }
 
-type NumericField = {[Key in keyof ScaleTierRow]: ScaleTierRow[Key] extends number ? Key : never}[keyof ScaleTierRow];
+type NumericField = {
+  [Key in keyof ScaleTierCostRow]: ScaleTierCostRow[Key] extends number ? Key : never;
+}[keyof ScaleTierCostRow];
 
 export interface ScaleTierTableView {
   readonly element: HTMLElement;
   /** Highlights the current fleet's scale tier. The table is rebuilt only if that tier or the currency has changed. */
-  readonly show: (live: LivePlan) => void;
+  readonly show: (live: RenderablePlan) => void;
 }
 
 /** Creates the table of the five scale tiers. `catalog` must include the price book that `rows` were priced with. */
-export function createScaleTierTableView(rows: readonly ScaleTierRow[], catalog: Catalog): ScaleTierTableView {
+export function createScaleTierTableView(rows: readonly ScaleTierCostRow[], catalog: Catalog): ScaleTierTableView {
   const element = el("div", "");
   let shownKey = "";
 
-  function showPlan(live: LivePlan): void {
+  function showPlan(live: RenderablePlan): void {
     const key = JSON.stringify([live.plan.tier.id, live.currency]);
     if (key === shownKey) return;
     shownKey = key;
@@ -56,7 +58,7 @@ export function createScaleTierTableView(rows: readonly ScaleTierRow[], catalog:
   return {element, show: showPlan};
 }
 
-function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: LivePlan): HTMLElement {
+function buildTierTable(rows: readonly ScaleTierCostRow[], catalog: Catalog, live: RenderablePlan): HTMLElement {
   const {currency} = live;
   const columns = scaleTierPresets.flatMap((preset): TierColumn[] => {
     const findRow = (method: string) => rows.find((row) => row.tier === preset.id && row.method === method);
@@ -78,7 +80,7 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
       methodPair(column, (sizing) => explainableFigure(sizing, column, key, path, format, catalog))
     );
   const moneyRow = (heading: string, key: NumericField, path: string) =>
-    figureRow(heading, key, path, (usd) => formatMoney(usd, currency));
+    figureRow(heading, key, path, (usd) => formatUsdInCurrency(usd, currency));
 
   const headings = columns.map((column) =>
     el(
@@ -130,14 +132,14 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
 /**
  * Renders a table cell's content twice, side by side: for Headroom's calculated sizing and for the NKP scaling guide's.
  */
-function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierRow) => ElementChild): HTMLElement {
+function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierCostRow) => ElementChild): HTMLElement {
   const guideLabel = el("span", "visually-hidden", "; guide: ");
   return el("div", "methods-pair", el("span", "", content(calculated)), el("span", "", guideLabel, content(guide)));
 }
 
 /** Renders a number that shows its formula when clicked. The plan that it comes from is computed only on that click. */
 function explainableFigure(
-  sizing: ScaleTierRow,
+  sizing: ScaleTierCostRow,
   {preset}: TierColumn,
   key: NumericField,
   path: string,
@@ -161,7 +163,7 @@ function managementClusterCell(column: TierColumn, catalog: Catalog): HTMLElemen
 }
 
 /** Renders a vCPU count with a bar, scaled to the larger of Headroom's calculated count and the NKP scaling guide's. */
-function vcpuWithBar(sizing: ScaleTierRow, column: TierColumn, catalog: Catalog): ElementChild {
+function vcpuWithBar(sizing: ScaleTierCostRow, column: TierColumn, catalog: Catalog): ElementChild {
   const share = sizing.vcpu / Math.max(column.calculated.vcpu, column.guide.vcpu);
   return [
     explainableFigure(sizing, column, "vcpu", "bought.totals.vcpu.plan", formatNumber, catalog),
@@ -169,7 +171,7 @@ function vcpuWithBar(sizing: ScaleTierRow, column: TierColumn, catalog: Catalog)
   ];
 }
 
-function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: Currency): HTMLElement {
+function openButton({method}: ScaleTierCostRow, {preset}: TierColumn, {code, rate}: Currency): HTMLElement {
   const name = method === "guide" ? `the guide's ${preset.label} plan` : `the calculated ${preset.label} plan`;
   const input: ScenarioInput = {
     ...preset.input,
@@ -217,13 +219,13 @@ function describeDedicatedNodes(input: ScenarioInput): string {
   return upperFirst(names.filter(Boolean).join(", "));
 }
 
-function problemNote(tier: ScalingGuideTierRow, {problem}: ScaleTierRow): ElementChild {
+function problemNote(tier: ScalingGuideTierRow, {problem}: ScaleTierCostRow): ElementChild {
   return [el("b", "", `NKP guide design (${tier.label}). `), problem];
 }
 
 function describeAssumptions(catalog: Catalog): string {
   const scenario = completeScenario({}, catalog);
-  const platform = getOptionLabel(fields.platform, resolvePlatformId(scenario));
+  const platform = getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario));
   return [
     `This table uses the default settings, not yours: ${getInfrastructureOption(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
     `Calculated sizing includes the listed dedicated nodes, N+1 and ${scenario.headroomPercent}% headroom. Hardware figures do not include growth.`

@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
-import {formatComparisonQuery, type ParsedComparison, parseComparisonQuery} from "../../lib/compare/link.js";
+import {formatComparisonQuery, type ParsedComparisonQuery, parseComparisonQuery} from "../../lib/compare/link.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatScenarioQuery} from "../../lib/scenario/link.js";
 import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
@@ -14,7 +14,7 @@ const listeners = new Set<() => void>();
 /**
  * Reads the scenarios to compare from the URL. If the URL has no query, it uses the last comparison in browser storage.
  */
-export function readComparedScenarios(catalog: Catalog): ParsedComparison {
+export function readComparedScenarios(catalog: Catalog): ParsedComparisonQuery {
   const query = location.search
     ? new URLSearchParams(location.search).get(PARAMETER)
     : readBrowserStorage("comparison");

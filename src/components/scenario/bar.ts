@@ -1,7 +1,7 @@
 // Builds the input bar at the top of every page: scale tier presets, two fleet sliders and shortcuts to the settings.
 
-import type {FleetSizeSliderKind} from "../../lib/plan/design-zones.js";
-import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
+import type {FleetSizeSliderQuantity} from "../../lib/plan/design-zones.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../../lib/scenario/fields.js";
 import {describeGrowth} from "../../lib/scenario/forms/growth-model.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
@@ -11,14 +11,14 @@ import {findScaleTier} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
-import {requestSliderZones} from "../worker-queries.js";
+import {requestManagementClusterCountRanges} from "../worker-queries.js";
 import {createFleetSlider, type FleetSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
 
 /**
  * Creates the input bar and keeps it in sync with the store. `settings` is the button that opens the Settings drawer.
  */
-export function createInputBar(
+export function createScenarioInputBar(
   store: ScenarioStore,
   editField: (key: FieldKey) => void,
   settings: HTMLElement
@@ -78,7 +78,10 @@ function createSettingShortcuts(editField: (key: FieldKey) => void) {
 }
 
 function formatShortPlatformName(scenario: Scenario): string {
-  return getOptionLabel(fields.platform, resolvePlatformId(scenario)).replace(/^GitOps with | Pro or Ultimate$/, "");
+  return getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario)).replace(
+    /^GitOps with | Pro or Ultimate$/,
+    ""
+  );
 }
 
 /**
@@ -96,9 +99,9 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   let isScaling = false;
 
   function setClusters(value: number | undefined): string {
-    const count = value ?? fields.clusters.default;
+    const count = value ?? scenarioFields.clusters.default;
     const scaled = isLinked ? Math.round((count * anchor.machines) / anchor.clusters) : anchor.machines;
-    const total = Math.min(fields.machines.max, Math.max(count, scaled));
+    const total = Math.min(scenarioFields.machines.max, Math.max(count, scaled));
     isScaling = true;
     const problem = store.trySet({
       clusters: value,
@@ -145,9 +148,9 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
 
   function updateZones(): void {
     const input = store.value;
-    const update = async (slider: FleetSlider, kind: FleetSizeSliderKind) => {
+    const update = async (slider: FleetSlider, kind: FleetSizeSliderQuantity) => {
       const range = slider.range();
-      const zones = input.classes?.length ? [] : await requestSliderZones(input, kind, range);
+      const zones = input.classes?.length ? [] : await requestManagementClusterCountRanges(input, kind, range);
       if (input === store.value && range === slider.range()) slider.showZones(zones);
     };
     update(clusters, isLinked ? "linked-clusters" : "clusters");

@@ -1,7 +1,7 @@
 // Builds the Settings drawer, which opens next to the results. Its contents load when it first opens.
 
 import {getFieldElementId} from "../../lib/scenario/field-kinds.js";
-import {type FieldKey, fields} from "../../lib/scenario/fields.js";
+import {type FieldKey, scenarioFields} from "../../lib/scenario/fields.js";
 import {createButton, el} from "../dom.js";
 import type {SettingsPanel} from "../settings/panel.js";
 import type {ScenarioStore} from "./store.js";
@@ -61,7 +61,8 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
   }
 
   function edit(key: FieldKey): void {
-    if (key === "clusters" || key === "machines") document.getElementById(getFieldElementId(fields[key]))?.focus();
+    if (key === "clusters" || key === "machines")
+      document.getElementById(getFieldElementId(scenarioFields[key]))?.focus();
     else open(key);
   }
 

@@ -1,6 +1,6 @@
 // Builds the File menu and the Share button in the site header.
 
-import {pinStartDate} from "../../lib/growth/fleet.js";
+import {withExplicitStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
 import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/scenario/link.js";
@@ -28,7 +28,7 @@ export function createFileMenu(
   load: (opened: ParsedScenarioQuery, message: string) => void
 ): HTMLElement {
   const {catalog} = store;
-  const getPinnedScenario = (): ScenarioInput => pinStartDate(store.value, catalog, getTodayIsoDate());
+  const getPinnedScenario = (): ScenarioInput => withExplicitStartDate(store.value, catalog, getTodayIsoDate());
 
   function saveFile(): void {
     const name = formatDownloadFileName("scenario", completeScenario(store.value, catalog), "json");

@@ -2,7 +2,7 @@
 
 import type {ManagementClusterCountRange} from "../../lib/plan/design-zones.js";
 import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/field-kinds.js";
-import {fields} from "../../lib/scenario/fields.js";
+import {scenarioFields} from "../../lib/scenario/fields.js";
 import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
 import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
 import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
@@ -45,7 +45,7 @@ const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 
 /** Creates a slider and a number box for the fleet's cluster count or machine count. */
 export function createFleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
-  const field = fields[key];
+  const field = scenarioFields[key];
   let state: FleetSliderState = {value: 0, baseline: 0, minValue: field.min, isDisabled: false};
   let range: SliderRange = {min: 1, max: 0, step: 1};
 

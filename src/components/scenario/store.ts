@@ -1,7 +1,7 @@
 // Holds a page's scenario and baseline, with undo history. The inputs write to it, and the page's cells read from it.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../lib/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/scenario/forms/form.js";
 import {formatScenarioQuery} from "../../lib/scenario/link.js";
 import {initialExampleScenario} from "../../lib/scenario/scale-tiers.js";
@@ -158,7 +158,7 @@ export class ScenarioStore {
     const problem = findScenarioProblem(input);
     if (problem?.field === "machines" && next.machines === this.#value.machines)
       return this.#check({...next, machines: undefined});
-    return {input, problem: problem ? `${fields[problem.field].label} ${problem.message}.` : ""};
+    return {input, problem: problem ? `${scenarioFields[problem.field].label} ${problem.message}.` : ""};
   }
 
   #differ(a: ScenarioInput, b: ScenarioInput): boolean {

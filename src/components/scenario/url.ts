@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {formatComparisonQuery, parseComparisonQuery} from "../../lib/compare/link.js";
-import {pinStartDate} from "../../lib/growth/fleet.js";
+import {withExplicitStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {
   extractPageParameters,
@@ -65,7 +65,7 @@ export function writeScenarioToUrl(store: ScenarioStore): void {
  * Returns the share link. It fixes the plan's start month, so that deadlines do not depend on when the link is opened.
  */
 export function formatShareUrl(store: ScenarioStore): string {
-  const query = formatQuery(store, (input) => pinStartDate(input, store.catalog, getTodayIsoDate()));
+  const query = formatQuery(store, (input) => withExplicitStartDate(input, store.catalog, getTodayIsoDate()));
   return location.origin + location.pathname + query + location.hash;
 }
 

@@ -1,20 +1,20 @@
 // Defines the selects that set several fields at once: provider, platform, control plane type and growth model.
 
 import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
-import {fields, type Scenario} from "../../lib/scenario/fields.js";
+import {type Scenario, scenarioFields} from "../../lib/scenario/fields.js";
 import type {FormOption, ScenarioChanges} from "../../lib/scenario/forms/form.js";
 import {type GrowthModel, getGrowthModel, growthModelNames} from "../../lib/scenario/forms/growth-model.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption, infrastructureOptions} from "../../lib/scenario/runs-on.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {upperFirst} from "../../lib/text/format.js";
-import type {SelectDefinition} from "../inputs.js";
+import type {ScenarioDropdownDefinition} from "../inputs.js";
 
 /**
  * The dropdown of providers and managed Kubernetes services. Switching resets the fields that the previous option set.
  */
-const provider: SelectDefinition = {
-  label: fields.provider.label,
+const provider: ScenarioDropdownDefinition = {
+  label: scenarioFields.provider.label,
   help: "The Cluster API provider that creates the machines.",
   state: ({scenario}) => ({
     options: infrastructureOptions.map(({id, name}) => [id, name.replace(/^another/, upperFirst)]),
@@ -40,7 +40,7 @@ interface PlatformChoice {
  * own.
  */
 const platformChoices = platformIds.flatMap((id): PlatformChoice[] => {
-  const name = getOptionLabel(fields.platform, id);
+  const name = getOptionLabel(scenarioFields.platform, id);
   if (id !== "nkp") return [{id, name, platform: id, ...(id === "nkp-starter" && {edition: "starter"})}];
   return [
     {id: "nkp-pro", name: "NKP Pro", platform: id, edition: "pro"},
@@ -56,20 +56,20 @@ function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
 /**
  * Returns whether the scenario has an NKP edition that the platform dropdown cannot show, as a URL or file might set.
  */
-export const needsSeparateEditionInput = (scenario: Scenario): boolean =>
+export const needsSeparateNkpEditionInput = (scenario: Scenario): boolean =>
   scenario.edition !== "none" && !findPlatformChoice(scenario);
 
-const platform: SelectDefinition = {
-  label: fields.platform.label,
-  help: fields.platform.help,
+const platform: ScenarioDropdownDefinition = {
+  label: scenarioFields.platform.label,
+  help: scenarioFields.platform.help,
   state({scenario}) {
     const auto = resolvePlatformId({...scenario, platform: "auto", edition: "none"});
     const options: FormOption[] = [
-      ["auto", `${getOptionLabel(fields.platform, auto).replace(/ Pro or Ultimate$/, "")} (auto)`],
+      ["auto", `${getOptionLabel(scenarioFields.platform, auto).replace(/ Pro or Ultimate$/, "")} (auto)`],
       ...platformChoices.map(({id, name}): FormOption => [id, name])
     ];
     const value = findPlatformChoice(scenario)?.id ?? scenario.platform;
-    if (value === "nkp") options.push([value, getOptionLabel(fields.platform, value)]);
+    if (value === "nkp") options.push([value, getOptionLabel(scenarioFields.platform, value)]);
 
     const isSameSize = /^nkp-(pro|ultimate)$/.test(value) && scenario.basis === "demand";
     const note =
@@ -86,12 +86,12 @@ const platform: SelectDefinition = {
  * The dropdown for where workload clusters' control planes run. If the scenario has no cluster profiles, it also sets
  * whether workload clusters have control plane machines.
  */
-const controlPlaneType: SelectDefinition = {
-  label: fields.hostedControlPlanes.label,
+const controlPlaneType: ScenarioDropdownDefinition = {
+  label: scenarioFields.hostedControlPlanes.label,
   help: "Where the workload clusters' control planes run: on their own machines, in a cloud service, or as pods on the management cluster.",
   state({scenario: {hostedControlPlanes, controlPlaneMachines, classes}}) {
     const types = ["managed", ...hostedFlavours].map(
-      (id): FormOption => [id, getOptionLabel(fields.hostedControlPlanes, id)]
+      (id): FormOption => [id, getOptionLabel(scenarioFields.hostedControlPlanes, id)]
     );
     if (classes.length) {
       const note = "Applies to cluster profiles with 0 control plane machines.";
@@ -106,14 +106,14 @@ const controlPlaneType: SelectDefinition = {
   })
 };
 
-const growthModel: SelectDefinition = {
-  label: fields.mode.label,
+const growthModel: ScenarioDropdownDefinition = {
+  label: scenarioFields.mode.label,
   help: "How the fleet grows: by a percentage, to a target cluster count, by a fixed number of clusters, or through dated milestones.",
   state: ({scenario}) => ({options: Object.entries(growthModelNames), value: getGrowthModel(scenario)}),
   toChanges(value, {scenario}) {
     const model = value as GrowthModel;
     const reset = {to: undefined, growthPercent: undefined, mode: undefined};
-    if (model === "target") return {...reset, to: Math.min(fields.to.max, 2 * scenario.clusters)};
+    if (model === "target") return {...reset, to: Math.min(scenarioFields.to.max, 2 * scenario.clusters)};
     // A period that was chosen for a number of clusters must not make the default rate monthly.
     if (model === "compound") return {...reset, ...(scenario.clustersPercent === "auto" && {per: undefined})};
     return {...reset, mode: model};

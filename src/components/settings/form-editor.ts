@@ -9,11 +9,20 @@ import {
 } from "../../lib/scenario/forms/form.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {createButton, el} from "../dom.js";
-import {type ApplyChanges, createErrorMessageElement, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
+import {
+  createErrorMessageElement,
+  type ScenarioChangeHandler,
+  type ScenarioFieldControl,
+  TYPING_PAUSE_MS
+} from "../inputs.js";
 import {createSettingsFormInput, type SettingsFormInput} from "./form-cell.js";
 
 /** Creates the editor for a setting with several values, such as the list of regions, and applies valid edits. */
-export function createFormEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {
+export function createMultiValueSettingEditor(
+  form: SettingForm,
+  help: string,
+  apply: ScenarioChangeHandler
+): ScenarioFieldControl {
   const {label, layout, list} = form;
   const body = el("div", "form-rows");
   const hint = el("small", form.hint ? "hint" : "help", help);

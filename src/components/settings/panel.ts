@@ -2,26 +2,32 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {describeSettingValue} from "../../lib/scenario/describe-changes.js";
-import {type FieldGroup, type FieldKey, fieldGroupNames, fields, listFieldsInGroup} from "../../lib/scenario/fields.js";
-import {amountForms} from "../../lib/scenario/forms/amount-forms.js";
-import {fleetForms} from "../../lib/scenario/forms/fleet-forms.js";
+import {
+  type FieldGroup,
+  type FieldKey,
+  fieldGroupNames,
+  listFieldsInGroup,
+  scenarioFields
+} from "../../lib/scenario/fields.js";
+import {numberMapSettingForms} from "../../lib/scenario/forms/amount-forms.js";
+import {fleetCompositionForms} from "../../lib/scenario/forms/fleet-forms.js";
 import type {SettingForm, SettingFormData} from "../../lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.js";
 import {valueWithUnitForms} from "../../lib/scenario/forms/unit-forms.js";
 import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/scenario/scenario.js";
 import {createButton, el} from "../dom.js";
 import {
-  type ApplyChanges,
-  createFieldInput,
+  createScenarioFieldControl,
   createSelectInput,
-  type FieldInput,
-  type SelectDefinition
+  type ScenarioChangeHandler,
+  type ScenarioDropdownDefinition,
+  type ScenarioFieldControl
 } from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
 import {loadCatalogWithPrices} from "../prices.js";
 import type {ScenarioStore} from "../scenario/store.js";
-import {multiFieldSelects, needsSeparateEditionInput} from "./combined-selects.js";
-import {createFormEditor} from "./form-editor.js";
+import {multiFieldSelects, needsSeparateNkpEditionInput} from "./combined-selects.js";
+import {createMultiValueSettingEditor} from "./form-editor.js";
 
 /** The common settings shown at the top of the Settings drawer, in blocks of related fields. */
 const commonBlocks: readonly (readonly FieldKey[])[] = [
@@ -37,8 +43,12 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
 const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 
-const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetForms, ...valueWithUnitForms};
-const selects: Partial<Record<FieldKey, SelectDefinition>> = multiFieldSelects;
+const forms: Partial<Record<FieldKey, SettingForm>> = {
+  ...numberMapSettingForms,
+  ...fleetCompositionForms,
+  ...valueWithUnitForms
+};
+const selects: Partial<Record<FieldKey, ScenarioDropdownDefinition>> = multiFieldSelects;
 
 /**
  * Help text that overrides a field's default help, where the default describes CLI or URL syntax instead of the form.
@@ -67,7 +77,7 @@ export interface SettingsPanel {
 
 interface Setting {
   readonly element: HTMLElement;
-  readonly input: FieldInput;
+  readonly input: ScenarioFieldControl;
   readonly note: HTMLElement;
 }
 
@@ -112,7 +122,8 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
       const isWanted = showsAll.checked || (key in nonDefaultFields && key in input) || requested.has(key);
       setting.input.show(context);
       setting.note.textContent = reason && `No effect on this plan. ${reason}`;
-      setting.element.hidden = key === "edition" ? !needsSeparateEditionInput(scenario) : Boolean(reason) && !isWanted;
+      setting.element.hidden =
+        key === "edition" ? !needsSeparateNkpEditionInput(scenario) : Boolean(reason) && !isWanted;
     }
     for (const section of element.querySelectorAll<HTMLElement>(":scope > details:has(.setting), .block"))
       section.hidden = !section.querySelector(".setting:not([hidden])");
@@ -131,7 +142,7 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
 
   function showChanged(keys: readonly FieldKey[], {scenario}: SettingFormData): void {
     const items = keys.map((key) => {
-      const {label} = fields[key];
+      const {label} = scenarioFields[key];
       const reset = () => {
         store.set({[key]: undefined}, `Reset to default: ${label}.`);
         changedTitle.focus();
@@ -173,14 +184,14 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
   return {element, show, focus};
 }
 
-function createInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+function createInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioFieldControl {
   const select = selects[key];
   if (select) return createSelectInput(select, apply);
 
   const form = forms[key];
-  if (!form) return createFieldInput(key, apply);
+  if (!form) return createScenarioFieldControl(key, apply);
 
-  const editor = createFormEditor(form, formHelp[key] ?? fields[key].help, apply);
+  const editor = createMultiValueSettingEditor(form, formHelp[key] ?? scenarioFields[key].help, apply);
   const canImport = key === "classes" || key === "ownHosts" || key === "milestones";
   return canImport ? addFileImportButton(key, importButtons[key], editor, apply) : editor;
 }

@@ -14,18 +14,18 @@ import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {formatGuideComparisonCsv} from "../../lib/export/guide-comparison.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {createButton, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import type {BackgroundCalculationResult, RenderablePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
-import {createWorkerQueue, queryWorker} from "../worker-queries.js";
+import {createWorkerQueue, sendWebWorkerQuery} from "../worker-queries.js";
 
-type Forecasts = BackgroundResult<BySizingMethod<OverviewForecast>> | undefined;
+type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewForecast>> | undefined;
 
 const queue = createWorkerQueue();
 
@@ -35,13 +35,13 @@ const queue = createWorkerQueue();
  */
 export async function forecastBothSizingMethods(input: ScenarioInput): Promise<BySizingMethod<OverviewForecast>> {
   const forecast = (basis: "guide" | "demand") =>
-    queryWorker(queue, basis, {...input, basis}, {about: "forecast", today: getTodayIsoDate()});
+    sendWebWorkerQuery(queue, basis, {...input, basis}, {about: "forecast", today: getTodayIsoDate()});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }
 
 export function renderScalingGuideComparison(
-  live: LivePlan,
+  live: RenderablePlan,
   evidence: readonly MeasurementWithPrediction[],
   forecasts: Forecasts
 ): HTMLElement {
@@ -69,7 +69,7 @@ function downloadComparison(comparison: ScalingGuideComparison): void {
   downloadFile(name, formatGuideComparisonCsv(comparison), "text/csv");
 }
 
-function keyFigures(comparison: ScalingGuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
+function keyFigures(comparison: ScalingGuideComparison, live: RenderablePlan, forecasts: Forecasts): HTMLElement {
   const {currency} = live;
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const figure = (name: string, render: (method: SizingMethod) => ElementChild) => {
@@ -94,7 +94,7 @@ function keyFigures(comparison: ScalingGuideComparison, live: LivePlan, forecast
   const months = forecasts?.value.calculated.money?.months;
   const tco = figure(months ? formatTcoLabel(months) : "TCO", (method) => {
     const usd = forecasts?.value[method].money?.tco;
-    return usd === undefined ? "…" : formatMoney(usd, currency);
+    return usd === undefined ? "…" : formatUsdInCurrency(usd, currency);
   });
 
   const isCurrent = forecasts?.input === live.input;

@@ -2,13 +2,13 @@
 
 import {sort} from "d3-array";
 import {compareWithMeasuredRanges} from "../../lib/sizing/demand/demand.js";
-import {formatCount, formatExact, formatRoundedNumber} from "../../lib/text/format.js";
+import {formatCount, formatRoundedNumber, formatUpToTenDecimals} from "../../lib/text/format.js";
 import {el, markAsBackgroundResult} from "../dom.js";
-import type {LivePlan} from "../live-plan.js";
+import type {RenderablePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {renderSourceDocumentLinks} from "./source-list.js";
 
-export function renderExtrapolationSummary({plan, catalog}: LivePlan): HTMLElement {
+export function renderExtrapolationSummary({plan, catalog}: RenderablePlan): HTMLElement {
   const ranges = compareWithMeasuredRanges(plan, catalog);
   const exceeded = ranges.filter(({beyond}) => beyond).length;
   const tested = ranges.filter(({here}) => here).length;
@@ -19,13 +19,13 @@ export function renderExtrapolationSummary({plan, catalog}: LivePlan): HTMLEleme
   return el("span", "", "This plan is within the tested range for all ", link(tested), untested);
 }
 
-export function renderModelParameterTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderModelParameterTable({plan, catalog}: RenderablePlan): HTMLElement {
   const ranges = sort(compareWithMeasuredRanges(plan, catalog), ({beyond}) => !beyond);
   const rows = ranges.map(({constant, here, beyond}) => ({
     Parameter: constant.label,
-    Low: formatExact(constant.low),
-    Likely: formatExact(constant.likely),
-    High: formatExact(constant.high),
+    Low: formatUpToTenDecimals(constant.low),
+    Likely: formatUpToTenDecimals(constant.likely),
+    High: formatUpToTenDecimals(constant.high),
     Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
     "This plan's scale": here ? renderExplainableNumber(here.value, here.path, formatRoundedNumber) : "–",

@@ -2,7 +2,7 @@
 
 import {sort} from "d3-array";
 import type {Catalog, OperationsPageTables, ReferenceTables} from "../../lib/catalog/tables.js";
-import {formatCount, formatExact} from "../../lib/text/format.js";
+import {formatCount, formatUpToTenDecimals} from "../../lib/text/format.js";
 import {getDataColumnLabel, getDataTableLabel} from "../data-labels.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
@@ -49,7 +49,7 @@ function formatCell(column: string, value: unknown, catalog: Catalog): Node | st
   if (value === null || value === "") return "–";
   if (sourceColumns.includes(column)) return renderSourceDocumentLinks([value].flat().map(String), catalog);
   if (column === "kind" && typeof value === "string") return sourceKindLabels[value] ?? value;
-  if (typeof value === "number") return formatExact(value);
+  if (typeof value === "number") return formatUpToTenDecimals(value);
   if (typeof value === "boolean") return value ? "Yes" : "No";
   if (Array.isArray(value)) return value.join(", ");
   return typeof value === "object" ? JSON.stringify(value) : String(value);

@@ -2,36 +2,38 @@
 
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {splitSentences} from "../../lib/text/format.js";
-import type {WorkloadTables} from "../../lib/workload/figures.js";
+import type {WorkloadClusterDataTables} from "../../lib/workload/figures.js";
 import {findProfileOrLargest, withProfileNodeCount} from "../../lib/workload/profiles.js";
 import {
-  explainWorkload,
+  explainWorkloadClusterValue,
   findExtrapolationWarnings,
   sizeWorkloadCluster,
   summarizeWorkloadCluster,
   type WorkloadClusterSizing
 } from "../../lib/workload/workload.js";
 import {registerPagePlan} from "../explain.js";
-import type {LivePlan} from "../live-plan.js";
-import type {WorkloadFormValue} from "./form.js";
+import type {RenderablePlan} from "../live-plan.js";
+import type {WorkloadClusterFormValue} from "./form.js";
 
-export interface WorkloadAnalysis extends WorkloadClusterSizing {
+export interface WorkloadClusterSizingReport extends WorkloadClusterSizing {
   readonly input: ScenarioInput;
   readonly heading: string;
   readonly lead: string;
 }
 
-export function analyzeWorkload(
-  {input, plan, catalog}: LivePlan,
-  selection: WorkloadFormValue,
-  reference: WorkloadTables["reference"]
-): WorkloadAnalysis {
+export function buildWorkloadClusterSizingReport(
+  {input, plan, catalog}: RenderablePlan,
+  selection: WorkloadClusterFormValue,
+  reference: WorkloadClusterDataTables["reference"]
+): WorkloadClusterSizingReport {
   const tables = {catalog, reference};
   const settings = withProfileNodeCount(
     selection.settings,
     findProfileOrLargest(plan.scenario.classes, selection.profile)
   );
-  registerPagePlan(plan, catalog, "", (currentPlan, _, path) => explainWorkload(currentPlan, settings, tables, path));
+  registerPagePlan(plan, catalog, "", (currentPlan, _, path) =>
+    explainWorkloadClusterValue(currentPlan, settings, tables, path)
+  );
 
   const cluster = sizeWorkloadCluster(plan, settings, tables);
   const [heading = "", ...rest] = splitSentences(

@@ -3,56 +3,57 @@
 import {
   type FieldDefinition,
   formatFieldLabelWithUnit,
-  getFieldElementId,
-  getFieldKeyword
+  getAutoOrNoneKeyword,
+  getFieldElementId
 } from "../../lib/scenario/field-kinds.js";
 import {describeAllowedValues, parseFieldText} from "../../lib/scenario/parse.js";
 import {
-  formatWorkloadParameters,
-  parseWorkloadParameters,
-  type WorkloadFieldKey,
-  type WorkloadInput,
-  workloadFieldKeys,
-  workloadFields
+  formatWorkloadClusterQuery,
+  type PartialWorkloadClusterSettings,
+  parseWorkloadClusterQuery,
+  type WorkloadClusterFieldKey,
+  workloadClusterFieldKeys,
+  workloadClusterFields
 } from "../../lib/workload/fields.js";
 import {el} from "../dom.js";
 import {replaceUrlParameters, setUrlParameter} from "../url-parameters.js";
 
 const PROFILE_PARAMETER = "k.profile";
 
-export interface WorkloadFormValue {
-  readonly settings: WorkloadInput;
+export interface WorkloadClusterFormValue {
+  readonly settings: PartialWorkloadClusterSettings;
   /** The name of the selected cluster profile, or "" if the user has not chosen one. */
   readonly profile: string;
 }
 
-export interface WorkloadForm extends HTMLElement {
-  value: WorkloadFormValue;
+export interface WorkloadClusterForm extends HTMLElement {
+  value: WorkloadClusterFormValue;
   /** Selects a cluster profile, and clears any manually entered node count so that the profile's count applies. */
   selectProfile(name: string): void;
 }
 
 /** Creates the workload cluster settings form as an input for Observable's `view`, with initial values from the URL. */
-export function createWorkloadForm(): WorkloadForm {
-  const {input, problems} = parseWorkloadParameters(location.search);
-  const createField = (key: WorkloadFieldKey) => workloadField(key, input[key], (value) => update({[key]: value}));
-  const isBasic = (key: WorkloadFieldKey) => workloadFields[key].group === "cluster";
+export function createWorkloadClusterForm(): WorkloadClusterForm {
+  const {input, problems} = parseWorkloadClusterQuery(location.search);
+  const createField = (key: WorkloadClusterFieldKey) =>
+    workloadField(key, input[key], (value) => update({[key]: value}));
+  const isBasic = (key: WorkloadClusterFieldKey) => workloadClusterFields[key].group === "cluster";
 
-  const advanced = el("div", "fields", workloadFieldKeys.filter((key) => !isBasic(key)).map(createField));
+  const advanced = el("div", "fields", workloadClusterFieldKeys.filter((key) => !isBasic(key)).map(createField));
   const element = el(
     "div",
     "",
-    el("div", "fields", workloadFieldKeys.filter(isBasic).map(createField)),
+    el("div", "fields", workloadClusterFieldKeys.filter(isBasic).map(createField)),
     el("details", "", el("summary", "", "Advanced settings"), advanced),
     problems.map((problem) => el("p", {role: "alert"}, `${problem}.`))
   );
   const profile = new URLSearchParams(location.search).get(PROFILE_PARAMETER) ?? "";
-  const form: WorkloadForm = Object.assign(element, {value: {settings: input, profile}, selectProfile});
+  const form: WorkloadClusterForm = Object.assign(element, {value: {settings: input, profile}, selectProfile});
 
   function update(changes: Readonly<Record<string, unknown>>): void {
     const entries = Object.entries({...form.value.settings, ...changes}).filter(([, value]) => value !== undefined);
     form.value = {...form.value, settings: Object.fromEntries(entries)};
-    replaceUrlParameters("w.", formatWorkloadParameters(form.value.settings));
+    replaceUrlParameters("w.", formatWorkloadClusterQuery(form.value.settings));
     form.dispatchEvent(new Event("input", {bubbles: true}));
   }
 
@@ -60,7 +61,7 @@ export function createWorkloadForm(): WorkloadForm {
     form.value = {...form.value, profile: name};
     setUrlParameter(PROFILE_PARAMETER, name);
 
-    const nodes = document.getElementById(getFieldElementId(workloadFields.nodes)) as HTMLInputElement;
+    const nodes = document.getElementById(getFieldElementId(workloadClusterFields.nodes)) as HTMLInputElement;
     nodes.value = "";
     nodes.dispatchEvent(new Event("change"));
   }
@@ -69,14 +70,18 @@ export function createWorkloadForm(): WorkloadForm {
 }
 
 /** Renders one workload setting. `onChange` receives each valid value, or `undefined` if the user clears the field. */
-function workloadField(key: WorkloadFieldKey, initial: unknown, onChange: (value: unknown) => void): HTMLElement {
-  const field: FieldDefinition = workloadFields[key];
+function workloadField(
+  key: WorkloadClusterFieldKey,
+  initial: unknown,
+  onChange: (value: unknown) => void
+): HTMLElement {
+  const field: FieldDefinition = workloadClusterFields[key];
   const isSwitch = field.type === "switch";
   const message = el("small", {class: "message", role: "alert"});
   const control = el("input", {id: getFieldElementId(field), type: isSwitch ? "checkbox" : "text", title: field.help});
   if (isSwitch) control.checked = Boolean(initial);
   else control.value = String(initial ?? "");
-  if (field.type === "number") control.placeholder = getFieldKeyword(field) ?? String(field.default);
+  if (field.type === "number") control.placeholder = getAutoOrNoneKeyword(field) ?? String(field.default);
 
   control.addEventListener("input", (event) => event.stopPropagation());
   control.addEventListener("change", () => {

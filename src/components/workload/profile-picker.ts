@@ -3,17 +3,17 @@
 import type {Scenario} from "../../lib/scenario/fields.js";
 import {formatCount} from "../../lib/text/format.js";
 import {
+  AVERAGE_CLUSTER_PROFILE_NAME,
   countProfileNodes,
-  FLEET_AVERAGE,
   findProfileOrLargest,
   hasExplicitNodeCount
 } from "../../lib/workload/profiles.js";
 import {createSegmentedControl, el} from "../dom.js";
-import type {WorkloadFormValue} from "./form.js";
+import type {WorkloadClusterFormValue} from "./form.js";
 
 export function createClusterProfilePicker(
   {classes: profiles}: Scenario,
-  {settings, profile}: WorkloadFormValue,
+  {settings, profile}: WorkloadClusterFormValue,
   onSelect: (name: string) => void
 ): HTMLElement {
   if (!profiles.length)
@@ -28,11 +28,11 @@ export function createClusterProfilePicker(
       candidate.name,
       `${candidate.name} (${formatCount(countProfileNodes(candidate), "nodes")})`
     ]),
-    [FLEET_AVERAGE, "Fleet average"]
+    [AVERAGE_CLUSTER_PROFILE_NAME, "Fleet average"]
   ]);
   const selected = hasExplicitNodeCount(settings)
     ? undefined
-    : (findProfileOrLargest(profiles, profile)?.name ?? FLEET_AVERAGE);
+    : (findProfileOrLargest(profiles, profile)?.name ?? AVERAGE_CLUSTER_PROFILE_NAME);
   return el(
     "p",
     "row profile-picker",

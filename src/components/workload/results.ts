@@ -1,16 +1,16 @@
 // Renders the chart and the tables of the Workload cluster page.
 
 import {formatPercent} from "../../lib/text/format.js";
-import type {WorkloadTables} from "../../lib/workload/figures.js";
+import type {WorkloadClusterDataTables} from "../../lib/workload/figures.js";
 import {markAsBackgroundResult} from "../dom.js";
 import {renderLimitUtilizationChart} from "../limits.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
-import type {WorkloadAnalysis} from "./analysis.js";
+import type {WorkloadClusterSizingReport} from "./analysis.js";
 
 const FIRST_LIMITS = 8;
 
-export function renderWorkloadUtilizationChart({limits}: WorkloadAnalysis): HTMLElement {
+export function renderWorkloadClusterUtilizationChart({limits}: WorkloadClusterSizingReport): HTMLElement {
   const bars = limits.slice(0, FIRST_LIMITS).map(({label, status, used}) => ({
     label,
     of: "",
@@ -22,7 +22,7 @@ export function renderWorkloadUtilizationChart({limits}: WorkloadAnalysis): HTML
   return renderLimitUtilizationChart("Utilization, with uncertainty range (%)", bars);
 }
 
-export function renderWorkloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
+export function renderWorkloadClusterLimitTable({limits}: WorkloadClusterSizingReport): HTMLElement {
   const rows = limits.map(({id, label, unit, used, demand, capacity}) => ({
     Resource: label,
     Utilization: renderExplainableNumber(used.likely, `workload.limits.${id}.used.likely`, formatPercent),
@@ -53,7 +53,7 @@ const categories = {
  * Renders a workload cluster's estimated load and requirements. Debounce its input: it is too slow to run on every
  * frame.
  */
-export function renderWorkloadRequirementTable({figures, input}: WorkloadAnalysis): HTMLElement {
+export function renderWorkloadClusterRequirementTable({figures, input}: WorkloadClusterSizingReport): HTMLElement {
   const rows = Object.entries(categories).flatMap(([prefix, category]) =>
     Object.entries(figures)
       .filter(([id]) => id.startsWith(`${prefix}.`))
@@ -72,7 +72,7 @@ export function renderWorkloadRequirementTable({figures, input}: WorkloadAnalysi
   );
 }
 
-export function renderWorkloadRecommendationTable({catalog, reference}: WorkloadTables): HTMLElement {
+export function renderWorkloadClusterRecommendations({catalog, reference}: WorkloadClusterDataTables): HTMLElement {
   const rows = reference.workloadPractices.map(({item, meaning, source}) => ({
     Recommendation: item,
     Details: meaning,

@@ -4,7 +4,7 @@ import {group, groups} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {computeBlastRadii} from "../failure/losses.js";
-import {listAllClusterDemands, type Plan} from "../plan/plan.js";
+import {listManagementClusterDemands, type Plan} from "../plan/plan.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {Bom, BomLine} from "./bom.js";
 
@@ -46,7 +46,7 @@ const MAX_CARDS = {fleet: 12, region: 4};
 /** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */
 export function buildArchitectureDiagram(plan: Plan, {lines}: Bom): ArchitectureDiagram {
   const byRegion = group(lines, ({region}) => region);
-  const workloadClusters = new Map(listAllClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
+  const workloadClusters = new Map(listManagementClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
   const environments = new Map(plan.management.environments?.flatMap(({name, ids}) => ids.map((id) => [id, name])));
 
   const regions = plan.management.regions.map(({name, managedFrom, ...load}): DiagramRegion => {

@@ -4,7 +4,7 @@
 import {group, sum} from "d3-array";
 import {roundPreservingTotal} from "../cost/cost.js";
 import {computeDiskPerVmGiB} from "../cost/disk-size.js";
-import type {ProvisionedLine} from "../cost/purchase-summary.js";
+import type {ProvisionedBomLine} from "../cost/purchase-summary.js";
 import type {PlanBomLine} from "../model/bill.js";
 import {isProvidedByManagedService, type Plan} from "../plan/plan.js";
 import {listNonHardwareCosts} from "../plan/roll-up.js";
@@ -60,7 +60,7 @@ export interface Bom {
   readonly scope: string;
 }
 
-export interface BomOptions {
+export interface BomCostOptions {
   /** The currency of the costs. It defaults to the scenario's display currency. */
   readonly currency?: Currency;
   /** Extra hardware that the growth forecast recommends buying now, in addition to what today's fleet requires. */
@@ -77,7 +77,7 @@ export interface UpfrontGrowthPurchase {
 export const GROWTH_PURCHASE_LINE_ID = "added-purchase";
 
 /** Builds a plan's BOM: its hardware lines, followed by non-hardware costs such as data transfer and licenses. */
-export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
+export function buildBom(plan: Plan, options: BomCostOptions = {}): Bom {
   const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
   const bought = new Map(plan.bought?.lines.map((line) => [line.lineId, line]));
   const costs = new Map(plan.cost?.byLine.map((line) => [line.id, line]));
@@ -116,7 +116,11 @@ export function getBomTierName(tier: BomTierId): string {
   return getBomTier(tier).name;
 }
 
-function describeLine(line: PlanBomLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, BomCostKey> {
+function describeLine(
+  line: PlanBomLine,
+  bought: ProvisionedBomLine | undefined,
+  plan: Plan
+): Omit<BomLine, BomCostKey> {
   const hasTargets = !isProvidedByManagedService(line, plan);
   return {
     id: line.id,
@@ -149,7 +153,7 @@ function describeServers(region: string, {bought, cost, scenario}: Plan): string
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
 }
 
-function describeOrderedItem(line: PlanBomLine, bought: ProvisionedLine | undefined, plan: Plan): string {
+function describeOrderedItem(line: PlanBomLine, bought: ProvisionedBomLine | undefined, plan: Plan): string {
   if (bought) return bought.hosts ? "VM" : bought.item;
   if (line.objectTB) return "Object storage";
   return isProvidedByManagedService(line, plan) ? "Managed service" : "Not priced";

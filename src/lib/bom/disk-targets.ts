@@ -2,7 +2,7 @@
 // comparison.
 
 import {greatest, groups, least, sum} from "d3-array";
-import type {PublishedSettingRow} from "../catalog/schemas.js";
+import type {ControlPlaneRecommendationRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {ScalingGuideTierId as ScaleTierId} from "../catalog/vocabulary.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
@@ -51,8 +51,8 @@ export interface ScalingGuideDiskTargets {
    * The scale tier that the targets come from. XL and Extreme fleets use Large, the last scale tier with disk targets.
    */
   readonly scaleTier: ScaleTierId;
-  readonly iops: PublishedSettingRow | undefined;
-  readonly latency: PublishedSettingRow | undefined;
+  readonly iops: ControlPlaneRecommendationRow | undefined;
+  readonly latency: ControlPlaneRecommendationRow | undefined;
 }
 
 const GUIDE_SOURCE = "S001";
@@ -63,7 +63,7 @@ export function findScalingGuideDiskTargets(
   {settings}: Pick<Catalog, "settings">
 ): ScalingGuideDiskTargets {
   const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
-  const findRows = (metric: PublishedSettingRow["metric"]) =>
+  const findRows = (metric: ControlPlaneRecommendationRow["metric"]) =>
     settings.filter(
       (row) =>
         row.source === GUIDE_SOURCE &&

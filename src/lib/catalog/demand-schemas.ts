@@ -17,7 +17,7 @@ import {
 import {
   controllerManagerIds,
   hostedFlavours,
-  limitClasses,
+  limitSeverities,
   objectCountUnits,
   providers,
   tenantIds
@@ -26,7 +26,7 @@ import {
 /**
  * A table row for a Kubernetes object type, with its count and size in etcd. `provider` restricts it to one provider.
  */
-export const objectKindSchema = createSourcedRowSchema({
+export const etcdObjectFootprintSchema = createSourcedRowSchema({
   type: textCellSchema,
   provider: enumCellSchema(providers).nullable().default(null),
   per: enumCellSchema(objectCountUnits),
@@ -130,7 +130,7 @@ export const hostedControlPlaneSchema = createSourcedRowSchema({
  * size, CRD count, watches per workload cluster and write rates. The operator's own CPU and memory are in the platform
  * components table, under the same ID.
  */
-export const operatorApiLoadSchema = createSourcedRowSchema({
+export const addonOperatorApiLoadSchema = createSourcedRowSchema({
   id: enumCellSchema(tenantIds),
   label: textCellSchema,
   meanKB: quantityCellSchema,
@@ -176,7 +176,7 @@ export const scalingLimitSchema = createSourcedRowSchema({
   sentence: textCellSchema,
   value: quantityCellSchema,
   unit: textCellSchema,
-  class: enumCellSchema(limitClasses),
+  class: enumCellSchema(limitSeverities),
   mend: enumCellSchema(["clusters", "flags", "nothing"]),
   /** The scenario field that affects the limit. A test checks that the field exists. */
   field: textCellSchema,
@@ -187,14 +187,14 @@ export const scalingLimitSchema = createSourcedRowSchema({
 });
 
 /** A table row for a Cluster API reconciler: its controller manager, object type and concurrency flag. */
-export const reconcilerSchema = createSourcedRowSchema({
+export const capiReconcilerSchema = createSourcedRowSchema({
   manager: enumCellSchema(controllerManagerIds),
   counts: enumCellSchema(["cluster", "machineDeployment", "machine", "machineHealthCheck"]),
   flag: textCellSchema
 });
 
 /** A table row for one calculated quantity of a workload cluster. data/workload/figures.yaml documents the syntax. */
-export const workloadFormulaSchema = z.strictObject({
+export const workloadClusterFormulaSchema = z.strictObject({
   id: textCellSchema,
   field: textCellSchema.optional(),
   label: textCellSchema.default(""),
@@ -206,20 +206,20 @@ export const workloadFormulaSchema = z.strictObject({
  * A table row for a capacity limit of a workload cluster. `demand` names the quantity in use, and `capacity` names its
  * maximum. data/workload/figures.yaml documents the syntax of both names.
  */
-export const workloadLimitSchema = z.strictObject({
+export const workloadClusterLimitSchema = z.strictObject({
   id: textCellSchema,
   label: textCellSchema,
   unit: textCellSchema,
-  class: enumCellSchema(limitClasses),
+  class: enumCellSchema(limitSeverities),
   source: textCellSchema,
   demand: textCellSchema,
   capacity: textCellSchema
 });
 
-export type ObjectKind = z.infer<typeof objectKindSchema>;
+export type EtcdObjectFootprintRow = z.infer<typeof etcdObjectFootprintSchema>;
 export type HostedControlPlaneRow = z.infer<typeof hostedControlPlaneSchema>;
-export type OperatorApiLoadRow = z.infer<typeof operatorApiLoadSchema>;
+export type AddonOperatorApiLoadRow = z.infer<typeof addonOperatorApiLoadSchema>;
 export type SeriesPerObjectRow = z.infer<typeof seriesPerObjectSchema>;
 export type UncertainParameterRow = z.infer<typeof uncertainParameterSchema>;
 export type ScalingLimitRow = z.infer<typeof scalingLimitSchema>;
-export type ReconcilerRow = z.infer<typeof reconcilerSchema>;
+export type CapiReconcilerRow = z.infer<typeof capiReconcilerSchema>;

@@ -1,7 +1,7 @@
 // Defines the row schemas of the tables from which Headroom generates and checks flags, manifests and install scripts.
 
 import {z} from "zod";
-import {configComponents} from "./flags.js";
+import {configurableComponentIds} from "./flags.js";
 import {
   createRowWithNoteSchema,
   createSourcedRowSchema,
@@ -17,7 +17,7 @@ import {
   versionCellSchema,
   yesNoCellSchema
 } from "./read-table.js";
-import {capiComponents, platformIds, providers} from "./vocabulary.js";
+import {capiControllerIds, platformIds, providers} from "./vocabulary.js";
 
 /**
  * A table row for a component's flag or configuration field, which exists from version `since` up to, but not
@@ -25,7 +25,7 @@ import {capiComponents, platformIds, providers} from "./vocabulary.js";
  * default, or if data/capi/flag-defaults.csv defines the default.
  */
 export const componentFlagSchema = createRowWithNoteSchema({
-  component: enumCellSchema(configComponents),
+  component: enumCellSchema(configurableComponentIds),
   name: textCellSchema,
   type: enumCellSchema(["int", "float", "bool", "duration", "string", "list", "map", "object", "api-version"]),
   since: versionCellSchema,
@@ -36,7 +36,7 @@ export const componentFlagSchema = createRowWithNoteSchema({
 });
 
 export const changedFlagDefaultSchema = createSourcedRowSchema({
-  component: enumCellSchema(configComponents),
+  component: enumCellSchema(configurableComponentIds),
   name: textCellSchema,
   since: versionCellSchema,
   default: textCellSchema
@@ -47,7 +47,7 @@ export const changedFlagDefaultSchema = createSourcedRowSchema({
  * true, the name is incorrect in every component version. Otherwise it is incorrect only where missing or deprecated.
  */
 export const incorrectFlagSchema = createSourcedRowSchema({
-  component: enumCellSchema(configComponents),
+  component: enumCellSchema(configurableComponentIds),
   what: enumCellSchema(["flag", "service-account"]),
   name: textCellSchema,
   replacement: textCellSchema,
@@ -59,7 +59,7 @@ export const incorrectFlagSchema = createSourcedRowSchema({
 
 /** A table row for a feature gate or admission plugin that was added in version `since` and dropped in `removed`. */
 export const featureGateSchema = createSourcedRowSchema({
-  component: enumCellSchema(configComponents),
+  component: enumCellSchema(configurableComponentIds),
   name: textCellSchema,
   since: versionCellSchema,
   removed: nullableCellSchema(versionCellSchema)
@@ -68,11 +68,14 @@ export const featureGateSchema = createSourcedRowSchema({
 /**
  * A table row for an alias that identifies a component in program names, images, provider labels or configuration keys.
  */
-export const componentAliasSchema = z.strictObject({id: textCellSchema, component: enumCellSchema(configComponents)});
+export const componentAliasSchema = z.strictObject({
+  id: textCellSchema,
+  component: enumCellSchema(configurableComponentIds)
+});
 
 /** A table row for the oldest version of a component whose flags Headroom knows. */
 export const oldestCatalogedVersionSchema = createSourcedRowSchema({
-  components: enumListCellSchema(configComponents),
+  components: enumListCellSchema(configurableComponentIds),
   version: versionCellSchema
 });
 
@@ -84,7 +87,7 @@ export const oldestCatalogedVersionSchema = createSourcedRowSchema({
  * minimum and maximum.
  */
 export const flagAllowedValuesSchema = createSourcedRowSchema({
-  components: enumListCellSchema(configComponents),
+  components: enumListCellSchema(configurableComponentIds),
   name: textCellSchema,
   since: nullableCellSchema(versionCellSchema),
   removed: nullableCellSchema(versionCellSchema),
@@ -113,8 +116,8 @@ export const componentVersionSchema = createRowWithNoteSchema({
  * number if the pod does not declare the port. `singletons` lists the manager's other objects that must not be
  * duplicated.
  */
-export const managerDeploymentSchema = createRowWithNoteSchema({
-  component: enumCellSchema(capiComponents),
+export const controllerDeploymentSchema = createRowWithNoteSchema({
+  component: enumCellSchema(capiControllerIds),
   since: versionCellSchema,
   until: nullableCellSchema(versionCellSchema),
   namespace: textCellSchema,
@@ -141,7 +144,7 @@ export const managerDeploymentSchema = createRowWithNoteSchema({
  * A table row for the version of a separately installed operator, such as Bare Metal Operator, that a provider needs.
  */
 export const requiredOperatorSchema = createSourcedRowSchema({
-  component: enumCellSchema(capiComponents),
+  component: enumCellSchema(capiControllerIds),
   version: versionCellSchema,
   operator: versionCellSchema
 });
@@ -150,13 +153,13 @@ export const requiredOperatorSchema = createSourcedRowSchema({
  * A table row for the minimum Cluster API version that a provider requires, starting with the provider version `since`.
  */
 export const providerMinCapiVersionSchema = createSourcedRowSchema({
-  component: enumCellSchema(capiComponents),
+  component: enumCellSchema(capiControllerIds),
   since: versionCellSchema,
   capi: versionCellSchema
 });
 
 /** A table row for the Kubernetes versions that a Cluster API minor version supports, and its end-of-support date. */
-export const capiSupportSchema = createSourcedRowSchema({
+export const capiKubernetesSupportSchema = createSourcedRowSchema({
   capi: versionCellSchema,
   managementFrom: versionCellSchema,
   managementTo: versionCellSchema,
@@ -172,7 +175,7 @@ export const capiSupportSchema = createSourcedRowSchema({
  * determines the reconciler's concurrency.
  */
 export const providerReconcilerSchema = createSourcedRowSchema({
-  component: enumCellSchema(capiComponents),
+  component: enumCellSchema(capiControllerIds),
   reconciler: textCellSchema,
   counts: enumCellSchema(["cluster", "machine"])
 });
@@ -407,9 +410,9 @@ export const kubeStateMetricSchema = createRowWithNoteSchema({
 });
 
 /** A YAML entry for a setting in a generated configuration file, with placeholders for plan values. */
-export const generatedSettingSchema = z.strictObject({
+export const configSettingTemplateSchema = z.strictObject({
   id: textCellSchema,
-  component: enumCellSchema(configComponents),
+  component: enumCellSchema(configurableComponentIds),
   of: textCellSchema.optional(),
   name: textCellSchema,
   value: z.union([textCellSchema, z.number(), z.boolean()]),
@@ -431,9 +434,9 @@ export const dashboardPanelSchema = createSourcedRowSchema({
 });
 
 export type ComponentFlagRow = z.infer<typeof componentFlagSchema>;
-export type ManagerDeploymentRow = z.infer<typeof managerDeploymentSchema>;
+export type ControllerDeploymentRow = z.infer<typeof controllerDeploymentSchema>;
 export type InfrastructureKindsRow = z.infer<typeof infrastructureKindsSchema>;
-export type CapiSupportRow = z.infer<typeof capiSupportSchema>;
+export type CapiKubernetesSupportRow = z.infer<typeof capiKubernetesSupportSchema>;
 export type ClusterAddonRow = z.infer<typeof clusterAddonSchema>;
 export type DashboardPanelRow = z.infer<typeof dashboardPanelSchema>;
 export type KubeStateMetricRow = z.infer<typeof kubeStateMetricSchema>;

@@ -1,11 +1,11 @@
 // Lists the components that Headroom configures, and looks up the parameters and files for generated configuration.
 
 import type {ModelParameterRow} from "./schemas.js";
-import {capiComponents} from "./vocabulary.js";
+import {capiControllerIds} from "./vocabulary.js";
 
 /** The components whose flags and configuration fields Headroom knows. */
-export const configComponents = [
-  ...capiComponents,
+export const configurableComponentIds = [
+  ...capiControllerIds,
   "etcd",
   "kube-apiserver",
   "kube-controller-manager",
@@ -26,9 +26,9 @@ export const configComponents = [
 ] as const;
 
 /** The components for which Headroom knows every flag, so that an unknown flag can be reported as invalid. */
-export const fullyCatalogedComponents = [...capiComponents, "etcd"] as const;
+export const fullyCatalogedComponents = [...capiControllerIds, "etcd"] as const;
 
-export type ConfigComponent = (typeof configComponents)[number];
+export type ConfigurableComponentId = (typeof configurableComponentIds)[number];
 
 type WithRules = {readonly tables: {readonly configRules: readonly ModelParameterRow[]}};
 
@@ -48,7 +48,7 @@ export function getConfigParameterRow({tables}: WithRules, id: string): ModelPar
  *
  * @throws Error if the file does not exist in data/
  */
-export function getBundledFile<T>(files: Readonly<Record<string, T>>, path: string): T {
+export function getBundledScriptOrManifest<T>(files: Readonly<Record<string, T>>, path: string): T {
   const file = files[path];
   if (file === undefined) throw new Error(`${path}: not found in data/scripts or data/manifests`);
   return file;

@@ -10,7 +10,7 @@ import {
   quantityCellSchema,
   textCellSchema
 } from "./read-table.js";
-import {demandMetricKeys, managedObjectCountKeys, providers, targetMetricIds} from "./vocabulary.js";
+import {controlPlaneTargetIds, demandMetricKeys, managedObjectCountKeys, providers} from "./vocabulary.js";
 
 /** The quantities in a plan that Headroom can compare with a provider limit. Users check other limits by hand. */
 export const providerLimitQuantities = [
@@ -101,7 +101,7 @@ export const troubleshootingEntrySchema = createCorrectedRowSchema({
   look: idListCellSchema
 });
 
-export const knownFixSchema = createCorrectedRowSchema({
+export const knownIssueFixSchema = createCorrectedRowSchema({
   problem: textCellSchema,
   fix: textCellSchema,
   component: textCellSchema,
@@ -151,7 +151,7 @@ export const healthCheckQuerySchema = createSourcedRowSchema({
   by: optionalTextCellSchema,
   figure: enumCellSchema(["", ...managedObjectCountKeys, ...demandMetricKeys]),
   limit: optionalTextCellSchema,
-  target: enumCellSchema(["", ...targetMetricIds]),
+  target: enumCellSchema(["", ...controlPlaneTargetIds]),
   check: optionalTextCellSchema,
   /** The name of the Prometheus alert on the same metric. The health check also applies that alert's threshold. */
   alert: optionalTextCellSchema,

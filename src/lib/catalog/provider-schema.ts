@@ -35,7 +35,7 @@ export const providerFileSchema = z.strictObject({
 });
 
 /** The metadata of an infrastructure provider: its provider.yaml file and its release history. */
-export interface ProviderFacts extends Omit<z.infer<typeof providerFileSchema>, "rank"> {
+export interface ProviderMetadata extends Omit<z.infer<typeof providerFileSchema>, "rank"> {
   /** The provider's minor versions, oldest first. */
   readonly versions: readonly string[];
   /** For each entry of `versions`, the Cluster API minor version that its latest patch was built with. */

@@ -15,7 +15,7 @@ import {
   textCellSchema,
   versionCellSchema
 } from "./read-table.js";
-import {capiComponents, capiSettings, versionedCapiProjects} from "./vocabulary.js";
+import {capiControllerIds, capiControllerSettingIds, versionedCapiProjects} from "./vocabulary.js";
 
 /** A table row for a size class in etcd's hardware recommendations. The largest class has no upper bounds. */
 export const etcdHardwareClassSchema = createRowWithNoteSchema({
@@ -54,11 +54,11 @@ export const acmCoefficientSchema = createRowWithNoteSchema({
  * of `until`, or indefinitely if `until` is empty. An empty `flag` means that the setting is hard-coded. An empty
  * `value` means that the controller has no client-side rate limit.
  */
-export const capiDefaultSchema = createRowWithNoteSchema({
+export const capiControllerDefaultSchema = createRowWithNoteSchema({
   provider: providerCellSchema,
-  component: enumCellSchema(capiComponents),
+  component: enumCellSchema(capiControllerIds),
   flag: optionalTextCellSchema,
-  what: enumCellSchema(capiSettings),
+  what: enumCellSchema(capiControllerSettingIds),
   reconciler: optionalTextCellSchema,
   since: versionCellSchema,
   until: nullableCellSchema(versionCellSchema),
@@ -102,6 +102,6 @@ export const scaleOutMeasurementSchema = createRowWithNoteSchema({
   concurrency: nullableCellSchema(integerCellSchema)
 });
 
-export type CapiDefault = z.infer<typeof capiDefaultSchema>;
-export type ScaleOutRow = z.infer<typeof scaleOutMeasurementSchema>;
+export type CapiControllerDefaultRow = z.infer<typeof capiControllerDefaultSchema>;
+export type ScaleOutMeasurementRow = z.infer<typeof scaleOutMeasurementSchema>;
 export type KubernetesThreshold = z.infer<typeof kubernetesThresholdSchema>;

@@ -18,11 +18,11 @@ import {
 } from "./read-table.js";
 import {
   bomRoles,
+  controlPlaneTargetIds,
   evidenceKinds,
   scalingGuideBomTableIds,
   scalingGuideTierIds,
-  sitePageIds,
-  targetMetricIds
+  sitePageIds
 } from "./vocabulary.js";
 
 /**
@@ -93,10 +93,10 @@ export const scalingGuideTotalSchema = createSourcedRowSchema({
 });
 
 /** A table row for a published setting or performance target, in a normalized unit and in its original wording. */
-export const publishedSettingSchema = createSourcedRowSchema({
+export const controlPlaneRecommendationSchema = createSourcedRowSchema({
   component: enumCellSchema(["etcd", "kube-apiserver", "kube-scheduler"]),
   scope: enumListCellSchema([...scalingGuideTierIds, "all", "nodes>=1000"]),
-  metric: enumCellSchema(targetMetricIds),
+  metric: enumCellSchema(controlPlaneTargetIds),
   value: quantityCellSchema,
   unit: textCellSchema,
   printed: textCellSchema,
@@ -148,7 +148,7 @@ export const controlPlaneReferenceSizeSchema = createSourcedRowSchema({
   controllerMemoryGiB: integerCellSchema
 });
 
-export const storagePerformanceSchema = createSourcedRowSchema({
+export const diskRequirementByFleetSizeSchema = createSourcedRowSchema({
   clustersFrom: integerCellSchema,
   clustersBelow: nullableCellSchema(integerCellSchema),
   diskClass: integerCellSchema,
@@ -207,7 +207,7 @@ export type CitedSource = z.infer<typeof citedSourceSchema>;
 export type ScalingGuideTierRow = z.infer<typeof scaleTierSchema>;
 export type ScalingGuideBomRow = z.infer<typeof scalingGuideBomRowSchema>;
 export type ScalingGuideTotalRow = z.infer<typeof scalingGuideTotalSchema>;
-export type PublishedSettingRow = z.infer<typeof publishedSettingSchema>;
+export type ControlPlaneRecommendationRow = z.infer<typeof controlPlaneRecommendationSchema>;
 export type ModelParameterRow = z.infer<typeof modelParameterSchema>;
 export type NkpEditionRow = z.infer<typeof nkpEditionSchema>;
 export type ControlPlaneReferenceSize = z.infer<typeof controlPlaneReferenceSizeSchema>;
@@ -247,7 +247,7 @@ export const rolloutCheckSchema = createSourcedRowSchema({
 
 export type RolloutBatchRow = z.infer<typeof rolloutBatchSchema>;
 
-export const workloadBestPracticeSchema = createSourcedRowSchema({
+export const workloadClusterPracticeSchema = createSourcedRowSchema({
   topic: textCellSchema,
   item: textCellSchema,
   meaning: textCellSchema,

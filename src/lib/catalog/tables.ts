@@ -34,23 +34,23 @@ function defineTable<Row extends DataTableDefinition["row"]>(
 }
 
 /** The tables that the sizing model requires. Every page loads them. */
-export const modelTables = {
+export const sizingTableDefinitions = {
   sources: defineTable("sources.csv", guide.citedSourceSchema, "none"),
   tiers: defineTable("guide/tiers.csv", guide.scaleTierSchema),
   bill: defineTable("guide/bill.csv", guide.scalingGuideBomRowSchema),
   stated: defineTable("guide/stated-totals.csv", guide.scalingGuideTotalSchema),
-  settings: defineTable("guide/settings.csv", guide.publishedSettingSchema),
+  settings: defineTable("guide/settings.csv", guide.controlPlaneRecommendationSchema),
   editions: defineTable("guide/editions.csv", guide.nkpEditionSchema),
   ladder: defineTable("ladder/control-plane.csv", guide.controlPlaneReferenceSizeSchema),
-  storagePerformance: defineTable("ladder/storage-performance.csv", guide.storagePerformanceSchema),
-  targets: defineTable("upstream/targets.csv", guide.publishedSettingSchema),
+  storagePerformance: defineTable("ladder/storage-performance.csv", guide.diskRequirementByFleetSizeSchema),
+  targets: defineTable("upstream/targets.csv", guide.controlPlaneRecommendationSchema),
   rules: defineTable("rules.csv", guide.modelParameterSchema),
-  objectKinds: defineTable("demand/object-kinds.csv", demand.objectKindSchema, "all"),
+  objectKinds: defineTable("demand/object-kinds.csv", demand.etcdObjectFootprintSchema, "all"),
   cachedKinds: defineTable("demand/cached-kinds.csv", demand.cachedResourceKindSchema, "none"),
   seriesPerObject: defineTable("demand/series-per-object.csv", demand.seriesPerObjectSchema),
   diskWrites: defineTable("demand/disk-writes.csv", demand.diskWriteLoadSchema),
   hostedFlavours: defineTable("demand/hosted-control-planes.csv", demand.hostedControlPlaneSchema),
-  tenants: defineTable("demand/tenants.csv", demand.operatorApiLoadSchema),
+  tenants: defineTable("demand/tenants.csv", demand.addonOperatorApiLoadSchema),
   platforms: defineTable("platform/platforms.csv", platform.platformSchema),
   components: defineTable("platform/components.csv", platform.platformComponentSchema),
   watchers: defineTable("platform/watchers.csv", platform.cachingPodSchema),
@@ -61,10 +61,10 @@ export const modelTables = {
   limits: defineTable("limits.csv", demand.scalingLimitSchema, "none"),
   providerLimits: defineTable("providers/*/quotas.csv", operations.providerLimitSchema, "all"),
   spreads: defineTable("risk/spreads.csv", demand.uncertainParameterSchema),
-  reconcilers: defineTable("capi/reconcilers.csv", demand.reconcilerSchema),
+  reconcilers: defineTable("capi/reconcilers.csv", demand.capiReconcilerSchema),
   acmObservability: defineTable("upstream/acm-observability.csv", reference.acmCoefficientSchema),
   etcdClasses: defineTable("upstream/etcd-hardware-classes.csv", reference.etcdHardwareClassSchema),
-  capiDefaults: defineTable("capi/flag-defaults.csv", reference.capiDefaultSchema, "versioned"),
+  capiDefaults: defineTable("capi/flag-defaults.csv", reference.capiControllerDefaultSchema, "versioned"),
   capiVersions: defineTable("capi/versions.csv", reference.capiVersionSchema, "versioned"),
   capiContracts: defineTable("capi/contracts.csv", reference.capiContractSchema),
   rolloutConstants: defineTable("rollout/constants.csv", demand.uncertainParameterSchema, "all"),
@@ -118,20 +118,20 @@ const displayOnlyTables = {
 };
 
 /** The tables that sizing does not need: display-only data, source corrections and the workload cluster model. */
-export const referenceTables = {
+export const referenceTableDefinitions = {
   ...displayOnlyTables,
   corrections: defineTable("corrections.yaml", guide.sourceCorrectionSchema),
   prismSizes: defineTable("guide/prism-central-sizes.csv", guide.prismCentralSizeSchema),
   kubernetesThresholds: defineTable("upstream/kubernetes-thresholds.csv", reference.kubernetesThresholdSchema),
   workloadConstants: defineTable("workload/constants.csv", demand.uncertainParameterSchema),
-  workloadFigures: defineTable("workload/figures.yaml", demand.workloadFormulaSchema),
-  workloadLimits: defineTable("workload/limits.csv", demand.workloadLimitSchema),
-  workloadPractices: defineTable("workload/practices.csv", guide.workloadBestPracticeSchema),
+  workloadFigures: defineTable("workload/figures.yaml", demand.workloadClusterFormulaSchema),
+  workloadLimits: defineTable("workload/limits.csv", demand.workloadClusterLimitSchema),
+  workloadPractices: defineTable("workload/practices.csv", guide.workloadClusterPracticeSchema),
   notPredicted: defineTable("not-predicted.csv", guide.unpredictedMeasurementSchema)
 };
 
 /** The tables from which deployment configuration is generated. Pages load them only if needed. */
-export const configTables = {
+export const deploymentConfigTableDefinitions = {
   flags: defineTable("flags/flags.csv", configuration.componentFlagSchema, "versioned"),
   changedDefaults: defineTable("flags/changed-defaults.csv", configuration.changedFlagDefaultSchema, "none"),
   wrongFlags: defineTable("flags/wrong-flags.csv", configuration.incorrectFlagSchema, "none"),
@@ -141,8 +141,8 @@ export const configTables = {
   componentNames: defineTable("flags/component-names.csv", configuration.componentAliasSchema),
   oldestVersions: defineTable("flags/oldest-versions.csv", configuration.oldestCatalogedVersionSchema, "versioned"),
   configVersions: defineTable("flags/versions.csv", configuration.componentVersionSchema),
-  managers: defineTable("flags/managers.csv", configuration.managerDeploymentSchema, "versioned"),
-  capiSupport: defineTable("flags/capi-support.csv", configuration.capiSupportSchema),
+  managers: defineTable("flags/managers.csv", configuration.controllerDeploymentSchema, "versioned"),
+  capiSupport: defineTable("flags/capi-support.csv", configuration.capiKubernetesSupportSchema),
   providerContracts: defineTable("providers/*/contracts.csv", configuration.providerMinCapiVersionSchema, "versioned"),
   operators: defineTable("providers/*/operators.csv", configuration.requiredOperatorSchema, "none"),
   providerReconcilers: defineTable("providers/*/reconcilers.csv", configuration.providerReconcilerSchema, "none"),
@@ -155,13 +155,13 @@ export const configTables = {
   addons: defineTable("providers/*/addons.csv", configuration.clusterAddonSchema, "versioned"),
   stateMetrics: defineTable("flags/state-metrics.csv", configuration.kubeStateMetricSchema),
   panels: defineTable("flags/panels.csv", configuration.dashboardPanelSchema),
-  settings: defineTable("flags/settings.yaml", configuration.generatedSettingSchema),
+  settings: defineTable("flags/settings.yaml", configuration.configSettingTemplateSchema),
   priorityLevels: defineTable("flags/priority-levels.csv", configuration.apiPriorityLevelSchema),
   configRules: defineTable("flags/rules.csv", guide.modelParameterSchema)
 };
 
 /** The tables of runbooks, alerts, purchase order text and inventory import rules. Pages load them only if needed. */
-export const operationsTables = {
+export const operationsTableDefinitions = {
   stepLists: defineTable("operations/lists.csv", operations.checklistSchema),
   phases: defineTable("operations/phases.csv", operations.checklistPhaseSchema),
   steps: defineTable("operations/steps.csv", operations.checklistStepSchema),
@@ -173,7 +173,7 @@ export const operationsTables = {
   alerts: defineTable("operations/alerts.yaml", operations.alertRuleSchema),
   queries: defineTable("operations/queries.yaml", operations.diagnosticQuerySchema),
   troubleshooting: defineTable("operations/troubleshooting.yaml", operations.troubleshootingEntrySchema),
-  knownFixes: defineTable("operations/known-fixes.csv", operations.knownFixSchema)
+  knownFixes: defineTable("operations/known-fixes.csv", operations.knownIssueFixSchema)
 };
 
 /** The largest instance type in a cloud's price book, which caps the size of a node. */
@@ -182,7 +182,7 @@ export type LargestInstance = Pick<InstanceTypeRow, "id" | "vcpu" | "memoryGiB" 
 };
 
 /** The validated rows of each table in a set of table definitions. */
-export type LoadedTables<T extends Record<string, {row: z.ZodType}>> = {
+export type RowsByTableName<T extends Record<string, {row: z.ZodType}>> = {
   readonly [K in keyof T]: readonly z.infer<T[K]["row"]>[];
 };
 
@@ -190,13 +190,13 @@ export type LoadedTables<T extends Record<string, {row: z.ZodType}>> = {
  * All data tables that the model needs. `version` is a hash of their files. `prices` is the scenario's price book,
  * which is loaded separately. Without `prices`, plans have no costs.
  */
-export type Catalog = LoadedTables<typeof modelTables> & {
+export type Catalog = RowsByTableName<typeof sizingTableDefinitions> & {
   readonly version: string;
   readonly largestInstances: Readonly<Record<CloudProvider, LargestInstance>>;
   readonly prices?: PriceBook;
 };
 
-export type ReferenceTables = LoadedTables<typeof referenceTables>;
+export type ReferenceTables = RowsByTableName<typeof referenceTableDefinitions>;
 
 /** A Kubernetes manifest from data/manifests. */
 export interface BundledManifest {
@@ -205,12 +205,12 @@ export interface BundledManifest {
   readonly documents: readonly object[];
 }
 
-export type ConfigTables = LoadedTables<typeof configTables> & {
+export type DeploymentConfigTables = RowsByTableName<typeof deploymentConfigTableDefinitions> & {
   /** The text of each file in data/scripts, keyed by relative file path. */
   readonly scripts: Readonly<Record<string, string>>;
   readonly manifests: Readonly<Record<string, BundledManifest>>;
 };
-export type OperationsTables = LoadedTables<typeof operationsTables>;
+export type OperationsTables = RowsByTableName<typeof operationsTableDefinitions>;
 
 /** The tables that the Operations page loads: the operations tables and the Prism Central sizes. */
 export type OperationsPageTables = OperationsTables & Pick<ReferenceTables, "prismSizes">;

@@ -1,7 +1,7 @@
 // Compares release versions such as v1.13 and v1.13.2, and looks up the controller defaults of a version.
 
-import type {CapiDefault} from "./reference-schemas.js";
-import type {CapiComponent, CapiSetting} from "./vocabulary.js";
+import type {CapiControllerDefaultRow} from "./reference-schemas.js";
+import type {CapiControllerId, CapiControllerSettingId} from "./vocabulary.js";
 
 /** Compares two versions numerically for sorting, so that v1.9 comes before v1.13. A missing patch number is 0. */
 export function compareVersions(a: string, b: string): number {
@@ -32,7 +32,7 @@ function parseVersion(version: string): [number, number, number] {
 }
 
 interface HasCapiDefaults {
-  readonly capiDefaults: readonly CapiDefault[];
+  readonly capiDefaults: readonly CapiControllerDefaultRow[];
 }
 
 /**
@@ -44,8 +44,8 @@ interface HasCapiDefaults {
  */
 export function getControllerDefault(
   catalog: HasCapiDefaults,
-  component: CapiComponent,
-  setting: CapiSetting,
+  component: CapiControllerId,
+  setting: CapiControllerSettingId,
   version: string,
   reconciler = ""
 ): number | null | undefined {
@@ -55,11 +55,11 @@ export function getControllerDefault(
 /** Finds the table row with a controller setting's default in a version, or `undefined` if the version lacks it. */
 export function findControllerDefaultRow(
   {capiDefaults}: HasCapiDefaults,
-  component: CapiComponent,
-  setting: CapiSetting,
+  component: CapiControllerId,
+  setting: CapiControllerSettingId,
   version: string,
   reconciler = ""
-): CapiDefault | undefined {
+): CapiControllerDefaultRow | undefined {
   return capiDefaults.find(
     (row) =>
       row.component === component &&
@@ -70,7 +70,10 @@ export function findControllerDefaultRow(
 }
 
 /** Returns whether a version lies between a row's `since` and `until` versions, inclusive. */
-export function isActiveInVersion({since, until}: Pick<CapiDefault, "since" | "until">, version: string): boolean {
+export function isActiveInVersion(
+  {since, until}: Pick<CapiControllerDefaultRow, "since" | "until">,
+  version: string
+): boolean {
   return isVersionAtLeast(version, since) && (until === null || !isAfter(version, until));
 }
 

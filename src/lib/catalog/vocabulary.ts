@@ -1,8 +1,8 @@
 // Defines the fixed identifiers that the data tables and the model share, along with their display names.
 
-import {type BomRole, type BomTierId, bomTiers, getRoleDefinition, listBomTierRoles} from "../tiers/registry.js";
+import {type BomRole, type BomTierId, bomTiers, getBomRoleDefinition, listBomTierRoles} from "../tiers/registry.js";
 import {componentIds, hostedFlavours, platformNames, providerFacts, tenantIds} from "./names.js";
-import type {ProviderFacts} from "./provider-schema.js";
+import type {ProviderMetadata} from "./provider-schema.js";
 
 const listKeys = <Id extends string>(record: Readonly<Record<Id, unknown>>) => Object.keys(record) as [Id, ...Id[]];
 
@@ -11,7 +11,7 @@ export {componentIds, hostedFlavours, tenantIds};
 export const providers = listKeys(providerFacts);
 export type Provider = keyof typeof providerFacts;
 
-export const getProviderFacts = (provider: Provider): ProviderFacts => providerFacts[provider];
+export const getProviderMetadata = (provider: Provider): ProviderMetadata => providerFacts[provider];
 
 type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: string}>["manager"];
 
@@ -19,24 +19,24 @@ type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: strin
  * The providers that have their own controller manager and releases. This excludes the in-memory provider, which ships
  * with Cluster API, and the generic provider "other".
  */
-export const providersWithManager = providers.filter((id) => getProviderFacts(id).manager);
+export const providersWithOwnController = providers.filter((id) => getProviderMetadata(id).manager);
 /** Returns the ID of a provider's controller manager, such as "capa", or `undefined` if it has none. */
-export const getProviderManager = (provider: Provider): ProviderManager | undefined =>
-  getProviderFacts(provider).manager as ProviderManager | undefined;
-export const providerManagers = providers.flatMap((id) => getProviderManager(id) ?? []);
+export const getProviderControllerId = (provider: Provider): ProviderManager | undefined =>
+  getProviderMetadata(provider).manager as ProviderManager | undefined;
+export const providerControllerIds = providers.flatMap((id) => getProviderControllerId(id) ?? []);
 
 /** Maps each alias of a provider, such as "pve" or the resource kind prefix "hcloud", to the provider's ID. */
 export const providersByAlias: ReadonlyMap<string, Provider> = new Map(
   providers.flatMap((id) =>
-    [id.replace("-", ""), ...(getProviderFacts(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
+    [id.replace("-", ""), ...(getProviderMetadata(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
   )
 );
 export const genericProviderId = "other" satisfies Provider;
 
 /** Finds a provider's metadata by its ID or its controller manager's ID. Returns `undefined` if none matches. */
-export function findProviderFacts(name: string): ProviderFacts | undefined {
-  const provider = providers.find((id) => id === name || getProviderManager(id) === name);
-  return provider && getProviderFacts(provider);
+export function findProviderMetadata(name: string): ProviderMetadata | undefined {
+  const provider = providers.find((id) => id === name || getProviderControllerId(id) === name);
+  return provider && getProviderMetadata(provider);
 }
 
 /** The kinds of evidence behind a parameter, from most to least reliable. "guide" is the NKP scaling guide. */
@@ -53,10 +53,10 @@ export const bomTiersWithRoles: readonly {
 export const bomRoles = bomTiersWithRoles.flatMap(({roles}) => roles);
 
 /** Returns the capitalized display name for the `role` of a BOM line. */
-export const getBomRoleDisplayName = (role: BomRole): string => getRoleDefinition(role).name;
+export const getBomRoleDisplayName = (role: BomRole): string => getBomRoleDefinition(role).name;
 
 export const scalingGuideBomTableIds = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
-export const targetMetricLabels = {
+export const controlPlaneTargetLabels = {
   "disk-class": "Disk class",
   iops: "IOPS (parallel I/O)",
   "sequential-iops": "Sequential IOPS (with fdatasync)",
@@ -85,13 +85,13 @@ export const targetMetricLabels = {
   "kube-api-burst": "Client burst",
   percentageOfNodesToScore: "Percentage of nodes to score"
 } as const;
-export const targetMetricIds = listKeys(targetMetricLabels);
+export const controlPlaneTargetIds = listKeys(controlPlaneTargetLabels);
 export const sitePageIds = ["home", "bill", "targets", "workload", "operations", "sources"] as const;
 
 export type EvidenceKind = (typeof evidenceKinds)[number];
 export type ScalingGuideTierId = (typeof scalingGuideTierIds)[number];
 export type {BomRole};
-export type TargetMetricId = (typeof targetMetricIds)[number];
+export type ControlPlaneTargetId = (typeof controlPlaneTargetIds)[number];
 
 /** Returns the path of the data file that contains a row. A provider's rows are in that provider's folder. */
 export function getRowFilePath(table: string, row: object): string {
@@ -115,12 +115,7 @@ export const platformComponentCategories = [
 export const resourceBreakdownGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
 
 /** The resource types that can manage workers: MachineDeployments, MachinePools or a cloud's managed node pools. */
-export const workerManagementKinds = [
-  "machine-deployments",
-  "machine-pools",
-  "pool-machines",
-  "managed-pools"
-] as const;
+export const workerPoolTypes = ["machine-deployments", "machine-pools", "pool-machines", "managed-pools"] as const;
 /** The display names of the units in which object counts are given, as in "objects per MachineDeployment". */
 export const objectCountUnitLabels = {
   cluster: "cluster",
@@ -135,7 +130,7 @@ export const objectCountUnits = listKeys(objectCountUnitLabels);
 /**
  * The kinds of capacity limit: "hard" causes failures, "advice" is a published soft limit, and "policy" is user-set.
  */
-export const limitClasses = ["hard", "advice", "policy"] as const;
+export const limitSeverities = ["hard", "advice", "policy"] as const;
 export const controllerManagerNames = {
   core: "Core controller",
   kcp: "Control plane controller",
@@ -157,18 +152,18 @@ export function formatLimitSubject(subject: string): string {
 }
 
 /** The display names of the additional controllers that some providers install. */
-export const operatorNames = {
+export const auxiliaryControllerNames = {
   ironic: "Ironic",
   bmo: "Bare Metal Operator",
   ipam: "IPAM controller",
   kamaji: "Kamaji"
 } as const;
-export type OperatorId = keyof typeof operatorNames;
-export const operatorIds = listKeys(operatorNames);
+export type AuxiliaryControllerId = keyof typeof auxiliaryControllerNames;
+export const auxiliaryControllerIds = listKeys(auxiliaryControllerNames);
 
-export type LimitClass = (typeof limitClasses)[number];
+export type LimitSeverity = (typeof limitSeverities)[number];
 
-export const limitClassLabels: Readonly<Record<LimitClass, string>> = {
+export const limitSeverityLabels: Readonly<Record<LimitSeverity, string>> = {
   hard: "hard limit",
   advice: "soft limit",
   policy: "policy limit"
@@ -179,13 +174,13 @@ export type ControllerManagerId = (typeof controllerManagerIds)[number];
  * The controllers whose default settings Headroom knows: the Cluster API and provider controller managers, and Metal3's
  * Bare Metal Operator (BMO). The in-memory provider is CAPIM up to Cluster API v1.9, and part of CAPD from v1.10.
  */
-export const capiComponents = ["core", "kcp", "cabpk", ...providerManagers, "bmo", "capim", "capd"] as const;
+export const capiControllerIds = ["core", "kcp", "cabpk", ...providerControllerIds, "bmo", "capim", "capd"] as const;
 /**
  * The products that have their own version numbers: Cluster API and each provider. The remaining controllers use
  * Cluster API's version, except Bare Metal Operator, which uses the Metal3 provider's.
  */
-export const versionedCapiProjects = ["capi", ...providerManagers] as const;
-export const capiSettings = [
+export const versionedCapiProjects = ["capi", ...providerControllerIds] as const;
+export const capiControllerSettingIds = [
   "qps",
   "burst",
   "concurrency",
@@ -199,8 +194,8 @@ export const capiSettings = [
   "rate-limiter-max-delay-min"
 ] as const;
 
-export type CapiComponent = (typeof capiComponents)[number];
-export type CapiSetting = (typeof capiSettings)[number];
+export type CapiControllerId = (typeof capiControllerIds)[number];
+export type CapiControllerSettingId = (typeof capiControllerSettingIds)[number];
 
 interface DemandMetricInfo {
   readonly label: string;

@@ -2,20 +2,20 @@
 
 import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
-import {fieldKeys, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
-import {toLegacyFlagName, toLegacyFlagValue, toPreferredFlagName} from "../scenario/flag-names.js";
+import {fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
+import {toDocumentedFlagName, toLegacyFlagName, toLegacyFlagValue} from "../scenario/flag-names.js";
 import {parseFieldText} from "../scenario/parse.js";
 import {findInfrastructureOptionByName} from "../scenario/runs-on.js";
 import {
   checkSweepGridSize,
-  isSweepAxisText,
+  isSweepListOrRange,
   parseRegionCountAxis,
   parseSweepAxis,
   REGIONS_COUNT_FLAG,
   type SweepAxis
 } from "../sweep/grid.js";
 import {formatList} from "../text/format.js";
-import {valueOrThrow, withErrorPrefix} from "../text/parse.js";
+import {unwrapParseResult, withErrorPrefix} from "../text/parse.js";
 import {
   type CliFlagDefinition,
   type CliFlagKey,
@@ -88,7 +88,7 @@ export function parseArguments(
   rejectRepeatedStdin(given, words);
   reject(checkPositionalArguments(name, words));
 
-  const releasedNames = given.flatMap(({flag, typed}) => (typed === toPreferredFlagName(flag) ? [] : flag));
+  const releasedNames = given.flatMap(({flag, typed}) => (typed === toDocumentedFlagName(flag) ? [] : flag));
   let command: ParsedCommand = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
   for (const {flag, typed, text = ""} of given) {
     if (isIgnored(flag, name)) continue;
@@ -109,7 +109,7 @@ export function parseArguments(
  */
 export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<ParsedCommand, "releasedNames">): string {
   const flag = toFlagName(key);
-  return `--${releasedNames.includes(flag) ? flag : toPreferredFlagName(flag)}`;
+  return `--${releasedNames.includes(flag) ? flag : toDocumentedFlagName(flag)}`;
 }
 
 function helpCommand(positional: readonly string[]): ParsedCommand {
@@ -229,8 +229,8 @@ function describeUnknownFlag(typed: string, name: string): string {
   const available = [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
     (flag) => !name || findCommandsForFlag(flag)?.includes(name)
   );
-  const suggestion = suggestClosestName(typed, [...available.map(toPreferredFlagName), ...available]);
-  return `unknown flag --${typed}${suggestion ? `. Did you mean --${toPreferredFlagName(suggestion)}?` : ""}`;
+  const suggestion = suggestClosestName(typed, [...available.map(toDocumentedFlagName), ...available]);
+  return `unknown flag --${typed}${suggestion ? `. Did you mean --${toDocumentedFlagName(suggestion)}?` : ""}`;
 }
 
 /** Parses one flag's value, and returns the `ParsedCommand` properties that the flag sets. */
@@ -247,11 +247,12 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
     key === "milestones" ? !INLINE_MILESTONES.test(text) : /^(?:classes|ownHosts)$/.test(key) && TABLE_FILE.test(text);
   if (isFile) return {lists: {...command.lists, [key]: text}};
 
-  if (name === "sweep" && isSweepAxisText(fields[key], text)) return {axes: [...axes, parseSweepAxis(key, text)]};
+  if (name === "sweep" && isSweepListOrRange(scenarioFields[key], text))
+    return {axes: [...axes, parseSweepAxis(key, text)]};
   const service = key === "provider" && findInfrastructureOptionByName(text);
   // An explicit flag overrides what a managed service implies, regardless of their order.
   if (service) return {input: {...service.input, ...input}};
-  return {input: {...input, [key]: valueOrThrow(parseFieldText(fields[key], text))}};
+  return {input: {...input, [key]: unwrapParseResult(parseFieldText(scenarioFields[key], text))}};
 }
 
 /**

@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {specifiesGrowth} from "../growth/fleet.js";
 import {formatMessage} from "../model/messages.js";
-import {describeAssumedInputs} from "../operations/health-check/assumptions.js";
+import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {inferScenarioFromSnapshot} from "../operations/health-check/snapshot.js";
 import {
   buildSnapshotHistory,
@@ -16,7 +16,7 @@ import {
   findTrendsOutgrowingFleet,
   toLinearGrowthSettings
 } from "../operations/observed-growth.js";
-import {fieldKeys, fields, type ScenarioInput} from "../scenario/fields.js";
+import {fieldKeys, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
 import {completeScenario} from "../scenario/scenario.js";
@@ -38,7 +38,7 @@ interface SnapshotContext {
  *
  * @throws Error with a one-line message that names the file and the problem.
  */
-export function readSnapshotFiles(paths: readonly string[], files: CliEnvironment): SnapshotWithFileName[] {
+export function readClusterSnapshotFiles(paths: readonly string[], files: CliEnvironment): SnapshotWithFileName[] {
   const tables = files.loadHealthCheckTables();
   const allSnapshots = paths.flatMap((path) => {
     const inFolder = files.listFiles(path);
@@ -73,7 +73,7 @@ export function readSnapshotFiles(paths: readonly string[], files: CliEnvironmen
  * Warns about each flag that differs from the latest snapshot. Unless the file or a flag sets growth, the scenario uses
  * the growth rate observed across the snapshots.
  */
-export function deriveScenarioFromSnapshots(
+export function deriveScenarioFromClusterSnapshots(
   snapshots: readonly SnapshotWithFileName[],
   saved: ScenarioInput,
   context: SnapshotContext
@@ -90,7 +90,7 @@ export function deriveScenarioFromSnapshots(
       input[key] === undefined ? "" : serializeFieldValue(key, input)
     );
     if (observed && planned && observed !== planned)
-      report(`${fields[key].label}: ${observed} in the snapshot, ${planned} in this plan`);
+      report(`${scenarioFields[key].label}: ${observed} in the snapshot, ${planned} in this plan`);
   }
   if (latest.unread.length) report(`these sections could not be collected: ${formatList(latest.unread)}`);
   const {clusters, machines} = detected;
@@ -104,7 +104,7 @@ export function deriveScenarioFromSnapshots(
 
   // The verify command puts the assumptions and growth trends in its report instead.
   if (command.name !== "verify")
-    for (const sentence of describeAssumedInputs(input, completeScenario(input, catalog), tables, latest))
+    for (const sentence of describeAssumedScenarioSettings(input, completeScenario(input, catalog), tables, latest))
       report(sentence);
   const pace = estimateObservedGrowth(snapshots, tables);
   for (const trend of command.name === "verify" ? [] : findTrendsOutgrowingFleet(pace))

@@ -1,10 +1,10 @@
 // Implements `headroom config`, which generates configuration files, diffs them, or validates component flags.
 
-import type {ConfigTables} from "../catalog/tables.js";
+import type {DeploymentConfigTables} from "../catalog/tables.js";
 import {formatActionLine, summarizeGrowth} from "../growth/actions.js";
 import {specifiesGrowth} from "../growth/fleet.js";
-import {type ConfigCheckVersions, checkConfigText} from "../operations/config/check/check.js";
-import type {ConfigVersions, FleetConfigContext} from "../operations/config/context.js";
+import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
+import type {ConfigInputsWithAlerts, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
 import {formatConfigHeadline, listConfigNotices} from "../operations/config/notices.js";
 import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
@@ -13,29 +13,29 @@ import {
   formatFlagValidationReport,
   formatWrittenConfigReport
 } from "../operations/config/terminal-report.js";
-import {type OutputFileReader, planConfigFolderUpdate} from "../operations/config/user-values/update-folder.js";
+import {computeConfigFolderUpdate, type OutputFileReader} from "../operations/config/user-values/update-folder.js";
 import {
   parseComponentVersion,
   resolveConfigVersions,
   type SelectedComponentVersions,
   VERSION_SELECTABLE_COMPONENTS
 } from "../operations/config/versions.js";
-import {listAllClusterDemands, plan, withConfigSizedForCluster} from "../plan/plan.js";
+import {listManagementClusterDemands, plan, withConfigSizedForCluster} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
 import {parseFlagChoice} from "./flags.js";
-import {type CommandContext, readWithErrorPrefix, resolveCommandScenario} from "./inputs.js";
+import {type CliInvocation, readWithErrorPrefix, resolveCommandScenario} from "./inputs.js";
 
 /** Runs `headroom config` in the mode that --check, --diff, --out or --format json selects. */
-export async function runConfigCommand(call: CommandContext): Promise<PartialCommandResult> {
+export async function runConfigCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, catalog, files: io, today} = call;
   const input = await resolveCommandScenario(call);
   const tables = io.loadConfigTables();
   const fleetPlan = plan(input, catalog);
-  const ids = listAllClusterDemands(fleetPlan).map(({id}) => id);
+  const ids = listManagementClusterDemands(fleetPlan).map(({id}) => id);
   const {managementCluster: requestedId} = command;
   const id =
     requestedId === undefined
@@ -71,9 +71,9 @@ export async function runConfigCommand(call: CommandContext): Promise<PartialCom
 /** Reports how regenerating the configuration would change the files in a directory, without writing anything. */
 async function diffFolder(
   directory: string,
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   optionalParts: readonly string[],
-  {command, files: io}: CommandContext
+  {command, files: io}: CliInvocation
 ): Promise<PartialCommandResult> {
   const flag = `--diff ${directory}`;
   const before = await readWithErrorPrefix(flag, () => io.readFolder(directory));
@@ -81,7 +81,7 @@ async function diffFolder(
 
   const read: OutputFileReader = (path) => io.readIfPresent(directory, path);
   const {files, keptPaths, notices} = await readWithErrorPrefix(flag, () =>
-    planConfigFolderUpdate(context, optionalParts, read)
+    computeConfigFolderUpdate(context, optionalParts, read)
   );
   const changes = diffConfigFiles(new Map([...before].filter(([path]) => !keptPaths.includes(path))), files);
 
@@ -93,15 +93,15 @@ async function diffFolder(
 /** Writes the generated files to a directory, and reports them together with any backup that was made. */
 async function writeFolder(
   directory: string,
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   optionalParts: readonly string[],
-  {command, files: io}: CommandContext
+  {command, files: io}: CliInvocation
 ): Promise<PartialCommandResult> {
   // Without --force the directory must be empty, so there is nothing to read.
   const force = command.force ?? false;
   const read: OutputFileReader = (path) => (force ? io.readIfPresent(directory, path) : undefined);
   const update = await readWithErrorPrefix(`--out ${directory}`, () =>
-    planConfigFolderUpdate(context, optionalParts, read)
+    computeConfigFolderUpdate(context, optionalParts, read)
   );
 
   const backup = io.write(directory, update.files, force);
@@ -117,7 +117,7 @@ async function writeFolder(
 }
 
 /** Parses the component versions that flags set, such as --etcd-version. */
-function parseVersionFlags(command: ParsedCommand, tables: ConfigTables): SelectedComponentVersions {
+function parseVersionFlags(command: ParsedCommand, tables: DeploymentConfigTables): SelectedComponentVersions {
   const versions = VERSION_SELECTABLE_COMPONENTS.flatMap((component) => {
     const text = command[`${component}Version`];
     const parsed = text === undefined ? undefined : parseComponentVersion(tables, component, text);
@@ -131,12 +131,12 @@ function parseVersionFlags(command: ParsedCommand, tables: ConfigTables): Select
 async function checkFile(
   {format}: ParsedCommand,
   file: string,
-  versions: ConfigCheckVersions,
+  versions: VersionsToValidateAgainst,
   {read, loadConfigTables: tables}: CliEnvironment
 ): Promise<PartialCommandResult> {
   const [text, result] = await readWithErrorPrefix(`--check ${file}`, () => {
     const text = read(file);
-    return [text, checkConfigText(text, versions, tables())] as const;
+    return [text, validateFlagsAndServiceAccounts(text, versions, tables())] as const;
   });
 
   const output =
@@ -157,7 +157,7 @@ function listExplicitVersions({
   etcdVersion: etcd,
   kubernetesVersion: kubernetes,
   input
-}: ParsedCommand): (keyof ConfigVersions)[] {
+}: ParsedCommand): (keyof TargetComponentVersions)[] {
   const {capiVersion: capi, providerVersion: provider} = input;
   const given = {capi, provider, bmo: provider, etcd, kubernetes};
   return (Object.keys(given) as (keyof typeof given)[]).filter((key) => given[key] !== undefined);

@@ -3,14 +3,14 @@
 
 import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {InstanceTypeRow} from "../catalog/price-schemas.js";
-import type {ConfigTables, OperationsTables} from "../catalog/tables.js";
+import type {DeploymentConfigTables, OperationsTables} from "../catalog/tables.js";
 import type {CommitmentTerm} from "../catalog/vocabulary.js";
 import type {InventoryImportLookups} from "../lists/list.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
-import type {HealthCheckData} from "../operations/health-check/tables.js";
-import type {SweepFormat, SweepJob, SweepLineStream} from "../sweep/rows.js";
+import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
+import type {SweepFormat, SweepJob, SweepOutputStream} from "../sweep/rows.js";
 import type {TableFileContents} from "../text/files.js";
-import type {TableImportSpec} from "../text/tables.js";
+import type {TableImportRules} from "../text/tables.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {ExitCode} from "./exit-codes.js";
 
@@ -35,13 +35,13 @@ export const formatJsonOutput = (value: object): string => `${JSON.stringify(val
 /** The file, network and clock access that CLI commands use. Tests substitute their own implementation. */
 export interface CliEnvironment {
   /** Reads a table from a delimited text file, or from the workbook sheet that has the expected columns. */
-  readonly readTable: (file: string, form: TableImportSpec) => Promise<TableFileContents>;
+  readonly readTable: (file: string, form: TableImportRules) => Promise<TableFileContents>;
   /** Loads a built-in price book. */
   readonly book: (id: PriceBookId) => Promise<PriceBook>;
   /** Loads the client for a cloud's public price list. */
   readonly priceList: (cloud: CloudWithPublicPriceList) => Promise<PriceListClient>;
   /** Loads the queries, scripts and messages of the health check. */
-  readonly loadHealthCheckTables: () => HealthCheckData;
+  readonly loadHealthCheckTables: () => HealthCheckDefinitions;
   /** Serves the built site until the process exits, and returns its URL. */
   readonly serve: (address: {readonly port: number; readonly host: string}) => Promise<string>;
   readonly runSweep: SweepRunner;
@@ -52,7 +52,7 @@ export interface CliEnvironment {
   /** Reads a text file, or standard input if the name is "-". */
   readonly read: (file: string, maxBytes?: number) => string;
   /** Loads the data for `headroom config`: the known component flags and the file templates. */
-  readonly loadConfigTables: () => ConfigTables;
+  readonly loadConfigTables: () => DeploymentConfigTables;
   readonly operations: Pick<OperationsTables, "alerts" | "queries" | "orders" | keyof InventoryImportLookups>;
   /** Reads the configuration files below a directory, keyed by their relative paths. */
   readonly readFolder: (directory: string) => ReadonlyMap<string, string>;
@@ -68,7 +68,7 @@ export interface CliEnvironment {
 }
 
 /** The output lines of a running `headroom sweep`, with counts of the rows and errors so far. */
-export type SweepOutput = Pick<SweepLineStream, "rows" | "errors"> & Pick<StreamedOutput, "lines">;
+export type SweepOutput = Pick<SweepOutputStream, "rows" | "errors"> & Pick<StreamedOutput, "lines">;
 
 /** Plans every scenario of a sweep and returns the output lines, possibly using several threads. */
 export type SweepRunner = (sweep: SweepJob, format: SweepFormat) => SweepOutput;

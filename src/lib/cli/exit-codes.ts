@@ -3,7 +3,7 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {Cost} from "../cost/cost.js";
-import type {Range} from "../engine/estimates.js";
+import type {LowPlanHigh} from "../engine/estimates.js";
 import {formatMessage} from "../model/messages.js";
 import {isLimitInClassOrStricter} from "../plan/capacity.js";
 import {buildQuotaTableRows} from "../plan/open-quotas.js";
@@ -47,7 +47,7 @@ export function describeCostLimitFailure(
 interface CheckedPlan {
   readonly plan: Plan;
   readonly fleet?: {readonly date: string};
-  readonly cost?: Range | undefined;
+  readonly cost?: LowPlanHigh | undefined;
 }
 
 interface CheckContext {

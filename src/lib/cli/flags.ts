@@ -1,17 +1,17 @@
 // Defines the CLI's commands and every flag that is not a scenario setting, each with its parser and help text.
 
 import {cloudsWithPublicPriceList} from "../catalog/price-books.js";
-import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
-import type {Distribution} from "../risk/distributions.js";
+import {type LimitSeverity, limitSeverities} from "../catalog/vocabulary.js";
+import type {ParameterDistribution} from "../risk/distributions.js";
 import {parseSimulationSetting} from "../risk/link.js";
 import {parseDistribution} from "../risk/overrides.js";
 import type {DistributionOverrides} from "../risk/parameters.js";
-import {fields} from "../scenario/fields.js";
+import {scenarioFields} from "../scenario/fields.js";
 import {parseFieldText} from "../scenario/parse.js";
 import {parseSweepShard, sweepFormats} from "../sweep/rows.js";
 import {parsePartialDate} from "../text/dates.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
-import {findOptionByName, splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
+import {findChoiceByIdOrLabel, splitList, throwInvalidValue, unwrapParseResult} from "../text/parse.js";
 
 export const cliCommandNames = "plan compare layouts explain risk grow sweep config verify cluster prices serve".split(
   " "
@@ -74,8 +74,8 @@ const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as c
 /** The plan results that `headroom risk --outcome` accepts, in addition to `limit/ID` for a limit's utilization. */
 export const riskOutcomeNames = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
-const readDraws = (given: string) => valueOrThrow(parseSimulationSetting("draws", given));
-const readSeed = (given: string) => valueOrThrow(parseSimulationSetting("seed", given));
+const readDraws = (given: string) => unwrapParseResult(parseSimulationSetting("draws", given));
+const readSeed = (given: string) => unwrapParseResult(parseSimulationSetting("seed", given));
 
 const SINGLE_SCENARIO_COMMANDS = "plan layouts explain risk grow sweep config verify cluster serve";
 const PRICED_COMMANDS = "plan compare layouts explain risk grow sweep";
@@ -216,7 +216,7 @@ export type CliFlagKey = keyof typeof cliFlagDefinitions;
 
 /** Returns the option that the user's text names, or throws an Error that lists the valid options. */
 export function parseFlagChoice<Word extends string>(options: readonly Word[], given: string): Word {
-  return findOptionByName(given, options) ?? throwInvalidValue(`must be one of ${options.join(", ")}`, given);
+  return findChoiceByIdOrLabel(given, options) ?? throwInvalidValue(`must be one of ${options.join(", ")}`, given);
 }
 
 function readNames(given: string): string[] {
@@ -231,11 +231,13 @@ function readFullDate(given: string): string {
 }
 
 function readStep(given: string): number | "auto" {
-  return valueOrThrow(parseFieldText({...fields.purchaseMonths, default: "auto"}, given)) as number | "auto";
+  return unwrapParseResult(parseFieldText({...scenarioFields.purchaseMonths, default: "auto"}, given)) as
+    | number
+    | "auto";
 }
 
 function readPort(given: string): number {
-  return valueOrThrow(parseLocalizedNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
+  return unwrapParseResult(parseLocalizedNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
 }
 
 function readAddress(given: string): string {
@@ -246,12 +248,12 @@ function readAddress(given: string): string {
 function readOutcome(given: string) {
   if (given.startsWith("limit/")) return given as `limit/${string}`;
   const expectation = `must be one of ${riskOutcomeNames.join(", ")} or limit/ID, such as limit/etcd-db`;
-  return findOptionByName(given, riskOutcomeNames) ?? throwInvalidValue(expectation, given);
+  return findChoiceByIdOrLabel(given, riskOutcomeNames) ?? throwInvalidValue(expectation, given);
 }
 
 /** Parses the value of --uncertain, a list of ID=RANGE pairs. */
 function readUncertainRanges(given: string): DistributionOverrides {
-  const ranges = new Map<string, Distribution>();
+  const ranges = new Map<string, ParameterDistribution>();
   for (const pair of given.split(/[,;](?=[^,;=]*=)/).filter((entry) => entry.trim())) {
     const [id = "", ...value] = pair.split("=").map((side) => side.trim());
     const parsed = parseDistribution(value.join("="), id);
@@ -265,7 +267,7 @@ function readUncertainRanges(given: string): DistributionOverrides {
 /** The parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
 export interface FailOnConditions {
   /** Which exceeded limits fail the command: hard limits ("hard"), soft limits too ("advice"), or all ("policy"). */
-  readonly limit?: LimitClass;
+  readonly limit?: LimitSeverity;
   readonly quota?: true;
   readonly usdPerMonth?: number;
 }
@@ -273,11 +275,11 @@ export interface FailOnConditions {
 function readFailOn(given: string): FailOnConditions {
   const expectation = 'must be hard, soft, policy, quota or a monthly cost limit in USD, such as "cost>50000"';
   const conditions = given.split(/,(?!\d)/).map((condition): FailOnConditions => {
-    const word = findOptionByName(condition.trim(), [...limitClasses, "quota"]);
+    const word = findChoiceByIdOrLabel(condition.trim(), [...limitSeverities, "quota"]);
     if (word) return word === "quota" ? {quota: true} : {limit: word};
     const usd = /^cost\s*>(.+)$/i.exec(condition.trim())?.[1] ?? throwInvalidValue(expectation, given);
     return {
-      usdPerMonth: valueOrThrow(
+      usdPerMonth: unwrapParseResult(
         parseLocalizedNumber(usd, {min: 0, unit: "USD/month", written: "program", takes: expectation})
       )
     };

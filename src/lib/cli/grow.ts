@@ -25,10 +25,10 @@ import {formatList} from "../text/format.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeFailedChecks} from "./exit-codes.js";
-import {type CommandContext, resolveScenarioWithPrices, resolveSimulationSettings} from "./inputs.js";
+import {type CliInvocation, resolveScenarioWithPrices, resolveSimulationSettings} from "./inputs.js";
 
 /** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */
-export async function runGrowCommand(call: CommandContext): Promise<PartialCommandResult> {
+export async function runGrowCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, files, today} = call;
   const {input: scenario, catalog} = await resolveScenarioWithPrices(call);
   const input = inferFleetFromFirstMilestone(scenario, today);

@@ -5,9 +5,21 @@ import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
 import {renderTextTemplate} from "../operations/config/template-renderer.js";
 import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
 import {defaultSimulationSettings} from "../risk/parameters.js";
-import {type ChoiceField, type FieldDefinition, getFieldKeyword, type NumberField} from "../scenario/field-kinds.js";
-import {type FieldKey, fieldGroupNames, fieldKeys, fields, listFieldsInGroup, toFlagName} from "../scenario/fields.js";
-import {toPreferredFlagName, toPreferredFlagValue} from "../scenario/flag-names.js";
+import {
+  type ChoiceField,
+  type FieldDefinition,
+  getAutoOrNoneKeyword,
+  type NumberField
+} from "../scenario/field-kinds.js";
+import {
+  type FieldKey,
+  fieldGroupNames,
+  fieldKeys,
+  listFieldsInGroup,
+  scenarioFields,
+  toFlagName
+} from "../scenario/fields.js";
+import {toDocumentedFlagName, toDocumentedFlagValue} from "../scenario/flag-names.js";
 import {infrastructureOptions} from "../scenario/runs-on.js";
 import {formatList, joinParagraphs} from "../text/format.js";
 import {formatTitledSection, preventLineBreaks, wrapText} from "../text/terminal.js";
@@ -137,7 +149,7 @@ interface HelpEntry {
 
 function formatFlagHelp(key: Key, command: string): string {
   const released = toFlagName(key);
-  const name = toPreferredFlagName(released);
+  const name = toDocumentedFlagName(released);
   const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(cliFlagDefinitions[key], command);
   const alias = name !== released && preventLineBreaks(`Formerly --${released}.`);
   const description = [...sentences, alias].filter(Boolean).join(" ");
@@ -172,7 +184,7 @@ function describeDefaultFormat(command: string): string {
 }
 
 function fieldEntry(key: FieldKey): HelpEntry {
-  const field: FieldDefinition = fields[key];
+  const field: FieldDefinition = scenarioFields[key];
   const {value, sentences} = describeValues(field, toFlagName(key));
   const note = key === "provider" ? describeManagedServices() : commandLineNotes[key];
   return {value, sentences: [commandLineHelp[key] ?? joinLines(field.help), note, ...sentences]};
@@ -199,7 +211,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       return entry(
         "NAME",
         listValues(field.options.map((option) => nameOption(option, field, flag))),
-        byDefault(toPreferredFlagValue(flag, field.default))
+        byDefault(toDocumentedFlagValue(flag, field.default))
       );
     case "text":
       return entry("TEXT", `Up to ${field.most} characters.`);
@@ -223,7 +235,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       );
     case "amounts": {
       if (flag === "currency") return entry("CODE:RATE");
-      const keys = field.names?.map((name) => toPreferredFlagValue(flag, name));
+      const keys = field.names?.map((name) => toDocumentedFlagValue(flag, name));
       const lead = field.spoken ? "You can also enter key:number pairs with these keys" : "Keys";
       const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
@@ -233,14 +245,14 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
 }
 
 function describeRange(field: NumberField): string {
-  const special = getFieldKeyword(field);
+  const special = getAutoOrNoneKeyword(field);
   if (field.among) return listValues([...(special ? [special] : []), ...field.among.map(String)]);
   return `Range: ${field.min} to ${field.max}.`;
 }
 
 /** Formats an allowed flag value for the help, adding the site's label if it differs: "demand (Calculated)". */
 function nameOption(option: string, {words: labels}: ChoiceField, flag: string): string {
-  const name = toPreferredFlagValue(flag, option);
+  const name = toDocumentedFlagValue(flag, option);
   const label = labels?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
   return label && name === option && !letters(label).includes(letters(name))

@@ -3,7 +3,7 @@
 import {type PriceBook, type PriceBookId, priceBookIds} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {findSuspiciousPrices, loadCustomPriceBook} from "../cost/custom-price-book.js";
-import {priceBookImportSpec} from "../cost/custom-price-rows.js";
+import {priceBookHeaderRules} from "../cost/custom-price-rows.js";
 import {getOverridablePriceIds} from "../cost/pricing.js";
 import {memoize} from "../engine/memoize.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
@@ -14,7 +14,7 @@ import {defaultSimulationSettings, type SimulationParameter, type SimulationSett
 import type {ScenarioInput} from "../scenario/fields.js";
 import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION, withImpliedOnPremPriceBook} from "../scenario/legacy-defaults.js";
-import {formatAmounts} from "../scenario/parse.js";
+import {formatNameNumberPairs} from "../scenario/parse.js";
 import {completeScenario, findScenarioProblem, resolvePriceBookId} from "../scenario/scenario.js";
 import {formatList, truncateProblemList} from "../text/format.js";
 import {getErrorMessage} from "../text/parse.js";
@@ -25,7 +25,7 @@ import type {CliEnvironment} from "./environment.js";
  * The parsed command line and input loaders that every command handler receives. On bad input, the loaders throw an
  * Error with a one-line message that names the flag or file.
  */
-export interface CommandContext {
+export interface CliInvocation {
   /** The parsed command line. Its `input` also includes settings read from files, such as --growth and --classes. */
   readonly command: ParsedCommand;
   readonly catalog: Catalog;
@@ -48,11 +48,11 @@ export interface CommandContext {
 }
 
 /** Reads the files given to --growth, --cluster and list flags such as --classes, and returns the command's context. */
-export async function createCommandContext(
+export async function createCliInvocation(
   parsedCommand: ParsedCommand,
   catalog: Catalog,
   files: CliEnvironment
-): Promise<CommandContext> {
+): Promise<CliInvocation> {
   const growth = await readGrowthFile(parsedCommand.growth, files);
   const command = {...parsedCommand, input: await readFlagInput(parsedCommand, growth.input, files)};
 
@@ -66,7 +66,7 @@ export async function createCommandContext(
     files,
     today: command.today ?? files.today,
     loadPriceBook: book,
-    snapshots: command.cluster ? (await import("./cluster.js")).readSnapshotFiles(command.cluster, files) : [],
+    snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
     loadPricedCatalog: async (input: ScenarioInput) => ({...catalog, prices: await book(resolvePriceBookId(input))}),
     withFlags(saved: ScenarioInput): ScenarioInput {
       const merged = {...growth.defaults, ...saved, ...command.input};
@@ -102,11 +102,11 @@ export async function readWithErrorPrefix<T>(flagAndFile: string, read: () => T 
 }
 
 /** Returns the scenario to plan. Flags override the --scenario file, which overrides the --cluster snapshots. */
-export async function resolveCommandScenario(call: CommandContext): Promise<ScenarioInput> {
+export async function resolveCommandScenario(call: CliInvocation): Promise<ScenarioInput> {
   const {snapshots: looks, command} = call;
   const saved = await readScenarioFileIfGiven(call);
   const input = looks.length
-    ? (await import("./cluster.js")).deriveScenarioFromSnapshots(looks, saved, call)
+    ? (await import("./cluster.js")).deriveScenarioFromClusterSnapshots(looks, saved, call)
     : call.withFlags(saved);
 
   await call.rejectUnknownPrice(command.input, resolvePriceBookId(input));
@@ -122,14 +122,14 @@ export async function resolveCommandScenario(call: CommandContext): Promise<Scen
 
 /** Returns the scenario to plan, and the catalog with that scenario's price book loaded. */
 export async function resolveScenarioWithPrices(
-  call: CommandContext
+  call: CliInvocation
 ): Promise<{input: ScenarioInput; catalog: Catalog}> {
   const input = await resolveCommandScenario(call);
   return {input, catalog: await call.loadPricedCatalog(input)};
 }
 
 /** Reads the file that --scenario names, or returns an empty scenario if that flag is not set. */
-export async function readScenarioFileIfGiven(call: CommandContext): Promise<ScenarioInput> {
+export async function readScenarioFileIfGiven(call: CliInvocation): Promise<ScenarioInput> {
   const {scenario} = call.command;
   return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
 }
@@ -138,7 +138,7 @@ export async function readScenarioFileIfGiven(call: CommandContext): Promise<Sce
 export async function readScenarioFromFile(
   file: string,
   label: string,
-  {catalog, files}: CommandContext
+  {catalog, files}: CliInvocation
 ): Promise<ScenarioInput> {
   const {input, readings = []} = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
   for (const {note, fileProperty: written} of readings)
@@ -214,10 +214,10 @@ async function readCustomBook(
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {readTable: table, say} = files;
-  const {text, notes} = await table(file, priceBookImportSpec);
+  const {text, notes} = await table(file, priceBookHeaderRules);
 
   const quote = (await import("../lists/quote.js")).parseVendorQuote(text, builtIn, files.operations);
-  const prices = quote && formatAmounts(quote.prices);
+  const prices = quote && formatNameNumberPairs(quote.prices);
   if (quote)
     throw new Error(
       quote.lines.join("\n") +

@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {countMaxClustersDown} from "../failure/messages.js";
 import {recommendLayout} from "../layout/advice.js";
 import {buildLayoutCostTable, describeAmortizedVsPaidCost, getLayoutLabel} from "../layout/compare.js";
-import {describeLayoutRejection, planAllLayouts} from "../layout/layouts.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../layout/layouts.js";
 import {scheduleUpgradeStages} from "../rollout/upgrade-order.js";
 import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
@@ -28,7 +28,7 @@ const layoutNames = {
 } as const;
 
 /** Formats the layout recommendation, the upgrade order and the cost of every layout, as JSON or a terminal report. */
-export function formatLayoutsReport(input: ScenarioInput, catalog: Catalog, format: string | undefined): string {
+export function formatLayoutsCommandOutput(input: ScenarioInput, catalog: Catalog, format: string | undefined): string {
   const options = planAllLayouts(input, catalog);
   const current = options.find(({isCurrent}) => isCurrent)?.plan;
   const advice = recommendLayout(input, catalog);
@@ -40,7 +40,7 @@ export function formatLayoutsReport(input: ScenarioInput, catalog: Catalog, form
     isCurrent,
     hypothetical,
     name: getLayoutLabel(plan, catalog).name,
-    fault: describeLayoutRejection(plan),
+    fault: explainWhyLayoutIsRuledOut(plan),
     managementClusters: plan.management.clusters,
     usdPerMonth: plan.cost?.month.plan ?? 0,
     apiServersLost: {

@@ -10,8 +10,8 @@ import {formatExplanationJson, formatExplanationTree} from "../export/explanatio
 import {formatPurchaseOrderCsv} from "../export/order.js";
 import {formatDetailedBomCsv, formatPlanJson} from "../export/plan.js";
 import {formatPlanReport} from "../export/plan-text.js";
-import {formatRiskResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../export/risk.js";
-import {formatRiskReport} from "../export/risk-text.js";
+import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../export/risk.js";
+import {formatMonteCarloReport} from "../export/risk-text.js";
 import {summarizeGrowth} from "../growth/actions.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import {findExtraHostPurchase} from "../growth/money.js";
@@ -29,8 +29,8 @@ import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialC
 import {describeFailedChecks, formatFailedChecksMarkdown} from "./exit-codes.js";
 import {reportExistingNodeCapacity, runGrowCommand} from "./grow.js";
 import {
-  type CommandContext,
-  createCommandContext,
+  type CliInvocation,
+  createCliInvocation,
   readScenarioFromFile,
   resolveCommandScenario,
   resolveScenarioWithPrices,
@@ -38,7 +38,7 @@ import {
 } from "./inputs.js";
 
 /** The handler of each command. Less common handlers are imported on demand, so that `plan` starts quickly. */
-const handlers: Readonly<Record<string, (call: CommandContext) => Promise<PartialCommandResult>>> = {
+const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<PartialCommandResult>>> = {
   plan: runPlan,
   compare: runCompare,
   explain: runExplain,
@@ -46,7 +46,7 @@ const handlers: Readonly<Record<string, (call: CommandContext) => Promise<Partia
   grow: runGrowCommand,
   sweep: async (call) => (await import("./sweep.js")).runSweepCommand(call),
   async layouts(call) {
-    const [{formatLayoutsReport: layoutsOutput}, {input, catalog}] = await Promise.all([
+    const [{formatLayoutsCommandOutput: layoutsOutput}, {input, catalog}] = await Promise.all([
       import("./layouts.js"),
       resolveScenarioWithPrices(call)
     ]);
@@ -79,11 +79,11 @@ export async function runCliCommand(
   return {
     output: "",
     over: "",
-    ...(await handlers[command.name]?.(await createCommandContext(command, catalog, files)))
+    ...(await handlers[command.name]?.(await createCliInvocation(command, catalog, files)))
   };
 }
 
-async function runPlan(call: CommandContext): Promise<PartialCommandResult> {
+async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await resolveScenarioWithPrices(call);
   const planned = plan(input, catalog);
   await reportExistingNodeCapacity(planned, catalog, call.files);
@@ -95,7 +95,7 @@ function formatPlanOutput(
   planned: Plan,
   input: ScenarioInput,
   catalog: Catalog,
-  {command, files, today}: CommandContext
+  {command, files, today}: CliInvocation
 ): string {
   const {format, neededBy, details} = command;
   if (format === "json") return formatPlanJson(planned, catalog, simulateCostPercentiles(planned, catalog), today);
@@ -115,7 +115,7 @@ function formatPlanOutput(
   return `${formatPlanReport(planned, catalog, forecast, {details})}\n`;
 }
 
-async function runExplain(call: CommandContext): Promise<PartialCommandResult> {
+async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await resolveScenarioWithPrices(call);
   const explanation = explainLayoutComparisonValue(plan(input, catalog), catalog, call.command.words[0] ?? "");
   const text =
@@ -123,7 +123,7 @@ async function runExplain(call: CommandContext): Promise<PartialCommandResult> {
   return {output: `${text}\n`};
 }
 
-async function runCompare(call: CommandContext): Promise<PartialCommandResult> {
+async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, catalog, today} = call;
   await call.rejectUnknownPrice(command.input);
 
@@ -157,7 +157,7 @@ async function runCompare(call: CommandContext): Promise<PartialCommandResult> {
   };
 }
 
-async function runRisk(call: CommandContext): Promise<PartialCommandResult> {
+async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   const {format, rows, outcome = "month"} = call.command;
   const {input, catalog} = await resolveScenarioWithPrices(call);
   const uncertainty = resolveSimulationSettings(
@@ -174,11 +174,12 @@ async function runRisk(call: CommandContext): Promise<PartialCommandResult> {
   const {bars: tornado, correlations} = sensitivity;
 
   if (format === "json") return {output: formatJsonOutput({...simulation.risk, outcome, tornado, correlations})};
-  if (format === "table") return {output: `${formatRiskReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
+  if (format === "table")
+    return {output: `${formatMonteCarloReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
 
   const permalink = formatScenarioQuery(input, catalog);
   const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
-  if (rows === "results") return {output: formatRiskResultsCsv(simulation.risk, origin)};
+  if (rows === "results") return {output: formatMonteCarloResultsCsv(simulation.risk, origin)};
   if (rows === "tornado") return {output: formatSensitivityCsv(sensitivity, outcomeLabel, origin)};
   return {
     output: formatUncertainParametersCsv(

@@ -2,8 +2,8 @@
 
 import {getConfigParameterValue} from "../catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
-import type {ConfigTables} from "../catalog/tables.js";
-import {renderObjectTemplatesById, toYaml} from "../operations/config/template-renderer.js";
+import type {DeploymentConfigTables} from "../catalog/tables.js";
+import {renderKubernetesObjectsByTemplateId, toYaml} from "../operations/config/template-renderer.js";
 import {type ScenarioInput, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
 import {resolvePriceBookId} from "../scenario/scenario.js";
@@ -11,13 +11,13 @@ import {countSweepScenarios, createSweepGrid, type SweepGrid} from "../sweep/gri
 import {FULL_SWEEP_SHARD, listFixedSweepFields, type SweepFormat} from "../sweep/rows.js";
 import {formatCount} from "../text/format.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
-import {throwInvalidValue, valueOrThrow, withErrorPrefix} from "../text/parse.js";
+import {throwInvalidValue, unwrapParseResult, withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
-import {type CommandContext, readScenarioFileIfGiven} from "./inputs.js";
+import {type CliInvocation, readScenarioFileIfGiven} from "./inputs.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */
-export async function runSweepCommand(call: CommandContext): Promise<PartialCommandResult> {
+export async function runSweepCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, catalog, files} = call;
   const {axes, job, shard = FULL_SWEEP_SHARD, input} = command;
   const format = command.format === "ndjson" ? "ndjson" : "csv";
@@ -44,7 +44,7 @@ export async function runSweepCommand(call: CommandContext): Promise<PartialComm
 /** Loads every price book that a sweep needs: those that the user named, or else each provider's default. */
 async function loadSweepBooks(
   {axes, fixed}: SweepGrid,
-  {loadPriceBook: book}: CommandContext
+  {loadPriceBook: book}: CliInvocation
 ): Promise<Map<PriceBookId, PriceBook>> {
   const listValues = <K extends "priceBook" | "provider">(key: K) =>
     axes.find((axis) => axis.key === key)?.points.map(({value}) => value as ScenarioInput[K]) ?? [fixed[key]];
@@ -78,7 +78,7 @@ function parseJobSettings({
   const parseCount = (flag: string, text: string, bound: string, max: number) => {
     const expectation = `must be a whole number from 1 to ${max} (${bound})`;
     return withErrorPrefix(flag, () =>
-      valueOrThrow(parseLocalizedNumber(text, {whole: true, min: 1, max, written: "program", takes: expectation}))
+      unwrapParseResult(parseLocalizedNumber(text, {whole: true, min: 1, max, written: "program", takes: expectation}))
     );
   };
   const shards = parseCount(
@@ -106,7 +106,7 @@ type JobInput = JobSettings & {readonly grid: SweepGrid; readonly format: SweepF
  * Formats the Job as YAML with instructions.
  * Shard file names are zero-padded, so that a shell glob sorts them in order.
  */
-function formatJobYaml(job: JobInput, tables: ConfigTables): string {
+function formatJobYaml(job: JobInput, tables: DeploymentConfigTables): string {
   return `# Each pod writes one shard to the PersistentVolumeClaim ${job.claim}.
 # The claim must already exist and must not contain shards from another sweep.
 # When the Job completes, combine the shards by running this command in the volume's directory:
@@ -116,14 +116,16 @@ ${toYaml(buildSweepJobManifest(job, tables))}`;
 }
 
 /** Builds the manifest of a Kubernetes Indexed Job that runs one shard of a sweep in each pod. */
-export function buildSweepJobManifest({grid, ...job}: JobInput, tables: ConfigTables): object {
+export function buildSweepJobManifest({grid, ...job}: JobInput, tables: DeploymentConfigTables): object {
   const [retries, cpu, memory] = ["retries", "cpu", "memory"].map((name) =>
     getConfigParameterValue({tables}, `sweep-${name}`)
   );
   // Kubernetes expands $(NAME) in arguments, so escape each dollar sign by doubling it.
   const args = [...formatSweepFlags(grid), `--format=${job.format}`].map((flag) => flag.replaceAll("$", "$$$$"));
   const digits = String(job.shards).length;
-  return renderObjectTemplatesById(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {};
+  return (
+    renderKubernetesObjectsByTemplateId(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {}
+  );
 }
 
 /** Returns the flags that reproduce a sweep without reading any file. */

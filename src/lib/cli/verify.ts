@@ -1,15 +1,15 @@
 // Implements `headroom verify`, the health check that compares a running cluster's measurements with the plan.
 
 import {formatMessage} from "../model/messages.js";
-import {describeAssumedInputs} from "../operations/health-check/assumptions.js";
+import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.js";
 import {runHealthCheck} from "../operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES, parseObjectLists} from "../operations/health-check/objects.js";
 import {buildPromqlScript, parsePrometheusResults} from "../operations/health-check/prometheus.js";
-import {adjustInputsForSnapshotPools, inferFleetFromMetrics} from "../operations/health-check/snapshot.js";
+import {applySnapshotMachinePoolsToScenario, inferFleetFromMetrics} from "../operations/health-check/snapshot.js";
 import {formatHealthCheckTerminalReport} from "../operations/health-check/terminal-report.js";
 import {
-  applyMeasuredInputs,
+  applyMeasurementsToScenario,
   formatHealthCheckVerdict,
   hasNoComparableMeasurements,
   listHealthCheckFailures
@@ -23,10 +23,10 @@ import {wrapText} from "../text/terminal.js";
 import {formatFlagAsTyped} from "./arguments.js";
 import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeFailedChecks, formatFailedChecksMarkdown, getExitCode} from "./exit-codes.js";
-import {type CommandContext, readScenarioFromFile, resolveCommandScenario} from "./inputs.js";
+import {type CliInvocation, readScenarioFromFile, resolveCommandScenario} from "./inputs.js";
 
 /** Runs `headroom verify`, the health check. If no fleet size is given, it is inferred from the measurements. */
-export async function runVerifyCommand(call: CommandContext): Promise<PartialCommandResult> {
+export async function runVerifyCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, files, snapshots: looks, today} = call;
   const {format, print, failOn, managementCluster} = command;
   const tables = files.loadHealthCheckTables();
@@ -75,7 +75,9 @@ export async function runVerifyCommand(call: CommandContext): Promise<PartialCom
   const {limits} = measured;
   const isDetected =
     measurements.own !== undefined || (queryResults !== undefined && !hasFleetSize && fleet.clusters !== undefined);
-  const assumptions = isDetected ? describeAssumedInputs(fleet, planned.scenario, tables, measurements.own) : [];
+  const assumptions = isDetected
+    ? describeAssumedScenarioSettings(fleet, planned.scenario, tables, measurements.own)
+    : [];
   const cluster =
     measurements.own &&
     reviewRunningCluster(looks, planned, {
@@ -98,7 +100,8 @@ export async function runVerifyCommand(call: CommandContext): Promise<PartialCom
     assumptions,
     // This can be passed back to --scenario.
     scenario:
-      values && adjustInputsForSnapshotPools(applyMeasuredInputs(values, planned, command.input), measurements.own)
+      values &&
+      applySnapshotMachinePoolsToScenario(applyMeasurementsToScenario(values, planned, command.input), measurements.own)
   });
   const sections =
     format === "markdown"

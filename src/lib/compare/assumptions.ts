@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../growth/fleet.js";
-import {type FieldKey, fieldGroupNames, fieldKeys, fields, type Scenario} from "../scenario/fields.js";
+import {type FieldKey, fieldGroupNames, fieldKeys, type Scenario, scenarioFields} from "../scenario/fields.js";
 import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
 import {formatFieldForDisplay, getOptionLabel} from "../scenario/link.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";
@@ -11,7 +11,7 @@ import {resolvePlatformId} from "../sizing/demand/platform.js";
 import {formatCount, formatNumber, formatPercent, formatRoundedNumber, upperFirst} from "../text/format.js";
 
 /** A scenario setting as a label and a formatted value, for the list of assumptions in a printed report. */
-export interface Assumption {
+export interface PrintableSetting {
   readonly label: string;
   readonly value: string;
   /** Whether the value is Headroom's default and not the user's. */
@@ -19,9 +19,9 @@ export interface Assumption {
 }
 
 /** The assumptions that belong to one group of settings, such as "Growth". */
-export interface AssumptionGroup {
+export interface PrintableSettingGroup {
   readonly name: string;
-  readonly assumptions: readonly Assumption[];
+  readonly assumptions: readonly PrintableSetting[];
 }
 
 /** The growth settings that are not listed individually, because `growthAssumptions` summarizes them. */
@@ -58,7 +58,7 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
 };
 
 /** Lists the settings that affect a plan, by group, for a printout. Settings that are unset or "auto" are left out. */
-export function listAssumptions(scenario: Scenario, catalog: Catalog, today: string): AssumptionGroup[] {
+export function listPrintableSettings(scenario: Scenario, catalog: Catalog, today: string): PrintableSettingGroup[] {
   const changed = pickNonDefaultFields(scenario, catalog);
 
   const isListed = (key: FieldKey): boolean => {
@@ -68,14 +68,14 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
       scenario[key] !== "auto" && scenario[key] !== "none" && formatFieldForDisplay(key, scenario) !== "";
     return hasValue && (conditions[key]?.(scenario) ?? true);
   };
-  const toAssumption = (key: FieldKey): Assumption => ({
-    label: fields[key].label,
+  const toAssumption = (key: FieldKey): PrintableSetting => ({
+    label: scenarioFields[key].label,
     value: formatSettingValue(key, scenario),
     isDefault: !(key in changed)
   });
 
   return fieldGroupNames.flatMap((name) => {
-    const settings = fieldKeys.filter((key) => fields[key].group === name && isListed(key)).map(toAssumption);
+    const settings = fieldKeys.filter((key) => scenarioFields[key].group === name && isListed(key)).map(toAssumption);
     const growth = name === "Growth" ? growthAssumptions(resolveForecastInputs(scenario, today)) : [];
     const assumptions = [...growth, ...settings];
     return assumptions.length ? {name, assumptions} : [];
@@ -86,7 +86,7 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
  * Formats a setting's value for display. Regions become a list, and an "auto" platform becomes the resolved platform.
  */
 export function formatSettingValue(key: FieldKey, scenario: Scenario): string {
-  if (key === "platform") return getOptionLabel(fields.platform, resolvePlatformId(scenario));
+  if (key === "platform") return getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario));
   if (key === "regions") return formatRegions(scenario);
   if (key === "currency")
     return Object.entries(scenario.currency).map(([code, rate]) => `1 USD = ${rate} ${code}`)[0] ?? "None";
@@ -104,16 +104,16 @@ function formatRegions({regions}: Scenario): string {
   return names.join(", ");
 }
 
-function growthAssumptions(growth: GrowthForecastInputs): Assumption[] {
+function growthAssumptions(growth: GrowthForecastInputs): PrintableSetting[] {
   const {scenario, settings, start, isAssumed} = growth;
   const end = projectFleetAtMonth(settings.horizon, growth);
   return [
     {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
-    {label: fields.start.label, value: formatForecastDate(start), isDefault: scenario.start === "auto"},
+    {label: scenarioFields.start.label, value: formatForecastDate(start), isDefault: scenario.start === "auto"},
     {
-      label: fields.horizon.label,
+      label: scenarioFields.horizon.label,
       value: formatCount(settings.horizon, "months"),
-      isDefault: settings.horizon === fields.horizon.default
+      isDefault: settings.horizon === scenarioFields.horizon.default
     },
     {
       label: `Fleet in ${formatForecastDate(end.date)}`,

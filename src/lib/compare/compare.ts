@@ -5,22 +5,27 @@ import type {Catalog} from "../catalog/tables.js";
 import {bomRoles} from "../catalog/vocabulary.js";
 import {type Cost, FLEET_WIDE_COST_ID, roundPreservingTotal} from "../cost/cost.js";
 import {formatPriceDateRange} from "../cost/notices.js";
-import {fleetWideCostKinds} from "../cost/pricing.js";
+import {fleetWideCostCategories} from "../cost/pricing.js";
 import {hardwareTotalLabels} from "../cost/purchase-summary.js";
-import {fixedRange, type Range} from "../engine/estimates.js";
+import {createZeroWidthRange, type LowPlanHigh} from "../engine/estimates.js";
 import {analyzeFailures} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
-import {type FailureRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
-import type {GrowthSummary} from "../growth/actions.js";
-import {type InventoryResource, inventoryResources} from "../growth/inventory.js";
-import {type CostSummary, formatTcoLabel, roundDepreciation} from "../growth/money.js";
-import {describeLayoutRejection, isLayoutDominatedBy, type LayoutOption, planAllLayouts} from "../layout/layouts.js";
+import {type FailureAnalysisRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
+import type {ExportedGrowthForecast} from "../growth/actions.js";
+import {type HardwareResourceName, hardwareResourceNames} from "../growth/inventory.js";
+import {formatTcoLabel, type PaymentsAndTcoSummary, roundDepreciation} from "../growth/money.js";
+import {
+  type ComparedManagementLayout,
+  explainWhyLayoutIsRuledOut,
+  isLayoutNoBetterThan,
+  planAllLayouts
+} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
 import {listPurchaseRegions} from "../plan/headline.js";
 import {getPurchasedServerCount, type Plan} from "../plan/plan.js";
-import {sumBomForRole} from "../plan/roll-up.js";
-import {fields, type ScenarioInput} from "../scenario/fields.js";
+import {subtotalForBomRole} from "../plan/roll-up.js";
+import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
 import {formatNumber, formatPercent, formatUsd} from "../text/format.js";
 import {formatTruncatedList} from "../text/message-template.js";
@@ -32,8 +37,8 @@ export interface ComparedPlan {
   /** The catalog that the plan was made with, including its price book. */
   readonly catalog: Catalog;
   /** The plan's growth forecast. It is missing if the scenario does not specify growth. */
-  readonly ahead?: GrowthSummary;
-  readonly money?: CostSummary | undefined;
+  readonly ahead?: ExportedGrowthForecast;
+  readonly money?: PaymentsAndTcoSummary | undefined;
 }
 
 /** The label and unit of each metric on which plans can be compared, in display order. */
@@ -65,7 +70,9 @@ export const comparisonMetrics = {
 /** The key of a metric on which plans can be compared, such as "vcpu". */
 export type ComparisonMetric = keyof typeof comparisonMetrics;
 
-type FigureReaders<Source> = {readonly [Figure in ComparisonMetric]?: (source: Source) => Range | number | undefined};
+type FigureReaders<Source> = {
+  readonly [Figure in ComparisonMetric]?: (source: Source) => LowPlanHigh | number | undefined;
+};
 
 const totalFigures: FigureReaders<Plan> = {
   managementClusters: ({management}) => management.clusters,
@@ -86,7 +93,7 @@ const horizonFigures: FigureReaders<ComparedPlan> = {
   usdDepreciation: ({money}) => money?.depreciation
 };
 
-const failureFigures: FigureReaders<FailureRow> = {
+const failureFigures: FigureReaders<FailureAnalysisRow> = {
   clustersDown: ({down}) => down.clusters,
   clustersUnmanaged: ({unmanaged}) => unmanaged.clusters,
   recoveryMinutes(row) {
@@ -98,10 +105,10 @@ const failureFigures: FigureReaders<FailureRow> = {
 };
 
 function amountFigures<Source>(
-  getAmounts: (source: Source) => {readonly [key in InventoryResource]?: Range | undefined} | undefined
+  getAmounts: (source: Source) => {readonly [key in HardwareResourceName]?: LowPlanHigh | undefined} | undefined
 ): FigureReaders<Source> {
   return Object.fromEntries(
-    inventoryResources.map((amount) => [amount, (source: Source) => getAmounts(source)?.[amount]])
+    hardwareResourceNames.map((amount) => [amount, (source: Source) => getAmounts(source)?.[amount]])
   );
 }
 
@@ -111,7 +118,7 @@ export interface PlanComparisonRow {
   /** The ID of the BOM role, BOM line, fleet-wide cost or failure scope that the row compares, or "" for a total. */
   readonly id: string;
   readonly figure: ComparisonMetric;
-  readonly values: readonly (Range | undefined)[];
+  readonly values: readonly (LowPlanHigh | undefined)[];
   readonly deltas: readonly (number | undefined)[];
 }
 
@@ -131,9 +138,9 @@ export const comparePlanTotals = (plans: readonly Plan[]): PlanComparisonRow[] =
 
 /** Compares the hardware and cost of several plans in total, by node role and by BOM line. */
 export function comparePlanHardwareAndCost(plans: readonly Plan[]): PlanComparisonRow[] {
-  const roleRows = [...bomRoles, ...fleetWideCostKinds].flatMap((id) => {
+  const roleRows = [...bomRoles, ...fleetWideCostCategories].flatMap((id) => {
     const role = bomRoles.find((candidate) => candidate === id);
-    const sums = plans.map((plan) => ({...(role && sumBomForRole(plan, role)), paid: plan.cost?.byRole}));
+    const sums = plans.map((plan) => ({...(role && subtotalForBomRole(plan, role)), paid: plan.cost?.byRole}));
     return buildComponentRows("role", id, sums);
   });
 
@@ -149,8 +156,8 @@ export function comparePlanHardwareAndCost(plans: readonly Plan[]): PlanComparis
   return [...comparePlanTotals(plans), ...roleRows, ...lineRows];
 }
 
-type PlanComponent = {readonly [key in InventoryResource]?: Range | undefined} & {
-  readonly paid: readonly {readonly id: string; readonly month: Range}[] | undefined;
+type PlanComponent = {readonly [key in HardwareResourceName]?: LowPlanHigh | undefined} & {
+  readonly paid: readonly {readonly id: string; readonly month: LowPlanHigh}[] | undefined;
 };
 
 function buildComponentRows(
@@ -179,7 +186,9 @@ function buildRows<Source>(
   sources: readonly Source[]
 ): PlanComparisonRow[] {
   return Object.entries(figures).flatMap(([figure, getFigure]) => {
-    const values = sources.map(getFigure).map((value) => (typeof value === "number" ? fixedRange(value) : value));
+    const values = sources
+      .map(getFigure)
+      .map((value) => (typeof value === "number" ? createZeroWidthRange(value) : value));
     const row = withDeltas({level, id, figure: figure as ComparisonMetric, values});
     return values.some((value) => value && value.high > 0) ? [row] : [];
   });
@@ -192,7 +201,7 @@ function withDeltas(row: Omit<PlanComparisonRow, "deltas">): PlanComparisonRow {
 }
 
 /** Rounds the costs in comparison rows to whole USD, keeping the sum of the per-role costs equal to the total. */
-export function roundCostRows(rows: readonly PlanComparisonRow[]): PlanComparisonRow[] {
+export function roundComparisonCosts(rows: readonly PlanComparisonRow[]): PlanComparisonRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
   const exact = (figure: ComparisonMetric, index: number) =>
     rows.find((row) => row.figure === figure)?.values[index]?.plan ?? 0;
@@ -209,7 +218,10 @@ export function roundCostRows(rows: readonly PlanComparisonRow[]): PlanCompariso
 
   return rows.map((row) => {
     if (!isUsd(row.figure)) return row;
-    return withDeltas({...row, values: row.values.map((value, index) => value && fixedRange(round(row, index)))});
+    return withDeltas({
+      ...row,
+      values: row.values.map((value, index) => value && createZeroWidthRange(round(row, index)))
+    });
   });
 }
 
@@ -228,7 +240,7 @@ export function compareTotalsForDisplay(compared: readonly ComparedPlan[]): Plan
   const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
 
   const order = Object.keys(comparisonMetrics);
-  return roundCostRows(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
+  return roundComparisonCosts(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
 }
 
 /** Returns the name of the plans' TCO: "3-year TCO", or "TCO (36 / 60 months)" if their horizons differ. */
@@ -282,7 +294,7 @@ export function findPriceBookMismatchWarning(compared: readonly ComparedPlan[], 
   return createNotice(catalog, "mixed-dates/plans", {books});
 }
 
-const bookName = ({ownBook, priceBook}: Cost) => ownBook || getOptionLabel(fields.priceBook, priceBook);
+const bookName = ({ownBook, priceBook}: Cost) => ownBook || getOptionLabel(scenarioFields.priceBook, priceBook);
 
 /** Names the price book that a cost was calculated from and, for a cloud, the regions and commitment term. */
 export function describePriceSource(cost: Cost): string {
@@ -300,25 +312,25 @@ const MAX_LAYOUT_OPTIONS = 3;
  * Returns the given scenario, followed by up to two copies that use the best alternative management cluster layouts. A
  * layout is skipped if another is at least as good in both cost and blast radius.
  */
-export function shortlistLayouts(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
+export function shortlistScenariosByLayout(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = planAllLayouts(input, catalog);
   const others = options.filter(
-    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !describeLayoutRejection(plan)
+    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !explainWhyLayoutIsRuledOut(plan)
   );
   const current = options.find(({isCurrent}) => isCurrent);
   const undominated = others.filter((option, index) => {
-    const isBeaten = (other: LayoutOption, otherIndex: number) =>
+    const isBeaten = (other: ComparedManagementLayout, otherIndex: number) =>
       other !== option &&
-      isLayoutDominatedBy(option, other) &&
-      (otherIndex < index || !isLayoutDominatedBy(other, option));
-    return !others.some(isBeaten) && !(current && isLayoutDominatedBy(option, current));
+      isLayoutNoBetterThan(option, other) &&
+      (otherIndex < index || !isLayoutNoBetterThan(other, option));
+    return !others.some(isBeaten) && !(current && isLayoutNoBetterThan(option, current));
   });
-  const better = undominated.filter((option) => current && isLayoutDominatedBy(current, option));
+  const better = undominated.filter((option) => current && isLayoutNoBetterThan(current, option));
   const chosen = [...new Set([...better, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
   return [input, ...chosen.map((option) => withLayoutInName(input, option))];
 }
 
-function withLayoutInName({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {
-  const suffix = `, ${getOptionLabel(fields.layout, id)}`;
-  return name ? {...input, name: name.slice(0, fields.name.most - suffix.length) + suffix} : input;
+function withLayoutInName({name}: ScenarioInput, {id, input}: ComparedManagementLayout): ScenarioInput {
+  const suffix = `, ${getOptionLabel(scenarioFields.layout, id)}`;
+  return name ? {...input, name: name.slice(0, scenarioFields.name.most - suffix.length) + suffix} : input;
 }

@@ -1,7 +1,7 @@
 // Defines a comparison of scenarios, as it is stored in a share link.
 
 import type {Plan} from "../plan/plan.js";
-import {fields, type ScenarioInput} from "../scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
 import {formatCount} from "../text/format.js";
 
@@ -14,9 +14,9 @@ export interface ScenarioComparison {
 }
 
 /** The letters that identify the compared scenarios in share links and tables. */
-export const comparisonLetters = ["a", "b", "c", "d", "e"] as const;
+export const comparedScenarioLetters = ["a", "b", "c", "d", "e"] as const;
 /** The maximum number of scenarios in a comparison. */
-export const MAX_COMPARED_SCENARIOS = comparisonLetters.length;
+export const MAX_COMPARED_SCENARIOS = comparedScenarioLetters.length;
 
 /** The maximum length, in characters, of the user's stated reason for selecting a scenario. */
 export const MAX_SELECTION_REASON_LENGTH = 600;
@@ -25,6 +25,6 @@ export const MAX_SELECTION_REASON_LENGTH = 600;
 export function formatScenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {
   return (
     scenario.name ||
-    `${formatCount(scenario.clusters, "clusters")} (${getOptionLabel(fields.layout, management.layout)})`
+    `${formatCount(scenario.clusters, "clusters")} (${getOptionLabel(scenarioFields.layout, management.layout)})`
   );
 }

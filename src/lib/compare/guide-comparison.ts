@@ -11,7 +11,7 @@ import {formatCurrencyAmount} from "../text/currency.js";
 import {formatList, formatNumber, formatPercent, formatScaleTierName as scaleTierName} from "../text/format.js";
 import type {MeasurementWithPrediction} from "./evidence.js";
 import {
-  type BomTierPair,
+  type BomTierBySizingMethod,
   type BySizingMethod,
   pairBomTiers,
   planWithBothSizingMethods,
@@ -21,15 +21,15 @@ import {
 import {
   countEtcdMembers,
   describeBomTierFeature,
+  doesBomTierAddFeature,
   explainBomTierDifference,
   explainManagementClusterCounts,
-  isFeatureBomTier,
   type SizingDifferenceReason,
   shortenPlatformLabel
 } from "./guide-reasons.js";
 
 /** One BOM tier as sized by the NKP scaling guide and by Headroom's calculation, with the reasons why they differ. */
-export interface ScalingGuideComparisonRow extends BomTierPair {
+export interface ScalingGuideComparisonRow extends BomTierBySizingMethod {
   readonly reasons: readonly SizingDifferenceReason[];
 }
 
@@ -37,7 +37,7 @@ export interface ScalingGuideComparisonRow extends BomTierPair {
  * A reason why the NKP scaling guide's design and the calculated design are not like for like, such as different etcd
  * member counts.
  */
-export interface DesignMismatch {
+export interface SizingComparisonCaveat {
   readonly kind: "components" | "etcd-members" | "limit" | "platform";
   readonly text: string;
 }
@@ -50,7 +50,7 @@ export interface ScalingGuideComparison extends BySizingMethod<SizingMethodResul
   readonly summary: readonly string[];
   readonly clusterCountReasons: readonly SizingDifferenceReason[];
   readonly rows: readonly ScalingGuideComparisonRow[];
-  readonly mismatches: readonly DesignMismatch[];
+  readonly mismatches: readonly SizingComparisonCaveat[];
   /**
    * The scenario changes that would give the calculated design the same components and etcd member count as the NKP
    * scaling guide's design. It is empty if there is nothing to change.
@@ -123,14 +123,14 @@ function describeGap({guide, calculated}: BySizingMethod<SizingMethodResult>): s
 function findMismatches(
   designs: BySizingMethod<SizingMethodResult>,
   rows: readonly ScalingGuideComparisonRow[]
-): DesignMismatch[] {
+): SizingComparisonCaveat[] {
   const {guide, calculated} = designs;
-  const mismatches: DesignMismatch[] = [];
+  const mismatches: SizingComparisonCaveat[] = [];
 
   for (const method of sizingMethods) {
     const subject = method === "guide" ? "the guide's design" : "the calculated sizing";
     const only = rows.filter(
-      (row) => row[method] && !(row.guide && row.calculated) && row.tier && isFeatureBomTier(row.tier)
+      (row) => row[method] && !(row.guide && row.calculated) && row.tier && doesBomTierAddFeature(row.tier)
     );
     if (!only.length) continue;
     const names = formatList(only.map(({tier}) => describeBomTierFeature(tier as BomTierId)));

@@ -2,10 +2,10 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInterpretation} from "../scenario/link.js";
-import {formatScenarioQuery, hasBasisParameter, parseSavedScenarioQuery} from "../scenario/link.js";
+import {formatScenarioQuery, hasSizingMethodParameter, parseSavedScenarioQuery} from "../scenario/link.js";
 import {quoteForMessage} from "../text/parse.js";
 import {
-  comparisonLetters,
+  comparedScenarioLetters,
   MAX_COMPARED_SCENARIOS,
   MAX_SELECTION_REASON_LENGTH,
   type ScenarioComparison
@@ -17,9 +17,9 @@ import {
  */
 export function formatComparisonQuery({scenarios, pick, reason}: ScenarioComparison, catalog: Catalog): string {
   const parts = scenarios.map(
-    (input, index) => `${comparisonLetters[index]}=${escapeLink(formatScenarioQuery(input, catalog))}`
+    (input, index) => `${comparedScenarioLetters[index]}=${escapeLink(formatScenarioQuery(input, catalog))}`
   );
-  if (pick !== undefined) parts.push(`pick=${comparisonLetters[pick]}`);
+  if (pick !== undefined) parts.push(`pick=${comparedScenarioLetters[pick]}`);
   if (reason) parts.push(`reason=${encodeURIComponent(reason).replace(/%20/g, "+")}`);
   return parts.length ? `?${parts.join("&")}` : "";
 }
@@ -32,7 +32,7 @@ function escapeLink(link: string): string {
 }
 
 /** The result of parsing the URL query of a scenario comparison. */
-export interface ParsedComparison {
+export interface ParsedComparisonQuery {
   readonly comparison: ScenarioComparison;
   /** A message for each part of the query that was ignored or changed. */
   readonly problems: readonly string[];
@@ -44,7 +44,7 @@ export interface ParsedComparison {
  * Parses a comparison from a URL query, with one scenario in each of the parameters `a`, `b` and so on. It never
  * throws.
  */
-export function parseComparisonQuery(query: string, catalog: Catalog): ParsedComparison {
+export function parseComparisonQuery(query: string, catalog: Catalog): ParsedComparisonQuery {
   const entries = [...new URLSearchParams(query)];
   const getParameter = (name: string) => entries.find(([other]) => other === name)?.[1];
   const names = entries.map(([name]) => name);
@@ -54,7 +54,7 @@ export function parseComparisonQuery(query: string, catalog: Catalog): ParsedCom
   const used = scenarioLetters.slice(0, MAX_COMPARED_SCENARIOS);
   const queries = used.map((letter) => toScenarioQuery(getParameter(letter) ?? ""));
   // If any scenario uses the first link format, an empty scenario means the defaults of that format.
-  const isVersion1 = queries.some((query) => query && !hasBasisParameter(query));
+  const isVersion1 = queries.some((query) => query && !hasSizingMethodParameter(query));
   const parsed = queries.map((query) => parseSavedScenarioQuery(query || (isVersion1 ? "v=1" : ""), catalog));
 
   const reason = getParameter("reason") ?? "";

@@ -8,19 +8,19 @@ import {failureScopes} from "../failure/losses.js";
 import {failureScopeLabels} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {findExtraHostPurchase, roundDepreciation} from "../growth/money.js";
-import {describeInitialReservation} from "../growth/reserve.js";
+import {describeInitialHardwareReservation} from "../growth/reserve.js";
 import {getLayoutLabel} from "../layout/compare.js";
 import {getPurchasedServerCount} from "../plan/plan.js";
-import {fields} from "../scenario/fields.js";
+import {scenarioFields} from "../scenario/fields.js";
 import type {Currency} from "../text/currency.js";
 import {formatPercent, upperFirst} from "../text/format.js";
 import {formatSettingValue} from "./assumptions.js";
 import {formatComparisonTcoLabel} from "./compare.js";
-import type {MemoOption} from "./memo.js";
+import type {AnalyzedDecisionMemoPlan} from "./memo.js";
 import {findDifferingSettings} from "./options.js";
 
 /** One row of the table that compares the options of a decision memo. */
-export interface MemoOptionRow {
+export interface DecisionMemoTableRow {
   readonly name: string;
   /** One value for each compared plan, starting with the baseline plan. */
   readonly values: readonly (number | string)[];
@@ -31,30 +31,33 @@ export interface MemoOptionRow {
 }
 
 /** A titled group of rows in the option comparison table. */
-export interface MemoOptionSection {
+export interface DecisionMemoTableSection {
   readonly name: string;
-  readonly rows: readonly MemoOptionRow[];
+  readonly rows: readonly DecisionMemoTableRow[];
 }
 
 /** Builds the table that compares options by their inputs, hardware, cost, capacity and failures. */
-export function compareMemoOptions(
-  options: readonly MemoOption[],
+export function buildDecisionMemoTable(
+  options: readonly AnalyzedDecisionMemoPlan[],
   currency: Currency,
   catalog: Catalog
-): MemoOptionSection[] {
+): DecisionMemoTableSection[] {
   const totals = options.map((option) => sumBomLines(buildOptionBom(option, currency).lines));
   const sections = [
     {name: "Inputs that differ", rows: settingRows(options, catalog)},
     {name: "Required today", rows: hardwareRows(options, totals)},
     {name: "Cost", rows: costRows(options, totals, currency)},
     {name: "Growth and limits", rows: capacityRows(options)},
-    {name: "Failures", rows: buildOptionFailureRows(options)}
+    {name: "Failures", rows: buildFailureComparisonRows(options)}
   ];
   return sections.filter(({rows}) => rows.length > 0);
 }
 
 /** Returns the amortized monthly cost of each BOM tier that any option has. */
-export function compareBomTierCosts(options: readonly MemoOption[], currency: Currency): MemoOptionRow[] {
+export function compareBomTierCosts(
+  options: readonly AnalyzedDecisionMemoPlan[],
+  currency: Currency
+): DecisionMemoTableRow[] {
   const tiers = options.map((option) => groupBom(buildOptionBom(option, currency), "tier"));
   const names = new Set(tiers.flat().flatMap(({name, amortized}) => (amortized ? name : [])));
   return Array.from(names, (name) => ({
@@ -64,34 +67,37 @@ export function compareBomTierCosts(options: readonly MemoOption[], currency: Cu
   }));
 }
 
-function buildOptionBom({plan, money}: MemoOption, currency: Currency): Bom {
+function buildOptionBom({plan, money}: AnalyzedDecisionMemoPlan, currency: Currency): Bom {
   return buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)});
 }
 
-const hasValue = ({values}: MemoOptionRow) => values.some(Boolean);
+const hasValue = ({values}: DecisionMemoTableRow) => values.some(Boolean);
 
 /**
  * Builds a table row for each setting that differs between the compared plans. The layout and management cluster count
  * are skipped, because `hardwareRows` shows them.
  */
-function settingRows(options: readonly MemoOption[], catalog: Catalog): MemoOptionRow[] {
+function settingRows(options: readonly AnalyzedDecisionMemoPlan[], catalog: Catalog): DecisionMemoTableRow[] {
   const plans = options.map(({plan}) => plan);
   const keys = findDifferingSettings(plans, catalog).filter((key) => key !== "layout" && key !== "managementClusters");
   return keys.map((key) => ({
-    name: fields[key].label,
+    name: scenarioFields[key].label,
     values: plans.map(({scenario}) =>
       key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario)
     )
   }));
 }
 
-function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals[]): MemoOptionRow[] {
-  const total = (name: string, key: keyof BomTotals, path: string): MemoOptionRow => ({
+function hardwareRows(
+  options: readonly AnalyzedDecisionMemoPlan[],
+  totals: readonly BomTotals[]
+): DecisionMemoTableRow[] {
+  const total = (name: string, key: keyof BomTotals, path: string): DecisionMemoTableRow => ({
     name,
     values: totals.map((optionTotals) => optionTotals[key]),
     path
   });
-  const rows: MemoOptionRow[] = [
+  const rows: DecisionMemoTableRow[] = [
     {name: "Layout", values: options.map(({plan, catalog}) => getLayoutLabel(plan, catalog).name)},
     {
       name: "Management clusters",
@@ -112,8 +118,12 @@ function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals
  * Builds the rows for upfront, monthly and amortized monthly cost and TCO, plus depreciation and final-month cost if
  * relevant.
  */
-function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], {rate}: Currency): MemoOptionRow[] {
-  const row = (name: string, values: readonly number[], path?: string): MemoOptionRow => ({
+function costRows(
+  options: readonly AnalyzedDecisionMemoPlan[],
+  totals: readonly BomTotals[],
+  {rate}: Currency
+): DecisionMemoTableRow[] {
+  const row = (name: string, values: readonly number[], path?: string): DecisionMemoTableRow => ({
     name,
     values,
     isMoney: true,
@@ -149,8 +159,8 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
   ];
 }
 
-function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
-  const reserves = options.map(({forecast: years}) => describeInitialReservation(years));
+function capacityRows(options: readonly AnalyzedDecisionMemoPlan[]): DecisionMemoTableRow[] {
+  const reserves = options.map(({forecast: years}) => describeInitialHardwareReservation(years));
   const reserveRow = {
     name: "Reserve now",
     values: reserves.map((reserve) =>
@@ -172,13 +182,13 @@ function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
  * Builds the decision memo's table row that shows the fleet size at which each plan must scale out. The row's heading
  * names what is needed then, such as "Next management cluster".
  */
-export function buildScaleOutThresholdRow(options: readonly MemoOption[]): MemoOptionRow {
+export function buildScaleOutThresholdRow(options: readonly AnalyzedDecisionMemoPlan[]): DecisionMemoTableRow {
   const [name = "", ...others] = new Set(options.map(({next}) => next));
   return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};
 }
 
 /** Builds the rows that compare the options' feasibility, N+1 redundancy and worst failures. */
-export function buildOptionFailureRows(options: readonly MemoOption[]): MemoOptionRow[] {
+export function buildFailureComparisonRows(options: readonly AnalyzedDecisionMemoPlan[]): DecisionMemoTableRow[] {
   const feasibility = {name: "Feasible", values: options.map(({obstacle}) => obstacle || "Yes")};
   return [
     ...(options.length > 1 && options.some(({obstacle}) => obstacle) ? [feasibility] : []),

@@ -2,11 +2,11 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {pinStartDate} from "../growth/fleet.js";
+import {withExplicitStartDate} from "../growth/fleet.js";
 import {getLayoutLabel} from "../layout/compare.js";
 import type {Plan} from "../plan/plan.js";
 import {findChangedSettings} from "../scenario/describe-changes.js";
-import {type FieldKey, fieldKeys, fields, listFieldsInGroup, type ScenarioInput} from "../scenario/fields.js";
+import {type FieldKey, fieldKeys, listFieldsInGroup, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {formatScenarioQuery} from "../scenario/link.js";
 import {initialExampleScenario} from "../scenario/scale-tiers.js";
 import {formatCount, upperFirst} from "../text/format.js";
@@ -14,7 +14,7 @@ import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 
 /** The scenarios that a decision memo can include. */
-export interface MemoCandidates {
+export interface DecisionMemoScenarios {
   readonly baseline: ScenarioInput;
   /** The scenarios that the user saved for comparison or opened from a share link, oldest first. */
   readonly alternatives: readonly ScenarioInput[];
@@ -23,7 +23,7 @@ export interface MemoCandidates {
 }
 
 /** The scenarios that a decision memo compares, in display order. */
-export interface OrderedMemoOptions {
+export interface OrderedDecisionMemoScenarios {
   readonly inputs: readonly ScenarioInput[];
   /** The index in `inputs` of the scenario that the user is editing. */
   readonly selected: number;
@@ -35,7 +35,7 @@ export interface OrderedMemoOptions {
  * Returns a key that is equal for scenarios with the same plan and forecast. It ignores the name and display currency.
  */
 function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
-  return formatScenarioQuery({...pinStartDate(input, catalog, today), name: "", currency: {}}, catalog);
+  return formatScenarioQuery({...withExplicitStartDate(input, catalog, today), name: "", currency: {}}, catalog);
 }
 
 /**
@@ -43,11 +43,11 @@ function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): str
  * keep only their first occurrence, so that saving or selecting a scenario does not move it. If there are too many
  * scenarios, the oldest alternatives are dropped.
  */
-export function arrangeMemoOptions(
-  {baseline, alternatives, current}: MemoCandidates,
+export function orderDecisionMemoScenarios(
+  {baseline, alternatives, current}: DecisionMemoScenarios,
   catalog: Catalog,
   today: string
-): OrderedMemoOptions {
+): OrderedDecisionMemoScenarios {
   const toKey = (input: ScenarioInput) => scenarioKey(input, catalog, today);
 
   // A saving against the example that the site opens with would be a saving against a fleet that does not exist.
@@ -95,7 +95,7 @@ const namingOrder: readonly FieldKey[] = ["clusters", "regions", "provider", "ba
  * Names each plan by the settings that distinguish it from the others, such as "350 clusters, 2 regions". A plan keeps
  * the name that the user gave it if that name is unique.
  */
-export function nameMemoOptions(plans: readonly Plan[], catalog: Catalog): string[] {
+export function namePlansByDifferingSettings(plans: readonly Plan[], catalog: Catalog): string[] {
   const differing = findDifferingSettings(plans, catalog);
   const keys = new Set([...namingOrder.filter((key) => differing.includes(key)), ...differing]);
   const userNames = plans.map(({scenario}) => scenario.name);
@@ -124,6 +124,6 @@ function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog
     if (key === "layout") return `${getLayoutLabel(plan, catalog).name} layout`;
     if (key === "basis" && scenario.basis !== "larger") return `${formatSettingValue(key, scenario)} sizing`;
     if (key === "provider" || key === "platform") return formatSettingValue(key, scenario);
-    return `${fields[key].label}: ${formatSettingValue(key, scenario)}`;
+    return `${scenarioFields[key].label}: ${formatSettingValue(key, scenario)}`;
   });
 }

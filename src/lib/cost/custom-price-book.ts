@@ -4,10 +4,10 @@
 import {findInvalidPriceTiers, isPriceStale, type PriceBook} from "../catalog/price-books.js";
 import type {CostInputRow, PriceRow} from "../catalog/price-schemas.js";
 import {confidenceLevels} from "../catalog/vocabulary.js";
-import type {NamedAmounts} from "../scenario/field-kinds.js";
-import {fields, type Scenario} from "../scenario/fields.js";
-import {GLOBAL_REGION, getAmountBounds} from "../scenario/parse.js";
-import {type CsvCell, formatCsv, formatExact, formatNumber, truncateProblemList} from "../text/format.js";
+import type {NumberMap} from "../scenario/field-kinds.js";
+import {type Scenario, scenarioFields} from "../scenario/fields.js";
+import {GLOBAL_REGION, getNumberMapEntryBounds} from "../scenario/parse.js";
+import {type CsvCell, formatCsv, formatNumber, formatUpToTenDecimals, truncateProblemList} from "../text/format.js";
 import {computeChecksum} from "../text/parse.js";
 import type {Cost} from "./cost.js";
 import {
@@ -122,7 +122,7 @@ function overrideParameter(row: CustomPriceRow, input: CostInputRow): CostInputR
   if (value === "likely" && row.text("usd"))
     row.report("usd", "must be empty for a parameter; put the value in the likely column");
 
-  const {min, max, percent} = getAmountBounds(fields.prices, input.id);
+  const {min, max, percent} = getNumberMapEntryBounds(scenarioFields.prices, input.id);
   const bounds = {min, percent, unit: input.unit, ...(percent && {max})};
   const likely = row.requiredQuantity(value, bounds, input.likely);
   const low = row.quantity("low", bounds, input.low) ?? likely;
@@ -250,14 +250,14 @@ export function describeSuspiciousPrice(
   if (!isPriceSuspicious(usd, known)) return undefined;
   const [times, direction] = usd < known ? [known / usd, "lower"] : [usd / known, "higher"];
   const name = [what, where].filter(Boolean).join(", ");
-  const amount = (value: number) => [formatExact(value), unit].filter(Boolean).join(" ");
+  const amount = (value: number) => [formatUpToTenDecimals(value), unit].filter(Boolean).join(" ");
   return `${name}: ${amount(usd)} is ${formatNumber(Math.round(times))}× ${direction} than ${owner} ${amount(known)}`;
 }
 
 /** Returns a warning, by price ID, for each custom or overridden price that is far from the built-in price. */
 export function findSuspiciousPrices(
   book: PriceBook,
-  changed: NamedAmounts,
+  changed: NumberMap,
   shipped: PriceBook
 ): ReadonlyMap<string, string> {
   const known = new Map(listPriceTableEntries(shipped, "").map((entry) => [entry.id, entry]));
@@ -278,14 +278,14 @@ function checkEntry(known: PriceTableEntry, {usd, low, high}: {readonly usd: num
 }
 
 /** The filters of the price table, with their labels. */
-export const priceFilterLabels = {
+export const priceTableFilterLabels = {
   regions: "In this plan's regions",
   used: "Used by this plan",
   changed: "Overridden",
   stale: "Over a year old or undated",
   all: "All"
 } as const;
-type PriceFilter = keyof typeof priceFilterLabels;
+type PriceFilter = keyof typeof priceTableFilterLabels;
 
 /** The parts of a price book that a plan uses. */
 export interface PriceBookUsage {

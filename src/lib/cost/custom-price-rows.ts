@@ -6,8 +6,8 @@ import {commitmentTerms, confidenceLevels, continents, cpuArchitectures, priceUn
 import {createDateColumnParser, type DateParseResult} from "../text/dates.js";
 import type {DelimitedRow} from "../text/delimited.js";
 import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js";
-import {findOptionByName} from "../text/parse.js";
-import {detectNumberFormat, normalizeColumnName, readTextTable, type TableImportSpec} from "../text/tables.js";
+import {findChoiceByIdOrLabel} from "../text/parse.js";
+import {detectNumberFormat, normalizeColumnName, readTextTable, type TableImportRules} from "../text/tables.js";
 import {customPriceSource} from "./pricing.js";
 
 /**
@@ -46,7 +46,7 @@ export const customPriceColumns = Object.keys(columnKinds) as CustomPriceColumn[
 const numberColumns = customPriceColumns.filter((column) => columnKinds[column] === "number");
 
 /** The rules that recognize the header row of a price book CSV. */
-export const priceBookImportSpec: TableImportSpec = {
+export const priceBookHeaderRules: TableImportRules = {
   columns: "id and usd, or id and likely",
   isHeader: (names) => names.includes("id") && (names.includes("usd") || names.includes("likely")),
   dates: "as_of"
@@ -168,7 +168,7 @@ export class CustomPriceRow {
 
   oneOf<const T extends string>(column: CustomPriceColumn, values: readonly T[]): T | null {
     const text = this.text(column);
-    const value = text ? findOptionByName(text, values) : null;
+    const value = text ? findChoiceByIdOrLabel(text, values) : null;
     if (value !== undefined) return value;
     return this.report(column, `must be one of ${values.join(", ")}, got ${JSON.stringify(text)}`);
   }
@@ -207,7 +207,7 @@ export function parseCustomPriceRows(text: string, problems: string[]): ParsedCu
   if (text.length > MAX_CHARACTERS)
     throw new Error(`must be at most ${MAX_CHARACTERS} characters long, got ${text.length}`);
 
-  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceBookImportSpec);
+  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceBookHeaderRules);
   if (!header) throw new Error(describeMissingHeader(rows, separator));
   const names = header.cells;
   const columns = matchColumns(names, header.number);

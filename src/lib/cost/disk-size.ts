@@ -1,7 +1,7 @@
 // Rounds disks up to the sizes that people order. Only displayed sizes are rounded; costs use the required size.
 
 import {sum} from "d3-array";
-import type {ProvisionedLine} from "./purchase-summary.js";
+import type {ProvisionedBomLine} from "./purchase-summary.js";
 
 export const DISK_STEP_GIB = 10;
 
@@ -13,11 +13,11 @@ export function roundUpToOrderableDiskGiB(sizeGiB: number): number {
 }
 
 /** Returns the disk space to order for one VM in GiB: its data disk plus its boot disk. */
-export function computeDiskPerVmGiB({disk, systemDisk}: ProvisionedLine): number {
+export function computeDiskPerVmGiB({disk, systemDisk}: ProvisionedBomLine): number {
   return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
 }
 
 /** Returns the total disk space to order for all VMs of the given BOM lines, in GiB. */
-export function computeTotalDiskGiB(lines: readonly ProvisionedLine[]): number {
+export function computeTotalDiskGiB(lines: readonly ProvisionedBomLine[]): number {
   return sum(lines, (line) => line.count.plan * computeDiskPerVmGiB(line));
 }

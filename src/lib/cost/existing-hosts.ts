@@ -3,12 +3,12 @@
 import {bisector, greatest, least, max, range, rollup, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
-import {type Evaluated, evaluateAsNumbers, type Value} from "../engine/value.js";
+import {evaluateAsNumbers, type ModelValue, type WithPlainNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import {type NamedAmounts, splitAmountsByHostType} from "../scenario/field-kinds.js";
+import {type NumberMap, splitNumberMapByHostType} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
-import {type OnPremStoragePlan, sumObjectStorageOnHostsTB} from "./cost.js";
+import {type PlanForOnPremStorage, sumObjectStorageOnHostsTB} from "./cost.js";
 import {
   canFitVmsOnHosts,
   convertVcpuToCores,
@@ -16,22 +16,27 @@ import {
   getCpuOvercommitRatios,
   type HostPool,
   type HostResources,
-  isControlPlaneOrEtcdRole,
+  isControlPlaneOrEtcdBomRole,
   sumVmResource,
   type VmGroup
 } from "./host-packing.js";
 import {createPricingContext, getCostParameter, type PricingContext} from "./pricing.js";
 import type {ProvisionedHardware} from "./purchase-summary.js";
-import {computeHostSpec, getServerParameter, type HostSpec, listServerModels} from "./servers.js";
+import {
+  computeHostCapacityAndPower,
+  getServerParameter,
+  type HostCapacityAndPower,
+  listServerModels
+} from "./servers.js";
 
 /**
  * A resource that hosts can run out of. "hosts" is the host count itself, as each etcd member needs a separate host.
  */
-export type HostResource = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";
+export type HostResourceName = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";
 
 /** How much of one host resource the VMs use, and how much is available to them with one host down. */
 export interface HostResourceUsage {
-  readonly of: HostResource;
+  readonly of: HostResourceName;
   readonly used: number;
   readonly capacity: number;
 }
@@ -70,7 +75,7 @@ export interface ExistingHostFit {
   readonly usd: number;
 }
 
-type HostedPlan = OnPremStoragePlan & {readonly bought?: ProvisionedHardware};
+type HostedPlan = PlanForOnPremStorage & {readonly bought?: ProvisionedHardware};
 
 /** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
 export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
@@ -112,7 +117,7 @@ export function checkExistingHostFitByRegion(
   const pricing = createPricingContext(scenario, catalog);
   if (!hasExistingHostInventory(scenario) || !pricing) return [];
 
-  const [largest = evaluateAsNumbers(() => buildExistingHostGroup({}, pricing)), ...smaller] = splitAmountsByHostType(
+  const [largest = evaluateAsNumbers(() => buildExistingHostGroup({}, pricing)), ...smaller] = splitNumberMapByHostType(
     scenario.ownHosts
   )
     .map((size) => evaluateAsNumbers(() => buildExistingHostGroup(size, pricing)))
@@ -124,7 +129,7 @@ export function checkExistingHostFitByRegion(
     if (!load.vms.length) return [];
 
     const {count, uses, ...verdict} = checkFit(load, added.get(region) ?? 0, [largest, ...smaller], scenario);
-    const capacity = (resource: HostResource) => uses.find(({of}) => of === resource)?.capacity;
+    const capacity = (resource: HostResourceName) => uses.find(({of}) => of === resource)?.capacity;
     const storageGB = capacity("storageGB") ?? null;
     const antiAffinityShortage = uses.find(({of, used, capacity}) => of === "hosts" && used > capacity);
     const shortage = !verdict.fitsWithOneLost && (antiAffinityShortage ?? greatest(uses, computeHostUtilization));
@@ -168,7 +173,7 @@ export function computeRegionVmLoad(region: string, plan: HostedPlan, pricing: P
   const vms = lines.map(
     (line): VmGroup => ({
       id: line.lineId,
-      group: isControlPlaneOrEtcdRole(line.role) ? line.lineId : null,
+      group: isControlPlaneOrEtcdBomRole(line.role) ? line.lineId : null,
       count: line.count.plan,
       cores: convertVcpuToCores(line, line.vcpu.plan, overcommit),
       memoryGiB: line.memoryGiB.plan,
@@ -197,15 +202,15 @@ interface HostGroupValues {
   /** Whether the scenario gives the size of the disks. */
   readonly hasDisk: boolean;
   /** The size of one host, including the cores and memory that the hypervisor and storage controller reserve. */
-  readonly installed: Readonly<Record<HostDimension, Value>>;
+  readonly installed: Readonly<Record<HostDimension, ModelValue>>;
   /** The capacity of one host that is available to VMs. */
-  readonly allocatable: HostSpec;
+  readonly allocatable: HostCapacityAndPower;
   /** The price of one additional host in USD. */
   readonly usd: number;
 }
 
 type HostDimension = "cores" | "memoryGiB" | "diskGB";
-type HostGroup = Evaluated<HostGroupValues>;
+type HostGroup = WithPlainNumbers<HostGroupValues>;
 /** Groups of existing hosts, with the largest host size first. Any hosts that are added have that size. */
 type HostGroups = readonly [HostGroup, ...HostGroup[]];
 
@@ -214,14 +219,14 @@ type HostGroups = readonly [HostGroup, ...HostGroup[]];
  * the price book. The price is that of the cheapest server model that is at least as large.
  */
 function buildExistingHostGroup(
-  {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: NamedAmounts,
+  {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: NumberMap,
   pricing: PricingContext
 ): HostGroupValues {
   const sizes = {"onprem/cores": cores, "onprem/memory-gib": memoryGiB, "onprem/disk-tb": diskTB};
   const given = Object.fromEntries(Object.entries(sizes).filter(([, size]) => size !== undefined));
   const prices = {...pricing.scenario.prices, ...given} as Scenario["prices"];
   const customPricing = {...pricing, scenario: {...pricing.scenario, prices}};
-  const allocatable = computeHostSpec(customPricing);
+  const allocatable = computeHostCapacityAndPower(customPricing);
   const installed = {
     cores: getCostParameter("onprem/cores", customPricing),
     memoryGiB: getCostParameter("onprem/memory-gib", customPricing),

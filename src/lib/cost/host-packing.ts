@@ -3,22 +3,22 @@
 import {max, sum} from "d3-array";
 import type {BomRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
-import {fixedRange, type Range, type RangeKey} from "../engine/estimates.js";
+import {createZeroWidthRange, type LowPlanHigh, type LowPlanHighKey} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {
   branchOn,
   branchOnFields,
-  type Evaluated,
+  citeScenarioField,
   figure,
-  fromScenario,
+  type ModelValue,
   toRepresentativeNumbers,
-  type Value
+  type WithPlainNumbers
 } from "../engine/value.js";
-import {type BomLineValues, getNodeOrInstanceCount} from "../model/bill.js";
+import {getNodeOrInstanceCount, type ModelBomLine} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {MessageParams} from "../text/message-template.js";
-import {getBomTierContainingRole, getGlobalTierSwitch, getRoleDefinition} from "../tiers/registry.js";
+import {getBomRoleDefinition, getBomTierContainingRole, getGlobalTierSwitch} from "../tiers/registry.js";
 import {getBootDiskGB} from "./instances.js";
 import {
   type BomLineSizing,
@@ -29,24 +29,24 @@ import {
   pickBomLineSizing,
   type UnpricedItem
 } from "./pricing.js";
-import type {HostSpec} from "./servers.js";
+import type {HostCapacityAndPower} from "./servers.js";
 
 const MAX_PARTS = 100;
 
 /** Returns whether a role runs a control plane or etcd, and so needs dedicated cores and host anti-affinity. */
-export function isControlPlaneOrEtcdRole(role: BomRole): boolean {
-  return getRoleDefinition(role).isControlPlane === true;
+export function isControlPlaneOrEtcdBomRole(role: BomRole): boolean {
+  return getBomRoleDefinition(role).isControlPlane === true;
 }
 
 /**
  * Returns whether a VM with this BOM role may be split into several smaller VMs. Splitting is allowed where the NKP
  * scaling guide gives one total size for a whole cluster.
  */
-export function canSplitRoleAcrossVms(role: BomRole): boolean {
-  return getRoleDefinition(role).isDivisible === true;
+export function canSplitBomRoleAcrossVms(role: BomRole): boolean {
+  return getBomRoleDefinition(role).isDivisible === true;
 }
 
-export function isObjectStorageLine({role}: Pick<BomLineValues, "role">): boolean {
+export function isObjectStorageBomLine({role}: Pick<ModelBomLine, "role">): boolean {
   return getBomTierContainingRole(role).storage === "object";
 }
 
@@ -61,9 +61,9 @@ export function isObjectStorageExternal(pricing: PricingContext): boolean {
 /** The number of vCPU that share one physical core. */
 export interface CpuOvercommitRatios {
   /** The ratio for etcd and control plane VMs. */
-  readonly critical: Value;
+  readonly critical: ModelValue;
   /** The vCPU per physical core for VMs that run neither etcd nor a control plane. */
-  readonly other: Value;
+  readonly other: ModelValue;
 }
 
 /** Looks up the CPU overcommit ratios in the price book and the scenario's overrides. */
@@ -81,30 +81,30 @@ export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRa
 export function convertVcpuToCores(
   {role, unsharedVcpu}: {readonly role: BomRole; readonly unsharedVcpu?: number | undefined},
   vcpu: number,
-  {critical, other}: Evaluated<HostPackingSettings>["overcommit"]
+  {critical, other}: WithPlainNumbers<HostPackingSettings>["overcommit"]
 ): number {
-  const dedicatedVcpu = isControlPlaneOrEtcdRole(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
+  const dedicatedVcpu = isControlPlaneOrEtcdBomRole(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
   return dedicatedVcpu / critical + (vcpu - dedicatedVcpu) / other;
 }
 
 /**
  * Builds the group of identical VMs for a BOM line's low, planned or high estimate. A VM that is too large for a host
- * is split into equal VMs if `canSplitRoleAcrossVms()` allows it.
+ * is split into equal VMs if `canSplitBomRoleAcrossVms()` allows it.
  */
 export function buildVmGroup(
   line: BomLineSizing,
-  bound: RangeKey,
-  {host, overcommit}: Evaluated<HostPackingSettings>
+  bound: LowPlanHighKey,
+  {host, overcommit}: WithPlainNumbers<HostPackingSettings>
 ): VmGroup {
   const {id, role} = line;
   const {vcpu, memoryGiB, storageGB, nodes, count, iops} = getBomLineSizeEstimate(line, bound);
-  const isObjects = isObjectStorageLine({role});
+  const isObjects = isObjectStorageBomLine({role});
   const cores = isObjects ? 0 : convertVcpuToCores(line, vcpu, overcommit);
   const isOnDrives = host.drivesGB > 0 && isObjects;
-  const parts = canSplitRoleAcrossVms(role) ? countVmSplits(cores, memoryGiB, host) : 1;
+  const parts = canSplitBomRoleAcrossVms(role) ? countVmSplits(cores, memoryGiB, host) : 1;
   return {
     id,
-    group: isControlPlaneOrEtcdRole(role) ? id : null,
+    group: isControlPlaneOrEtcdBomRole(role) ? id : null,
     count: Math.max(nodes, count) * parts,
     cores: cores / parts,
     memoryGiB: memoryGiB / parts,
@@ -123,15 +123,15 @@ function countVmSplits(cores: number, memoryGiB: number, host: HostResources): n
 /** The BOM lines that run on one region's hosts. */
 export interface RegionBomLines {
   readonly region: string;
-  readonly lines: BomLineValues[];
+  readonly lines: ModelBomLine[];
   /** The lines whose VMs are too large for a host, and so have no price. */
   readonly unpriced: UnpricedItem[];
 }
 
 /** Groups BOM lines by the region whose hosts run them, in the fleet's region order. */
 export function groupBomLinesByHostRegion(
-  bill: readonly BomLineValues[],
-  host: HostSpec,
+  bill: readonly ModelBomLine[],
+  host: HostCapacityAndPower,
   pricing: PricingContext
 ): RegionBomLines[] {
   const setting = getHostPackingSettings(host, pricing);
@@ -158,13 +158,13 @@ export function groupBomLinesByHostRegion(
 
 /** The host properties that determine which VMs fit: its capacity and the CPU overcommit ratios. */
 export interface HostPackingSettings {
-  readonly host: Omit<HostSpec, "watts">;
+  readonly host: Omit<HostCapacityAndPower, "watts">;
   readonly overcommit: CpuOvercommitRatios;
 }
 
 /** Combines a host's capacity with the CPU overcommit ratios. */
 export function getHostPackingSettings(
-  {cores, memoryGiB, diskGB, drivesGB, iops}: HostSpec,
+  {cores, memoryGiB, diskGB, drivesGB, iops}: HostCapacityAndPower,
   pricing: PricingContext
 ): HostPackingSettings {
   return {host: {cores, memoryGiB, diskGB, drivesGB, iops}, overcommit: getCpuOvercommitRatios(pricing)};
@@ -177,7 +177,7 @@ export function getHostPackingSettings(
 const findOversizedLineResource = memoizeByBomLineSize(
   (billLine, setting: HostPackingSettings): MessageParams | undefined => {
     const numbers = {line: pickBomLineSizing(billLine), setting};
-    const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: RangeKey) =>
+    const oversizeAt = ({line, setting}: WithPlainNumbers<typeof numbers>, bound: LowPlanHighKey) =>
       findOversizedVmResource(buildVmGroup(line, bound, setting), setting.host);
     if (branchOnFields(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
     const shown = toRepresentativeNumbers(numbers);
@@ -190,14 +190,14 @@ const findOversizedLineResource = memoizeByBomLineSize(
  * as Thanos.
  */
 export function listBomLinesHostedInRegion(
-  bill: readonly BomLineValues[],
+  bill: readonly ModelBomLine[],
   region: string,
   isFirst: boolean,
   pricing: PricingContext
-): BomLineValues[] {
+): ModelBomLine[] {
   const regionLines = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL_REGION));
-  const isExternal = regionLines.some(isObjectStorageLine) && isObjectStorageExternal(pricing);
-  return isExternal ? regionLines.filter((line) => !isObjectStorageLine(line)) : regionLines;
+  const isExternal = regionLines.some(isObjectStorageBomLine) && isObjectStorageExternal(pricing);
+  return isExternal ? regionLines.filter((line) => !isObjectStorageBomLine(line)) : regionLines;
 }
 
 /** The vCPU of an on-premises VM is a multiple of this number, because a core has two threads. */
@@ -211,16 +211,16 @@ const GIB_STEP = 4;
  * Rounds a BOM line's vCPU and memory up to realistic on-premises VM sizes, and adds a boot disk to stateless VMs.
  * Other VMs get no boot disk, because their data disks include space for the operating system.
  */
-export function roundUpToVmSizes(line: BomLineValues, pricing: PricingContext): BomLineValues {
-  return isObjectStorageLine(line) ? withObjectStorageDisk(line) : {...line, ...computeVmSizes(line, pricing)};
+export function roundUpToVmSizes(line: ModelBomLine, pricing: PricingContext): ModelBomLine {
+  return isObjectStorageBomLine(line) ? withObjectStorageDisk(line) : {...line, ...computeVmSizes(line, pricing)};
 }
 
 const computeVmSizes = memoizeByBomLineSize((line, {catalog}: PricingContext) => {
-  const total = (label: string, unit: string, each: Range<Value>) =>
+  const total = (label: string, unit: string, each: LowPlanHigh<ModelValue>) =>
     figure(label, unit, productFormula, getNodeOrInstanceCount(line), each);
   const vcpu = figure("vCPU per VM", "vCPU", vcpuPerVmFormula(1), line.vcpu);
   const memoryGiB = figure("RAM per VM", "GiB", memoryPerVmFormula(1), line.memoryGiB);
-  const system = needsDataDisk(line) ? undefined : fixedRange(getBootDiskGB(catalog));
+  const system = needsDataDisk(line) ? undefined : createZeroWidthRange(getBootDiskGB(catalog));
   return {
     vcpu,
     memoryGiB,
@@ -236,19 +236,19 @@ const computeVmSizes = memoizeByBomLineSize((line, {catalog}: PricingContext) =>
 /**
  * Returns an object storage BOM line with `storageGB` set to the host disk space it needs. Other lines are unchanged.
  */
-export function withObjectStorageDisk(line: BomLineValues): BomLineValues {
+export function withObjectStorageDisk(line: ModelBomLine): ModelBomLine {
   const {objectTB, total} = line;
   const tier = getBomTierContainingRole(line.role);
   if (!objectTB || tier.storage !== "object") return line;
 
   const disk = figure("Disk for object storage", "GB");
   const storageGB = disk`{TB}${objectTB} × 1000`;
-  const instances = fromScenario(getGlobalTierSwitch(tier).setting, "Object stores", "", 1);
+  const instances = citeScenarioField(getGlobalTierSwitch(tier).setting, "Object stores", "", 1);
   return {...line, instances, storageGB, total: {...total, storageGB}};
 }
 
 /** Returns whether a BOM line needs a data disk. */
-export function needsDataDisk({storageGB}: Pick<BomLineValues, "storageGB">): boolean {
+export function needsDataDisk({storageGB}: Pick<ModelBomLine, "storageGB">): boolean {
   return branchOn((gb) => gb > 0, storageGB.high);
 }
 

@@ -4,29 +4,29 @@
 import {getPriceTablePath} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import {buildRange, type Range, type RangeKey} from "../engine/estimates.js";
+import {buildLowPlanHigh, type LowPlanHigh, type LowPlanHighKey} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
-import {figure, fromTable, type Value} from "../engine/value.js";
-import {type BomLineValues, getNodeOrInstanceCount} from "../model/bill.js";
+import {citeTableCell, figure, type ModelValue} from "../engine/value.js";
+import {getNodeOrInstanceCount, type ModelBomLine} from "../model/bill.js";
 import {
+  type CloudRegionOfferings,
   computeMinVolumeGiBForIops,
   computeQuantityInPriceTier,
   type DiskChoice,
   getBootDiskGB,
   type InstanceCandidate,
-  type InstanceOffer,
   type InstanceRequirements,
-  type PricedVolume,
-  type RegionOfferings
+  type PricedInstanceType,
+  type PricedVolume
 } from "./instances.js";
 import {
-  type CostKind,
+  type CostCategory,
   type CostLineValues,
   createBomLineCostAttribution,
   createCostLine,
-  getEffectivePriceValue,
+  getTraceableEffectivePrice,
   type PricingContext
 } from "./pricing.js";
 
@@ -37,9 +37,9 @@ export interface BillableInstanceItem {
    * line's ID.
    */
   readonly part: string;
-  readonly kind: CostKind;
+  readonly kind: CostCategory;
   readonly row: PriceRow;
-  readonly offer?: InstanceOffer;
+  readonly offer?: PricedInstanceType;
   /** The quantity per node. */
   readonly each: number;
   /** The formula for the total quantity. Its first operand is the node count. */
@@ -64,7 +64,7 @@ const perMachineFormula = (parts: number, ...quantity: string[]) =>
   formula(["{instances}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
 
 /** Returns formula text that divides a named operand by `parts`, such as "{IOPS} / 2", or "{IOPS}" for one part. */
-export const formatDividedOperand = (name: string, parts: number): string =>
+export const formatDivisionExpression = (name: string, parts: number): string =>
   parts === 1 ? `{${name}}` : `{${name}} / ${parts}`;
 
 /** Returns the formula text that converts GB to whole GiB and applies a minimum volume size. */
@@ -74,7 +74,7 @@ export const formatVolumeSizeExpression = (minGiB: number, gb: string): string =
 function findPurchases(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
-  market: RegionOfferings
+  market: CloudRegionOfferings
 ): BillableInstanceItem[] {
   const offer = market.offers.find(({shape}) => shape.instance === candidate.instance);
   if (!offer) return [];
@@ -112,7 +112,7 @@ function listDataDiskPurchases(
     return buildTierPurchases("disk", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
   const size = formatVolumeSizeExpression(
     computeMinVolumeGiBForIops((need.iops ?? 0) / parts, volume) ?? 0,
-    formatDividedOperand("storage in GB", parts)
+    formatDivisionExpression("storage in GB", parts)
   );
   const capacity = buildTierPurchases("capacity", volume.capacity, (row) => ({
     each: parts * computeQuantityInPriceTier(disk.sizeGiB, row),
@@ -123,7 +123,7 @@ function listDataDiskPurchases(
 
   const iops = buildTierPurchases("iops", volume.iops, (row) => ({
     each: parts * computeQuantityInPriceTier((need.iops ?? 0) / parts, row),
-    rule: perMachineFormula(parts, formatTierOperand(formatDividedOperand("IOPS per instance", parts), row)),
+    rule: perMachineFormula(parts, formatTierOperand(formatDivisionExpression("IOPS per instance", parts), row)),
     terms: ["iops"]
   }));
   return [...capacity, ...iops];
@@ -148,7 +148,7 @@ function buildTierPurchases(
 }
 
 /** Returns the low, planned or high estimate of a BOM line's node count, or its replica count if it is a workload. */
-export function getBomLineNodeCount(line: BomLineValues, bound: RangeKey): Value {
+export function getBomLineNodeCount(line: ModelBomLine, bound: LowPlanHighKey): ModelValue {
   return getNodeOrInstanceCount(line)[bound];
 }
 
@@ -159,16 +159,16 @@ export function getBomLineNodeCount(line: BomLineValues, bound: RangeKey): Value
  * such as an extra volume or price tier, has a quantity of 0 in the other estimates.
  */
 export function priceBillableInstanceItems(
-  line: BomLineValues,
-  bought: Range<readonly BillableInstanceItem[]>,
+  line: ModelBomLine,
+  bought: LowPlanHigh<readonly BillableInstanceItem[]>,
   pricing: PricingContext
 ): CostLineValues[] {
   const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part: itemName}) => itemName));
   return Array.from(parts, (itemName) => {
-    const at = (bound: RangeKey) => bought[bound].find((purchase) => purchase.part === itemName);
+    const at = (bound: LowPlanHighKey) => bought[bound].find((purchase) => purchase.part === itemName);
     const template = (at("plan") ?? at("high") ?? at("low")) as BillableInstanceItem;
     const fallback = at("plan") ?? withZeroQuantity(template);
-    const purchases = buildRange((bound) => at(bound) ?? fallback);
+    const purchases = buildLowPlanHigh((bound) => at(bound) ?? fallback);
     return pricePurchase(line, purchases, pricing);
   });
 }
@@ -180,8 +180,8 @@ function withZeroQuantity(purchase: BillableInstanceItem): BillableInstanceItem 
 }
 
 function pricePurchase(
-  line: BomLineValues,
-  bought: Range<BillableInstanceItem>,
+  line: ModelBomLine,
+  bought: LowPlanHigh<BillableInstanceItem>,
   pricing: PricingContext
 ): CostLineValues {
   const {part: itemName, kind, row} = bought.plan;
@@ -192,10 +192,10 @@ function pricePurchase(
     unit: row.unit.replace("USD/", "")
   };
   const price = computeUnitPrice(bought.plan, pricing);
-  const unitPrice = buildRange((bound) =>
+  const unitPrice = buildLowPlanHigh((bound) =>
     bought[bound].row === row ? price : computeUnitPrice(bought[bound], pricing)
   );
-  const quantity = buildRange((bound) => {
+  const quantity = buildLowPlanHigh((bound) => {
     const {row, rule, terms} = bought[bound];
     const operands = {systemGB: getBootDiskGB(pricing.catalog), iops: line.iops, storageGB: line.storageGB[bound]};
     return figure(
@@ -209,12 +209,12 @@ function pricePurchase(
   return createCostLine(identity, unitPrice, quantity, row, pricing, computeUpfront(bought, unitPrice, quantity));
 }
 
-function computeUnitPrice({row, offer}: BillableInstanceItem, pricing: PricingContext): Value {
-  const price = getEffectivePriceValue(row, pricing);
+function computeUnitPrice({row, offer}: BillableInstanceItem, pricing: PricingContext): ModelValue {
+  const price = getTraceableEffectivePrice(row, pricing);
   if (!offer?.discounted) return price;
   const {book} = pricing;
   const label = `Price of ${row.item} in ${row.region} with sustained use discount`;
-  const discount = fromTable(getPriceTablePath(book.id, "shapes"), offer.shape, "sustainedUse");
+  const discount = citeTableCell(getPriceTablePath(book.id, "shapes"), offer.shape, "sustainedUse");
   return figure(label, row.unit)`{price}${price} × (1 − {discount}${discount})`;
 }
 
@@ -223,12 +223,12 @@ function computeUnitPrice({row, offer}: BillableInstanceItem, pricing: PricingCo
  * monthly. A low or high estimate whose instance is paid monthly uses the planned prepayment.
  */
 function computeUpfront(
-  bought: Range<BillableInstanceItem>,
-  unitPrice: Range<Value>,
-  quantity: Range<Value>
-): Range<Value> | null {
+  bought: LowPlanHigh<BillableInstanceItem>,
+  unitPrice: LowPlanHigh<ModelValue>,
+  quantity: LowPlanHigh<ModelValue>
+): LowPlanHigh<ModelValue> | null {
   if (!bought.plan.row.allUpfront) return null;
-  return buildRange((end) => {
+  return buildLowPlanHigh((end) => {
     const bound = bought[end].row.allUpfront ? end : "plan";
     const months = bought[bound].row.term === "3yr" ? 3 * MONTHS_PER_YEAR : MONTHS_PER_YEAR;
     const rule = formula(`{hourly price} × {hours per month} × ${months} months, to the cent`);

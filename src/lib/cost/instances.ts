@@ -6,10 +6,10 @@ import type {InstanceTypeRow, PriceRow, VolumeTypeRow} from "../catalog/price-sc
 import type {Catalog} from "../catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../catalog/vocabulary.js";
 import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
-import type {rangeKeys} from "../engine/estimates.js";
+import type {lowPlanHighKeys} from "../engine/estimates.js";
 import {gbToGib} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
-import type {Value} from "../engine/value.js";
+import type {ModelValue} from "../engine/value.js";
 import {getModelParameterValue} from "../model/catalog-lookup.js";
 import type {Scenario} from "../scenario/fields.js";
 import {formatList, formatNumber} from "../text/format.js";
@@ -79,7 +79,7 @@ export interface BomLineInstanceSelection {
   readonly lineId: string;
   readonly region: string;
   readonly priceRegion: string;
-  readonly chosen: Readonly<Record<(typeof rangeKeys)[number], InstanceCandidate>>;
+  readonly chosen: Readonly<Record<(typeof lowPlanHighKeys)[number], InstanceCandidate>>;
   /** The next cheapest instance types that also meet the requirements. */
   readonly runnersUp: readonly InstanceCandidate[];
   /** Up to five instance types that do not meet the requirements, starting with the one that comes closest. */
@@ -122,7 +122,7 @@ function getRequirementsKey({
  * Finds the cheapest instance on offer for a node. If none is large enough and the node is `divisible`, the node is
  * split across the fewest equal instances that fit.
  */
-function searchOfferings(need: InstanceRequirements, market: RegionOfferings): InstanceSearchResult {
+function searchOfferings(need: InstanceRequirements, market: CloudRegionOfferings): InstanceSearchResult {
   for (let parts = 1; parts <= (need.divisible ? MAX_PARTS : 1); parts++) {
     const perInstance = divideRequirements(need, parts);
     const [chosen, ...runnersUp] = findCandidates(perInstance, market, parts);
@@ -140,7 +140,7 @@ function divideRequirements(need: InstanceRequirements, parts: number): Instance
 /** Returns the few cheapest combinations of instance type and disks that meet the requirements, cheapest first. */
 function findCandidates(
   need: InstanceRequirements,
-  market: RegionOfferings,
+  market: CloudRegionOfferings,
   parts: number,
   similarTo?: InstanceCandidate
 ): InstanceCandidate[] {
@@ -155,7 +155,7 @@ function findCandidates(
     local: (similarTo?.disk.volume ?? "local") === "local"
   };
 
-  const best: {offer: InstanceOffer; disks: Disks; usd: number}[] = [];
+  const best: {offer: PricedInstanceType; disks: Disks; usd: number}[] = [];
   for (const offer of market.offers) {
     const lastRanked = best[RUNNERS_UP];
     if (lastRanked && offer.usdPerMonth > lastRanked.usd) break;
@@ -179,12 +179,12 @@ function isLargeEnough({vcpu, memoryGiB, critical}: InstanceRequirements, shape:
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && !(critical && shape.sharedCores);
 }
 
-function isSimilar({shape, row}: InstanceOffer, {vcpu, memoryGiB, allUpfront}: InstanceCandidate): boolean {
+function isSimilar({shape, row}: PricedInstanceType, {vcpu, memoryGiB, allUpfront}: InstanceCandidate): boolean {
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && row.allUpfront === allUpfront;
 }
 
 /** Returns a key for grouping similar volume types: "fixed" if sold in fixed sizes, or else the type's name. */
-function getVolumeFamily(name: string, {volumes}: RegionOfferings): string {
+function getVolumeFamily(name: string, {volumes}: CloudRegionOfferings): string {
   return volumes.some((priced) => priced.name === name && priced.disk.length) ? "fixed" : name;
 }
 
@@ -195,7 +195,7 @@ function getVolumeFamily(name: string, {volumes}: RegionOfferings): string {
 export function findSimilarLargerInstance(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
-  market: RegionOfferings
+  market: CloudRegionOfferings
 ): InstanceCandidate | undefined {
   const {parts} = candidate;
   return findCandidates(divideRequirements(need, parts), market, parts, candidate)[0];
@@ -204,10 +204,10 @@ export function findSimilarLargerInstance(
 /**
  * Shrinks an instance candidate's data disk to fit smaller requirements, without changing its instance or volume type.
  */
-export function resizeCandidateDisk(
+export function shrinkInstanceDataDisk(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
-  {volumes}: RegionOfferings
+  {volumes}: CloudRegionOfferings
 ): InstanceCandidate {
   const {disk, parts, usdPerMonth} = candidate;
   const volume = volumes.find(({name}) => name === disk.volume);
@@ -217,7 +217,7 @@ export function resizeCandidateDisk(
 }
 
 /** An instance type with its price for the scenario's commitment term. */
-export interface InstanceOffer {
+export interface PricedInstanceType {
   readonly shape: InstanceTypeRow;
   readonly row: PriceRow;
   /** Whether the price is for a shorter commitment term than requested, because the requested term has no price. */
@@ -228,12 +228,12 @@ export interface InstanceOffer {
 }
 
 /** The instance types and volume types on sale in one cloud region, with the scenario's commitment and discount. */
-export interface RegionOfferings {
+export interface CloudRegionOfferings {
   readonly book: PriceBook;
   readonly region: string;
   readonly scenario: Scenario;
   /** The instance types on sale, with the cheapest first. */
-  readonly offers: readonly InstanceOffer[];
+  readonly offers: readonly PricedInstanceType[];
   readonly volumes: readonly PricedVolume[];
   /** The volume types that have no price in the region. */
   readonly unpricedVolumes: readonly VolumeTypeRow[];
@@ -243,7 +243,7 @@ export interface RegionOfferings {
  * Returns the instance types and volume types on sale in a cloud region, with their prices. The result is cached,
  * because the site replans on every input change.
  */
-export const getRegionOfferings = memoize(
+export const getCloudRegionOfferings = memoize(
   buildRegionOfferings,
   (book, region, {commitment, architecture, discountPercent, prices}) => [
     book,
@@ -252,7 +252,7 @@ export const getRegionOfferings = memoize(
   64
 );
 
-function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenario): RegionOfferings {
+function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenario): CloudRegionOfferings {
   const volumes = listPricedVolumes(book, region, scenario);
   return {
     book,
@@ -266,7 +266,12 @@ function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenari
   };
 }
 
-function buildOffers(shape: InstanceTypeRow, book: PriceBook, region: string, scenario: Scenario): InstanceOffer[] {
+function buildOffers(
+  shape: InstanceTypeRow,
+  book: PriceBook,
+  region: string,
+  scenario: Scenario
+): PricedInstanceType[] {
   if (scenario.architecture !== "any" && shape.architecture !== scenario.architecture) return [];
   const price = findInstancePrice(book, region, shape.instance, scenario.commitment);
   if (!price) return [];
@@ -447,7 +452,7 @@ export function computeVolumeMonthlyCost(
 }
 
 /** Returns the GB that every VM needs for its operating system, container images and logs. */
-export function getBootDiskGB(catalog: Catalog): Value {
+export function getBootDiskGB(catalog: Catalog): ModelValue {
   return getModelParameterValue(catalog, "node-system-storage");
 }
 
@@ -462,7 +467,11 @@ const MAX_REJECTIONS = 5;
  * Lists the rejected instance types that came closest to the requirements, each with a reason. It includes types that
  * would have been cheaper than the chosen one if their local disks had qualified.
  */
-function listRejections(need: InstanceRequirements, market: RegionOfferings, chosen?: InstanceCandidate): Rejection[] {
+function listRejections(
+  need: InstanceRequirements,
+  market: CloudRegionOfferings,
+  chosen?: InstanceCandidate
+): Rejection[] {
   const suitableVolumes = market.volumes.filter((priced) => sizeDisk(need, priced)).map(({name}) => name);
   const misses = market.offers.map((offer) => ({
     offer,
@@ -481,7 +490,7 @@ function listRejections(need: InstanceRequirements, market: RegionOfferings, cho
  */
 function scoreInstanceShortfall(
   need: InstanceRequirements,
-  {shape, usdPerMonth}: InstanceOffer,
+  {shape, usdPerMonth}: PricedInstanceType,
   suitableVolumes: readonly string[],
   chosen?: InstanceCandidate
 ): number {
@@ -499,7 +508,7 @@ function describeRejection(
   need: InstanceRequirements,
   shape: InstanceTypeRow,
   suitableVolumes: readonly string[],
-  market: RegionOfferings
+  market: CloudRegionOfferings
 ): string {
   const {vcpu, memoryGiB, critical} = need;
   if (shape.memoryGiB < memoryGiB) return `${shape.memoryGiB} GiB < ${formatNumber(memoryGiB)} GiB`;
@@ -524,7 +533,7 @@ function describeLocalDiskRejection(
 
 function describeMissingVolume(
   {storageGB, iops, latencyMs}: InstanceRequirements,
-  {unpricedVolumes, volumes}: RegionOfferings
+  {unpricedVolumes, volumes}: CloudRegionOfferings
 ): string {
   const [unpriced] = unpricedVolumes;
   if (!volumes.length) return `no priced volume type${unpriced ? ` (such as ${unpriced.label})` : ""}`;
@@ -542,7 +551,7 @@ export interface NoMatchingInstanceReason {
   readonly params: MessageParams;
 }
 
-function diagnoseNoFit(need: InstanceRequirements, market: RegionOfferings): NoMatchingInstanceReason {
+function diagnoseNoFit(need: InstanceRequirements, market: CloudRegionOfferings): NoMatchingInstanceReason {
   const {offers, scenario, region: place} = market;
   const {vcpu, memoryGiB, critical} = need;
   const architecture = scenario.architecture !== "any" && scenario.architecture;

@@ -7,21 +7,21 @@ import type {VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {BomRole} from "../catalog/vocabulary.js";
 import {sumOfProductsFormula, sumValues} from "../engine/common-formulas.js";
-import {buildRange, fixedRange, type Range, type RangeKey} from "../engine/estimates.js";
-import {type Formula, formula, variadicFormula} from "../engine/formula.js";
+import {buildLowPlanHigh, createZeroWidthRange, type LowPlanHigh, type LowPlanHighKey} from "../engine/estimates.js";
+import {defineVariadicFormula, type Formula, formula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {
   branchOnFields,
+  citeScenarioField,
+  citeTableCell,
   defineLazyProperties,
-  type Evaluated,
   figure,
-  fromScenario,
-  fromTable,
+  type ModelValue,
+  tagWithExplanationLocation,
   toRepresentativeNumber,
-  type Value,
-  withLocation
+  type WithPlainNumbers
 } from "../engine/value.js";
-import type {BomLineValues} from "../model/bill.js";
+import type {ModelBomLine} from "../model/bill.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {formatList, formatNumber} from "../text/format.js";
@@ -29,25 +29,25 @@ import {
   buildVmGroup,
   getHostPackingSettings,
   type HostPackingSettings,
-  isObjectStorageLine,
+  isObjectStorageBomLine,
   memoryPerVmFormula,
   needsDataDisk,
   roundUpToVmSizes,
   vcpuPerVmFormula
 } from "./host-packing.js";
-import {computeLineAllocationWeights, groupPricedBomLinesByRegion, type RegionServerPurchase} from "./hosts.js";
-import {formatDividedOperand, formatVolumeSizeExpression, getBomLineNodeCount} from "./instance-purchases.js";
+import {computeBomLineCostWeights, groupPricedBomLinesByRegion, type RegionServerPurchase} from "./hosts.js";
+import {formatDivisionExpression, formatVolumeSizeExpression, getBomLineNodeCount} from "./instance-purchases.js";
 import {type BomLineInstanceSelection, computeMinVolumeGiBForIops, getBootDiskGB} from "./instances.js";
 import {
   type BomLineSizing,
-  type CostablePlan,
   getBomLineSizeEstimate,
   memoizeByBomLineSize,
+  type PlanForPricing,
   type PricingContext,
   type PricingResult,
   pickBomLineSizing
 } from "./pricing.js";
-import {computeHostSpec, getServerParameter} from "./servers.js";
+import {computeHostCapacityAndPower, getServerParameter} from "./servers.js";
 
 /** Cost lines together with the cloud instances or on-premises servers that they pay for. */
 export type PricedInfrastructure = PricingResult & {
@@ -59,7 +59,7 @@ export type PricedInfrastructure = PricingResult & {
  * Lists the cloud instances or VMs that a priced plan provisions. `orders` and `totals` are computed on first access.
  */
 export function summarizeProvisionedHardware(
-  plan: CostablePlan,
+  plan: PlanForPricing,
   cost: PricedInfrastructure,
   pricing: PricingContext
 ): ProvisionedHardwareValues {
@@ -71,7 +71,7 @@ export function summarizeProvisionedHardware(
 }
 
 function listCloudInstances(
-  {bill}: CostablePlan,
+  {bill}: PlanForPricing,
   {fits}: PricedInfrastructure,
   pricing: PricingContext
 ): ProvisionedLineValues[] {
@@ -81,7 +81,7 @@ function listCloudInstances(
   });
 }
 
-function getLineIdentity({id: lineId, role, region, managementCluster}: BomLineValues) {
+function getLineIdentity({id: lineId, role, region, managementCluster}: ModelBomLine) {
   return {lineId, role, region, managementCluster};
 }
 
@@ -89,7 +89,7 @@ function listServerOrders({lines, hosts}: PricedInfrastructure, pricing: Pricing
   const server = hosts[0]?.server ?? "";
   const servers = lines.filter(({kind}) => kind === "server");
   if (!servers.length) return [];
-  const counts = servers.map(({id, quantity}) => withLocation(id, quantity));
+  const counts = servers.map(({id, quantity}) => tagWithExplanationLocation(id, quantity));
   const count = sumValues("Hosts", "hosts", counts);
   const cores = getServerParameter("cores", server, pricing);
   const memoryGiB = getServerParameter("memory-gib", server, pricing);
@@ -115,19 +115,21 @@ function listInstanceOrders(lines: readonly ProvisionedLineValues[]): HardwareOr
   return orders.sort((a, b) => size(b) - size(a) || (a.id < b.id ? -1 : 1));
 }
 
-const storageOfDisks = variadicFormula((...terms) => `${GB_PER_GIB} × (${sumOfProductsFormula.format(...terms)})`);
+const storageOfDisks = defineVariadicFormula(
+  (...terms) => `${GB_PER_GIB} × (${sumOfProductsFormula.format(...terms)})`
+);
 
 /** Totals the VM count, vCPU, memory and disk space that are provisioned for the given BOM lines. */
 export function sumProvisionedHardware(lines: readonly ProvisionedLineValues[]): ProvisionedHardwareValues["totals"] {
   if (!lines.length) return createEmptyTotals();
 
   const products = (label: string, unit: string, size: "vcpu" | "memoryGiB") => {
-    const terms = lines.flatMap((line) => [withLocation(line.lineId, line.count), line[size]]);
+    const terms = lines.flatMap((line) => [tagWithExplanationLocation(line.lineId, line.count), line[size]]);
     return figure(label, unit, sumOfProductsFormula, ...terms);
   };
   const disks = lines.flatMap(({lineId, count, disk, systemDisk}) => [
-    ...(disk ? [withLocation(lineId, count), disk.sizeGiB] : []),
-    ...(systemDisk ? [withLocation(lineId, count), systemDisk.sizeGiB] : [])
+    ...(disk ? [tagWithExplanationLocation(lineId, count), disk.sizeGiB] : []),
+    ...(systemDisk ? [tagWithExplanationLocation(lineId, count), systemDisk.sizeGiB] : [])
   ]);
 
   return {
@@ -139,12 +141,12 @@ export function sumProvisionedHardware(lines: readonly ProvisionedLineValues[]):
 }
 
 function createEmptyTotals(): ProvisionedHardwareValues["totals"] {
-  const none = (unit: string) => fixedRange(fromScenario("priceBook", "No priced items", unit, 0));
+  const none = (unit: string) => createZeroWidthRange(citeScenarioField("priceBook", "No priced items", unit, 0));
   return {instances: none("machines"), vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB")};
 }
 
-function sumOfCounts(label: string, unit: string, lines: readonly ProvisionedLineValues[]): Range<Value> {
-  const counts = lines.map(({lineId, count}) => withLocation(lineId, count));
+function sumOfCounts(label: string, unit: string, lines: readonly ProvisionedLineValues[]): LowPlanHigh<ModelValue> {
+  const counts = lines.map(({lineId, count}) => tagWithExplanationLocation(lineId, count));
   return sumValues(label, unit, counts);
 }
 
@@ -152,18 +154,18 @@ function machineCountFormula(parts: number) {
   return formula(parts === 1 ? "{units}" : `{units} × ${parts}`);
 }
 
-function describeInstances(line: BomLineValues, fit: BomLineInstanceSelection, pricing: PricingContext) {
+function describeInstances(line: ModelBomLine, fit: BomLineInstanceSelection, pricing: PricingContext) {
   const {book} = pricing;
   const {chosen} = fit;
   const {system} = chosen.plan;
   const size = (column: "vcpu" | "memoryGiB") =>
-    buildRange((bound) =>
-      fromTable(getPriceTablePath(book.id, "shapes"), getShape(book, chosen[bound].instance), column)
+    buildLowPlanHigh((bound) =>
+      citeTableCell(getPriceTablePath(book.id, "shapes"), getShape(book, chosen[bound].instance), column)
     );
   return {
     item: chosen.plan.instance,
     itemAtHigh: chosen.high.instance,
-    count: buildRange((bound) =>
+    count: buildLowPlanHigh((bound) =>
       figure("Instances", "instances", machineCountFormula(chosen[bound].parts), getBomLineNodeCount(line, bound))
     ),
     vcpu: size("vcpu"),
@@ -180,10 +182,10 @@ function describeBootDisk(item: string, minGiB: number, {catalog}: PricingContex
 const findVolume = (item: string, book: PriceBook) => book.volumes.find(({id}) => id === `${book.id}/${item}`);
 
 const diskSizeFormula = (parts: number, minGiB: number) =>
-  formula(formatVolumeSizeExpression(minGiB, formatDividedOperand("storage in GB", parts)));
+  formula(formatVolumeSizeExpression(minGiB, formatDivisionExpression("storage in GB", parts)));
 
 function describeDataDisk(
-  line: BomLineValues,
+  line: ModelBomLine,
   {chosen, warnings}: BomLineInstanceSelection,
   pricing: PricingContext
 ): ProvisionedDisk | null {
@@ -192,7 +194,7 @@ function describeDataDisk(
   const volume = findVolume(item, pricing.book);
   const requiredIops = line.iops === null ? 0 : toRepresentativeNumber(line.iops);
 
-  const sizeGiB = buildRange((bound) => {
+  const sizeGiB = buildLowPlanHigh((bound) => {
     const {parts, disk} = chosen[bound];
     const isFixedSize = volume?.minGiB === volume?.maxGiB;
     const minSizeGiB = volume
@@ -209,13 +211,13 @@ function describeDataDisk(
 }
 
 function computeVolumeIops(
-  {iops}: BomLineValues,
+  {iops}: ModelBomLine,
   volume: VolumeTypeRow,
-  sizeGiB: Value,
+  sizeGiB: ModelValue,
   pricing: PricingContext
-): Value {
+): ModelValue {
   const cell = (column: "includedIops" | "iopsPerGiB" | "maxIops") =>
-    fromTable(getPriceTablePath(pricing.book.id, "volumes"), volume, column);
+    citeTableCell(getPriceTablePath(pricing.book.id, "volumes"), volume, column);
   const iopsFigure = figure("Disk IOPS", "IOPS");
   if (volume.iopsBy === "size")
     return iopsFigure`
@@ -225,20 +227,20 @@ function computeVolumeIops(
   return iopsFigure`max(${cell("includedIops")}, ${iops})`;
 }
 
-function getLocalIops(instance: string, {book}: PricingContext): Value | null {
+function getLocalIops(instance: string, {book}: PricingContext): ModelValue | null {
   const shape = getShape(book, instance);
-  return shape.localIops === null ? null : fromTable(getPriceTablePath(book.id, "shapes"), shape, "localIops");
+  return shape.localIops === null ? null : citeTableCell(getPriceTablePath(book.id, "shapes"), shape, "localIops");
 }
 
 const getShape = ({id, shapes}: PriceBook, instance: string) =>
   getRowById(shapes, `${id}/${instance}`, getPriceTablePath(id, "shapes"));
 
 function listOnPremVms(
-  plan: CostablePlan,
+  plan: PlanForPricing,
   cost: PricedInfrastructure,
   pricing: PricingContext
 ): ProvisionedLineValues[] {
-  const setting = getHostPackingSettings(computeHostSpec(pricing, cost.hosts[0]?.server), pricing);
+  const setting = getHostPackingSettings(computeHostCapacityAndPower(pricing, cost.hosts[0]?.server), pricing);
   const shares = new Map(
     cost.lines.flatMap(({kind, lineId, quantity}) => (kind === "hosts" ? [[lineId, quantity]] : []))
   );
@@ -247,7 +249,7 @@ function listOnPremVms(
       pricing.scenario.hosts === "existing" ? shares : allocateServerShares(region, lines, cost, pricing);
     return lines.flatMap((line) => {
       const hosts = hostShares.get(line.id);
-      return hosts && !isObjectStorageLine(line)
+      return hosts && !isObjectStorageBomLine(line)
         ? Object.assign(getLineIdentity(line), describeVms(line, setting, pricing), {hosts})
         : [];
     });
@@ -257,27 +259,31 @@ function listOnPremVms(
 /** Divides a region's new servers among its BOM lines. Returns a fractional number of servers for each BOM line ID. */
 function allocateServerShares(
   region: string,
-  lines: readonly BomLineValues[],
+  lines: readonly ModelBomLine[],
   cost: PricedInfrastructure,
   pricing: PricingContext
 ) {
   const hosts = cost.lines.find((line) => line.kind === "server" && line.region === region)?.quantity;
-  if (!hosts || !lines.length) return new Map<string, Range<Value>>();
-  const weights = computeLineAllocationWeights(lines, pricing);
+  if (!hosts || !lines.length) return new Map<string, LowPlanHigh<ModelValue>>();
+  const weights = computeBomLineCostWeights(lines, pricing);
   const totalWeight = sumValues("Total allocation weight", "", weights);
-  const computeShare = (weight: Value) =>
+  const computeShare = (weight: ModelValue) =>
     figure("Allocated share of servers", "hosts")`{hosts}${hosts} × {weight}${weight} / {total weight}${totalWeight}`;
-  return new Map(lines.map(({id}, index) => [id, computeShare(weights[index] as Value)]));
+  return new Map(lines.map(({id}, index) => [id, computeShare(weights[index] as ModelValue)]));
 }
 
 const describeVms = memoizeByBomLineSize((line, setting: HostPackingSettings, pricing: PricingContext) => {
   const rounded = roundUpToVmSizes(line, pricing);
   const numbers = {line: pickBomLineSizing(rounded), setting};
-  const parts = buildRange((bound) =>
+  const parts = buildLowPlanHigh((bound) =>
     branchOnFields(numbers, ({line, setting}) => countVmsPerNode(line, setting, bound))
   );
-  const perVm = (label: string, unit: string, buildFormula: (parts: number) => Formula, size: Range<Value>) =>
-    buildRange((bound) => figure(label, unit, buildFormula(parts[bound]), size[bound]));
+  const perVm = (
+    label: string,
+    unit: string,
+    buildFormula: (parts: number) => Formula,
+    size: LowPlanHigh<ModelValue>
+  ) => buildLowPlanHigh((bound) => figure(label, unit, buildFormula(parts[bound]), size[bound]));
   const disk = (): ProvisionedDisk => ({
     item: "hosts",
     sizeGiB: perVm("Disk size", "GiB", (parts) => diskSizeFormula(parts, 0), line.storageGB),
@@ -288,7 +294,7 @@ const describeVms = memoizeByBomLineSize((line, setting: HostPackingSettings, pr
   return {
     item: "virtual machine",
     itemAtHigh: "virtual machine",
-    count: buildRange((bound) =>
+    count: buildLowPlanHigh((bound) =>
       figure("VMs", "machines", machineCountFormula(parts[bound]), getBomLineNodeCount(line, bound))
     ),
     vcpu: perVm("vCPU per VM", "vCPU", vcpuPerVmFormula, line.vcpu),
@@ -299,7 +305,11 @@ const describeVms = memoizeByBomLineSize((line, setting: HostPackingSettings, pr
   };
 });
 
-function countVmsPerNode(line: BomLineSizing, setting: Evaluated<HostPackingSettings>, bound: RangeKey): number {
+function countVmsPerNode(
+  line: BomLineSizing,
+  setting: WithPlainNumbers<HostPackingSettings>,
+  bound: LowPlanHighKey
+): number {
   const {nodes, count} = getBomLineSizeEstimate(line, bound);
   const units = Math.max(nodes, count);
   return units > 0 ? buildVmGroup(line, bound, setting).count / units : 1;
@@ -314,15 +324,15 @@ type TargetsMet = "met" | "missed" | "unknown";
 export interface ProvisionedDisk {
   /** A volume type such as `gp3`, `local` for the instance's NVMe, or `hosts` for the disks of on-premises hosts. */
   readonly item: string;
-  readonly sizeGiB: Range<Value>;
+  readonly sizeGiB: LowPlanHigh<ModelValue>;
   /** The disk's write IOPS, or `null` if they are unknown. */
-  readonly iops: Value | null;
+  readonly iops: ModelValue | null;
   readonly targets: TargetsMet;
 }
 
 interface SystemDisk {
   readonly item: string;
-  readonly sizeGiB: Value;
+  readonly sizeGiB: ModelValue;
 }
 
 interface ProvisionedLineValues {
@@ -334,23 +344,23 @@ interface ProvisionedLineValues {
   readonly item: string;
   /** The instance type for the high estimate. It differs from `item` if the planned type would be too small. */
   readonly itemAtHigh: string;
-  readonly count: Range<Value>;
-  readonly vcpu: Range<Value>;
+  readonly count: LowPlanHigh<ModelValue>;
+  readonly vcpu: LowPlanHigh<ModelValue>;
   /** The vCPU per VM that need dedicated cores, if the VM's other vCPU are overcommitted. */
-  readonly unsharedVcpu?: Value;
-  readonly memoryGiB: Range<Value>;
+  readonly unsharedVcpu?: ModelValue;
+  readonly memoryGiB: LowPlanHigh<ModelValue>;
   readonly disk: ProvisionedDisk | null;
   readonly systemDisk: SystemDisk | null;
   /** How many on-premises hosts the BOM line accounts for, such as 0.4. It is `null` in a cloud. */
-  readonly hosts: Range<Value> | null;
+  readonly hosts: LowPlanHigh<ModelValue> | null;
 }
 
 interface HardwareOrder {
   /** The instance type, or `host`. */
   readonly id: string;
-  readonly count: Range<Value>;
-  readonly cores: Value;
-  readonly memoryGiB: Value;
+  readonly count: LowPlanHigh<ModelValue>;
+  readonly cores: ModelValue;
+  readonly memoryGiB: ModelValue;
 }
 
 /** The hardware that a plan provisions to meet its BOM. BOM lines without a price are omitted. */
@@ -360,17 +370,17 @@ export interface ProvisionedHardwareValues {
   readonly orders: readonly HardwareOrder[];
   /** The total number of VMs and their combined resources. Storage is in GB (10^9 bytes). */
   readonly totals: {
-    readonly instances: Range<Value>;
-    readonly vcpu: Range<Value>;
-    readonly memoryGiB: Range<Value>;
-    readonly storageGB: Range<Value>;
+    readonly instances: LowPlanHigh<ModelValue>;
+    readonly vcpu: LowPlanHigh<ModelValue>;
+    readonly memoryGiB: LowPlanHigh<ModelValue>;
+    readonly storageGB: LowPlanHigh<ModelValue>;
   };
 }
 
 /** The provisioned hardware of a plan, evaluated to plain numbers. */
-export type ProvisionedHardware = Evaluated<ProvisionedHardwareValues>;
+export type ProvisionedHardware = WithPlainNumbers<ProvisionedHardwareValues>;
 /** The VMs that are provisioned for one BOM line, evaluated to plain numbers. */
-export type ProvisionedLine = Evaluated<ProvisionedLineValues>;
+export type ProvisionedBomLine = WithPlainNumbers<ProvisionedLineValues>;
 
 /** The display labels for hardware totals. `nodes` is labeled "VMs" both in a cloud and on premises. */
 export const hardwareTotalLabels = {

@@ -3,10 +3,10 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {fractionOfTotalFormula, productFormula, roundedCostFormula, sumFormula} from "../engine/common-formulas.js";
-import {fixedRange, type Range} from "../engine/estimates.js";
+import {createZeroWidthRange, type LowPlanHigh} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
-import {branchOn, figure, fromScenario, type Value} from "../engine/value.js";
+import {branchOn, citeScenarioField, figure, type ModelValue} from "../engine/value.js";
 import {
   type CostLineValues,
   createCostLine,
@@ -19,28 +19,28 @@ import {
 } from "./pricing.js";
 
 /** The capacity that one on-premises host has for VMs, and its power draw. */
-export interface HostSpec {
-  readonly cores: Value;
-  readonly memoryGiB: Value;
+export interface HostCapacityAndPower {
+  readonly cores: ModelValue;
+  readonly memoryGiB: ModelValue;
   /** The usable disk space in GB, allowing for replication and the maximum fill ratio. */
-  readonly diskGB: Value;
+  readonly diskGB: ModelValue;
   /** The usable hard drive space for object storage in GB, or 0 if the host has no hard drives. */
-  readonly drivesGB: Value;
-  readonly iops: Value;
-  readonly watts: Value;
+  readonly drivesGB: ModelValue;
+  readonly iops: ModelValue;
+  readonly watts: ModelValue;
 }
 
 /** The names of the cost parameters that differ between server models. All other cost parameters are shared. */
 const perModelParameters = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
 
 /** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
-export function getServerParameter(name: string, size: string, pricing: PricingContext): Value {
+export function getServerParameter(name: string, size: string, pricing: PricingContext): ModelValue {
   const isSized = size !== "" && perModelParameters.some((sizedName) => sizedName === name);
   return getCostParameter(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
 }
 
 /**
- * Lists the server models that a plan may buy. The list has a single entry after `withFixedServerModel`, or if the user
+ * Lists the server models that a plan may buy. The list has a single entry after `restrictCatalogToServerModel`, or if the user
  * overrides the default server's price or size.
  */
 export function listServerModels({book, scenario}: PricingContext): readonly string[] {
@@ -61,7 +61,7 @@ export function listServerModels({book, scenario}: PricingContext): readonly str
  * Returns a catalog that offers only the given server model, so that later purchases match earlier ones. The result is
  * cached.
  */
-export const withFixedServerModel = memoize((server: string | undefined, catalog: Catalog): Catalog => {
+export const restrictCatalogToServerModel = memoize((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
   return {...catalog, prices: {...prices, server}};
@@ -81,7 +81,11 @@ const hostWatts = formula(
 );
 
 /** Computes the VM capacity and power draw of a server model, optionally with hard drives for object storage. */
-export function computeHostSpec(pricing: PricingContext, size = "", hasDrives = false): HostSpec {
+export function computeHostCapacityAndPower(
+  pricing: PricingContext,
+  size = "",
+  hasDrives = false
+): HostCapacityAndPower {
   const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => getServerParameter(name, size, pricing)));
   const allocatable = (what: string, unit: string, name: string) =>
@@ -106,7 +110,7 @@ export function computeHostSpec(pricing: PricingContext, size = "", hasDrives = 
           "replication-factor",
           "fill-limit"
         )
-      : fromScenario("hosts", "Hard drive capacity per host", "GB", 0),
+      : citeScenarioField("hosts", "Hard drive capacity per host", "GB", 0),
     iops: getCostParameter("onprem/disk-iops", pricing),
     watts: fromParameters("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
   };
@@ -116,14 +120,14 @@ const processorInputs = ["cores", "threads-per-core", "watts-idle-per-thread", "
 const otherInputs = ["memory-gib", "watts-per-gib", "disk-tb", "watts-per-tb"];
 
 interface Equipment {
-  readonly price: Value;
-  readonly watts: Value;
+  readonly price: ModelValue;
+  readonly watts: ModelValue;
   /** The annual support cost as a fraction of the price. */
-  readonly support: Value;
+  readonly support: ModelValue;
 }
 
 /** Returns the price, power draw and support rate of one server's hard drives. */
-export function getHardDriveSpec(pricing: PricingContext): Equipment {
+export function getHardDrivePriceAndPower(pricing: PricingContext): Equipment {
   const input = (name: string) => getOnPremParameter(name, pricing);
   const watts = figure("Hard drive power draw per server", "W")`
     {TB}${input("drives-tb")} × {W/TB}${input("watts-per-drives-tb")}`;
@@ -133,7 +137,7 @@ export function getHardDriveSpec(pricing: PricingContext): Equipment {
 /**
  * Returns annual support as a fraction of a server's price: the user's rate if set, or else the server model's rate.
  */
-function getSupportRate(size: string, pricing: PricingContext): Value {
+function getSupportRate(size: string, pricing: PricingContext): ModelValue {
   const [, defaultRow] = findCostParameterRow("onprem/support-rate", pricing.book);
   const modelRateId = `onprem/${size}/support-rate`;
   const isOverridden =
@@ -147,7 +151,11 @@ function getSupportRate(size: string, pricing: PricingContext): Value {
 const yearlyShare = formula("{price} × {annual rate} / 12");
 
 /** Returns the amortized monthly cost of one server in USD, including support, licenses, electricity and rack space. */
-export function computeServerMonthlyCost(host: HostSpec, size: string, pricing: PricingContext): Value {
+export function computeServerMonthlyCost(
+  host: HostCapacityAndPower,
+  size: string,
+  pricing: PricingContext
+): ModelValue {
   const input = (name: string) => getServerParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
   const licenses = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
@@ -156,7 +164,7 @@ export function computeServerMonthlyCost(host: HostSpec, size: string, pricing: 
 }
 
 /** Returns the fraction of a host's amortized monthly cost that is depreciation. */
-export function computeDepreciationFraction(pricing: PricingContext): Value {
+export function computeDepreciationFraction(pricing: PricingContext): ModelValue {
   const price = getServerParameter("server-usd", "", pricing);
   const months = getCostParameter("onprem/amortisation-months", pricing);
   const share = figure("Depreciation per month", "USD/month", monthlyDepreciation, price, months);
@@ -165,13 +173,13 @@ export function computeDepreciationFraction(pricing: PricingContext): Value {
     "ratio",
     fractionOfTotalFormula,
     share,
-    computeServerMonthlyCost(computeHostSpec(pricing), "", pricing)
+    computeServerMonthlyCost(computeHostCapacityAndPower(pricing), "", pricing)
   );
 }
 
 /** Returns the amortized monthly cost of one server's hard drives in USD, including support, power and rack space. */
-export function computeHardDriveMonthlyCost(pricing: PricingContext): Value {
-  return computeMonthlyCost("Hard drive cost", getHardDriveSpec(pricing), pricing);
+export function computeHardDriveMonthlyCost(pricing: PricingContext): ModelValue {
+  return computeMonthlyCost("Hard drive cost", getHardDrivePriceAndPower(pricing), pricing);
 }
 
 /** The straight-line depreciation per month, over a period of at least one month. */
@@ -185,12 +193,12 @@ function computeMonthlyCost(
   name: string,
   {price, watts, support}: Equipment,
   pricing: PricingContext,
-  ...extraCosts: Value[]
-): Value {
+  ...extraCosts: ModelValue[]
+): ModelValue {
   const input = (id: string) => getOnPremParameter(id, pricing);
-  const usd = (what: string, rule: Formula, ...terms: Value[]) =>
+  const usd = (what: string, rule: Formula, ...terms: ModelValue[]) =>
     figure(`${what} per month`, "USD/month", rule, ...terms);
-  const oneHost = fromScenario("hosts", "One host", "hosts", 1);
+  const oneHost = citeScenarioField("hosts", "One host", "hosts", 1);
   const energy = figure("Energy per month", "kWh", kilowattHours, oneHost, watts, input("pue"));
 
   return usd(
@@ -210,8 +218,8 @@ type Site = {readonly place: number; readonly region: string};
 /** Builds the cost lines for a region's servers: licenses, depreciation, support, electricity and rack space. */
 export function buildServerCostLines(
   site: Site,
-  hosts: Range<Value>,
-  {size, watts}: HostSpec & {readonly size: string},
+  hosts: LowPlanHigh<ModelValue>,
+  {size, watts}: HostCapacityAndPower & {readonly size: string},
   pricing: PricingContext
 ): CostLineValues[] {
   const input = (name: string) => getServerParameter(name, size, pricing);
@@ -228,21 +236,29 @@ export function buildServerCostLines(
 }
 
 /** Builds the cost lines for a region's hard drives: depreciation, support, electricity and rack space. */
-export function buildHardDriveCostLines(site: Site, servers: Range<Value>, pricing: PricingContext): CostLineValues[] {
+export function buildHardDriveCostLines(
+  site: Site,
+  servers: LowPlanHigh<ModelValue>,
+  pricing: PricingContext
+): CostLineValues[] {
   const fields = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
-  return priceEquipment(fields, getHardDriveSpec(pricing), servers, pricing);
+  return priceEquipment(fields, getHardDrivePriceAndPower(pricing), servers, pricing);
 }
 
 function priceEquipment(
   {place, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
   {price, watts, support: rate}: Equipment,
-  count: Range<Value>,
+  count: LowPlanHigh<ModelValue>,
   pricing: PricingContext
 ): CostLineValues[] {
   const input = (id: string) => getOnPremParameter(id, pricing);
-  const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: Value[]) =>
+  const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: ModelValue[]) =>
     figure(label, unit, rule, count, ...terms);
-  const line = (fields: Pick<HostLine, "kind" | "item" | "priced" | "unit">, price: Value, quantity: Range<Value>) => {
+  const line = (
+    fields: Pick<HostLine, "kind" | "item" | "priced" | "unit">,
+    price: ModelValue,
+    quantity: LowPlanHigh<ModelValue>
+  ) => {
     const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
     return createOnPremCostLine({...fields, id: `region${place}/${idSuffix}`, region}, price, quantity, pricing);
   };
@@ -279,11 +295,11 @@ interface HostLine extends Pick<CostLineValues, "id" | "region" | "kind" | "item
  */
 export function createOnPremCostLine(
   {priced, ...fields}: HostLine,
-  price: Value,
-  quantity: Range<Value>,
+  price: ModelValue,
+  quantity: LowPlanHigh<ModelValue>,
   pricing: PricingContext
 ): CostLineValues {
   const [, row] = findCostParameterRow(`onprem/${priced}`, pricing.book);
   const identity = {...fields, priceId: row.id, lineId: null, role: null, managementCluster: null};
-  return createCostLine(identity, fixedRange(price), quantity, row, pricing);
+  return createCostLine(identity, createZeroWidthRange(price), quantity, row, pricing);
 }

@@ -2,25 +2,25 @@
 // managed Prometheus.
 
 import {sumValuesBy} from "../engine/common-formulas.js";
-import type {Range} from "../engine/estimates.js";
-import {figure, fromScenario, type Operand, type Value} from "../engine/value.js";
-import type {BomLineValues} from "../model/bill.js";
+import type {LowPlanHigh} from "../engine/estimates.js";
+import {citeScenarioField, figure, type ModelValue, type Operand} from "../engine/value.js";
+import type {ModelBomLine} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {countFleetMachines, createSizingContext} from "../sizing/base/context.js";
 import {estimateWorkloadClusterSeries} from "../sizing/demand/demand.js";
 import {countHostedControlPlanes, getResourcePerHostedControlPlane} from "../sizing/demand/hosted-control-planes.js";
-import type {BucketUsageContext, MonthlyBucketRequests} from "../tiers/definition.js";
+import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../tiers/definition.js";
 import {getBomTierContainingRole} from "../tiers/registry.js";
 import {
-  type CostablePlan,
-  type CostKind,
+  type CostCategory,
   type CostLineValues,
   createBomLineCostAttribution,
   createFleetCostAttribution,
   findPriceRegion,
   findPriceTiers,
   getTrafficParameter,
+  type PlanForPricing,
   type PricingContext,
   type PricingResult,
   priceTieredUsage
@@ -28,8 +28,8 @@ import {
 
 /** A BOM line that uses cloud services, with the price book region (`place`) whose prices apply. */
 interface ServiceUsage {
-  readonly line: BomLineValues;
-  readonly plan: CostablePlan;
+  readonly line: ModelBomLine;
+  readonly plan: PlanForPricing;
   readonly place: string;
   readonly pricing: PricingContext;
 }
@@ -38,7 +38,7 @@ const priceService = (
   {line, place, pricing}: ServiceUsage,
   item: string,
   idSuffix: string,
-  kind: CostKind,
+  kind: CostCategory,
   used: Operand
 ) =>
   priceTieredUsage(
@@ -48,10 +48,11 @@ const priceService = (
     pricing
   );
 
-const monthlyHours = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
+const monthlyHours = (what: string, count: ModelValue) =>
+  figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
 
 /** Prices a BOM line's cloud object storage: its capacity, and its estimated read and write requests. */
-export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Value>): CostLineValues[] {
+export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: LowPlanHigh<ModelValue>): CostLineValues[] {
   const {line, place, pricing} = usage;
   const {reads, writes} = estimateBucketRequests(usage, objectTB);
 
@@ -70,13 +71,16 @@ export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Val
   ];
 }
 
-function estimateBucketRequests({line, plan, pricing}: ServiceUsage, objectTB: Range<Value>): MonthlyBucketRequests {
+function estimateBucketRequests(
+  {line, plan, pricing}: ServiceUsage,
+  objectTB: LowPlanHigh<ModelValue>
+): MonthlyBucketRequests {
   const tier = getBomTierContainingRole(line.role);
   if (tier.storage !== "object") throw new Error(`${line.id} has object storage, but its tier has block storage`);
 
   const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
   return tier.estimateRequests({
-    input: input as BucketUsageContext["input"],
+    input: input as BucketRequestEstimateInput["input"],
     rule,
     constant,
     objectTB,
@@ -97,7 +101,7 @@ export function priceManagedControlPlane(usage: ServiceUsage): CostLineValues[] 
   const {extendedSupport, controlPlaneTier: tier} = usage.pricing.scenario;
   const hours = monthlyHours(
     "managed control plane",
-    fromScenario("managedControlPlane", "Managed control planes", "", 1)
+    citeScenarioField("managedControlPlane", "Managed control planes", "", 1)
   );
   const fee = (name: string, idSuffix = "fee") => priceService(usage, `control-plane/${name}`, idSuffix, "fee", hours);
   const extended = extendedSupport ? fee("extended") : [];
@@ -114,7 +118,7 @@ export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
   if (managementCluster === null || (role !== "control-plane" && role !== "hosted-control-planes")) return [];
   const {catalog, book, scenario} = usage.pricing;
   const context = createSizingContext(scenario, catalog);
-  const priceHourly = (name: string, count: Value) =>
+  const priceHourly = (name: string, count: ModelValue) =>
     priceService(usage, `network/${name}`, name, "network", monthlyHours(name, count));
 
   if (role === "hosted-control-planes") {
@@ -122,7 +126,7 @@ export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
     const load = managementClusters.find(({id}) => id === managementCluster) ?? canary;
     const hosted =
       (load && countHostedControlPlanes(load, context)) ??
-      fromScenario("classes", "No hosted control planes", "clusters", 0);
+      citeScenarioField("classes", "No hosted control planes", "clusters", 0);
     const balancers = figure("Load balancers for hosted control planes", "load balancers")`
       max(1, ceil({load balancers per control plane}${getResourcePerHostedControlPlane("balancers", context)} × {control planes}${hosted}))`;
     return priceHourly("load-balancer", balancers);
@@ -130,7 +134,7 @@ export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
 
   const providerRuleId = `nat-gateways-${book.id}`;
   const gateways = context.rule(catalog.rules.some(({id}) => id === providerRuleId) ? providerRuleId : "nat-gateways");
-  const balancer = fromScenario("managementClusters", "Load balancers per management cluster", "", 1);
+  const balancer = citeScenarioField("managementClusters", "Load balancers per management cluster", "", 1);
   return [
     ...(scenario.managedControlPlane ? [] : priceHourly("load-balancer", balancer)),
     ...priceHourly("nat-gateway", gateways),

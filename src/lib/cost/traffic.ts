@@ -2,9 +2,9 @@
 
 import {groups} from "d3-array";
 import {sumValues, sumValuesBy} from "../engine/common-formulas.js";
-import type {Range} from "../engine/estimates.js";
-import {branchOn, figure, type Operand, toValueRange, type Value} from "../engine/value.js";
-import {getLayoutConstant} from "../model/catalog-lookup.js";
+import type {LowPlanHigh} from "../engine/estimates.js";
+import {branchOn, figure, type ModelValue, type Operand, toValueRange} from "../engine/value.js";
+import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {createSizingContext, getDemandConstant, type SizingContext} from "../sizing/base/context.js";
 import {type DemandValues, listScrapedSeriesCounts} from "../sizing/demand/demand.js";
@@ -13,11 +13,11 @@ import {listManagedRegions} from "../sizing/placement/placement.js";
 import type {MessageParams} from "../text/message-template.js";
 import {includesBomTier} from "../tiers/registry.js";
 import {
-  type CostablePlan,
   createFleetCostAttribution,
   findPriceRegion,
   findPriceTiers,
   getTrafficParameter,
+  type PlanForPricing,
   type PricingContext,
   type PricingResult,
   priceTieredUsage,
@@ -33,12 +33,12 @@ interface Flow {
   readonly id: string;
   readonly from: string;
   readonly to: string;
-  readonly gib: Range<Value>;
+  readonly gib: LowPlanHigh<ModelValue>;
 }
 
 /** A region and the management clusters that run in it. */
 interface RegionContext extends PricingContext {
-  readonly plan: CostablePlan;
+  readonly plan: PlanForPricing;
   readonly context: SizingContext;
   readonly region: string;
   readonly managers: readonly DemandValues[];
@@ -50,7 +50,7 @@ interface RegionContext extends PricingContext {
 type Traffic = readonly [kind: string, gib: Operand, to?: string, from?: string];
 
 /** Lists all billable traffic flows of the plan's layout. */
-function listFlows(plan: CostablePlan, pricing: PricingContext): Flow[] {
+function listFlows(plan: PlanForPricing, pricing: PricingContext): Flow[] {
   const {scenario, catalog} = pricing;
   const context = createSizingContext(scenario, catalog);
   const first = scenario.regions[0]?.name ?? "";
@@ -71,7 +71,7 @@ function listFlows(plan: CostablePlan, pricing: PricingContext): Flow[] {
   return flows.filter(({gib}) => branchOn((amount) => amount > 0, gib.high));
 }
 
-const findManagementClusters = (name: string, {demand}: CostablePlan) =>
+const findManagementClusters = (name: string, {demand}: PlanForPricing) =>
   demand.managementClusters.filter(({region}) => region === name);
 
 /**
@@ -184,7 +184,7 @@ function sumScrapedSeries(managers: readonly DemandValues[], {context}: RegionCo
  * Returns the GiB of traffic that cross zones, assuming that senders and receivers are spread evenly over the zones.
  */
 const computeCrossZoneGiB = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
-  {GiB}${gib} × ({zones}${getLayoutConstant("sites", catalog).likely} − 1) / {zones}`;
+  {GiB}${gib} × ({zones}${getManagementLayoutParameter("sites", catalog).likely} − 1) / {zones}`;
 
 /** Returns the GiB per month that the samples of a number of Prometheus series generate, counting every replica. */
 const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
@@ -195,13 +195,13 @@ const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {c
   × {replicas}${context.rule("prometheus-replicas")} / 2^30`;
 
 /** Returns the GiB per month that controllers exchange with the clusters they manage. */
-const computeWatchTraffic = (label: string, clusters: Value, site: RegionContext) => figure(label, "GiB")`
+const computeWatchTraffic = (label: string, clusters: ModelValue, site: RegionContext) => figure(label, "GiB")`
   {clusters}${clusters} × {MB/h}${getTrafficParameter("controller-mb-per-cluster-hour", site)} × 730 / 1000 / 1.073741824`;
 
 type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent";
 
 /** Prices a plan's cross-zone and cross-region data transfer. On-premises plans have no transfer cost. */
-export function priceDataTransfer(plan: CostablePlan, pricing: PricingContext): PricingResult {
+export function priceDataTransfer(plan: PlanForPricing, pricing: PricingContext): PricingResult {
   if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
   const priced = listFlows(plan, pricing).map((flow) => priceFlow(flow, pricing));
   return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};

@@ -1,7 +1,7 @@
 // Defines the general-purpose formulas, such as sums, products and ratios, that the whole model shares.
 
-import {type Formula, formatOperandGroups, formula, variadicFormula} from "./formula.js";
-import {type FormulaResult, figure, fromScenario, type Operand, withLocation} from "./value.js";
+import {defineVariadicFormula, type Formula, formatOperandGroups, formula} from "./formula.js";
+import {citeScenarioField, type FormulaResult, figure, type Operand, tagWithExplanationLocation} from "./value.js";
 
 const MAX_DISPLAYED_TERMS = 8;
 
@@ -34,16 +34,16 @@ export const sumFormula: Formula = {
 export const productFormula = formula("{count} × {amount per unit}");
 
 /** Multiplies operands in pairs and adds the products: a × b + c × d. */
-export const sumOfProductsFormula = variadicFormula((...terms) =>
+export const sumOfProductsFormula = defineVariadicFormula((...terms) =>
   formatOperandGroups(2, terms, (a, b) => `${a} × ${b}`).join(" + ")
 );
 
 /** Computes (a × b + c × d + …) / 1000, for example to total sizes in kB as MB. */
-export const sumOfProductsInThousandsFormula = variadicFormula(
+export const sumOfProductsInThousandsFormula = defineVariadicFormula(
   (...terms) => `(${sumOfProductsFormula.format(...terms)}) / 1000`
 );
 
-export const variadicProductFormula = variadicFormula((...terms) => terms.join(" × "));
+export const variadicProductFormula = defineVariadicFormula((...terms) => terms.join(" × "));
 
 export const clampedDifferenceFormula = formula("max(0, {total} − {part})");
 
@@ -87,8 +87,10 @@ export function sumValuesBy<Item extends Identifiable, T extends Operand>(
   items: readonly Item[],
   getValue: (item: Item) => T
 ): FormulaResult<T[]> {
-  const terms = items.map((item) => withLocation("id" in item ? item.id : item.name, getValue(item) as Operand));
-  const termsOrZero = terms.length ? terms : [fromScenario("layout", `${label}: none`, unit, 0)];
+  const terms = items.map((item) =>
+    tagWithExplanationLocation("id" in item ? item.id : item.name, getValue(item) as Operand)
+  );
+  const termsOrZero = terms.length ? terms : [citeScenarioField("layout", `${label}: none`, unit, 0)];
   return sumValues(label, unit, termsOrZero) as FormulaResult<T[]>;
 }
 

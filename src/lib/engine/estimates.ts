@@ -16,7 +16,7 @@ export function buildEstimate<V>(value: (level: EstimateLevel) => V): Estimate<V
 }
 
 /** Returns an estimate whose low, likely and high values are equal. */
-export function fixedEstimate<V>(value: V): Estimate<V> {
+export function createZeroWidthEstimate<V>(value: V): Estimate<V> {
   return {low: value, likely: value, high: value};
 }
 
@@ -24,26 +24,26 @@ export function fixedEstimate<V>(value: V): Estimate<V> {
  * A BOM quantity, as the value that the plan uses (`plan`) with a low and a high estimate. `plan` can exceed the likely
  * estimate if the sizing method or a minimum size requires more.
  */
-export interface Range<V = number> {
+export interface LowPlanHigh<V = number> {
   readonly low: V;
   readonly plan: V;
   readonly high: V;
 }
 
-export const rangeKeys = ["low", "plan", "high"] as const;
-export type RangeKey = (typeof rangeKeys)[number];
+export const lowPlanHighKeys = ["low", "plan", "high"] as const;
+export type LowPlanHighKey = (typeof lowPlanHighKeys)[number];
 
 /** Builds a range by calling a function once each for "low", "plan" and "high". */
-export function buildRange<V>(value: (bound: RangeKey) => V): Range<V> {
+export function buildLowPlanHigh<V>(value: (bound: LowPlanHighKey) => V): LowPlanHigh<V> {
   return {low: value("low"), plan: value("plan"), high: value("high")};
 }
 
 /** Returns a range whose low, plan and high values are equal. */
-export function fixedRange<V>(value: V): Range<V> {
+export function createZeroWidthRange<V>(value: V): LowPlanHigh<V> {
   return {low: value, plan: value, high: value};
 }
 
-export const estimateLevelByRangeKey: Readonly<Record<keyof Range, EstimateLevel>> = {
+export const estimateLevelByRangeKey: Readonly<Record<keyof LowPlanHigh, EstimateLevel>> = {
   low: "low",
   plan: "likely",
   high: "high"

@@ -38,14 +38,14 @@ export const formula = memoize((text: string, ...names: string[]): Formula => {
     text
       .replace(OPTIONAL_SECTION, (_, section, name) => (findPosition(name) < operands.length ? section : ""))
       .replace(PLACEHOLDER, (_, name) => operands[findPosition(name)] ?? "");
-  return variadicFormula(formatText, operandNames);
+  return defineVariadicFormula(formatText, operandNames);
 });
 
 /**
  * Defines a formula whose text depends on the number of operands. The text is compiled once per operand count. Without
  * `names`, explanations refer to each operand by its label.
  */
-export function variadicFormula(format: Formula["format"], names: readonly string[] = []): Formula {
+export function defineVariadicFormula(format: Formula["format"], names: readonly string[] = []): Formula {
   const compiledByOperandCount: CompiledFormula[] = [];
   const compile = (operandCount: number) => {
     compiledByOperandCount[operandCount] ??= compileFormula(
@@ -66,12 +66,12 @@ export function variadicFormula(format: Formula["format"], names: readonly strin
  * Defines a formula from the strings of a tagged template, such as `{machines}${machines} × {seconds each}${seconds}`.
  * If the template has no names in braces, explanations refer to each operand by its label.
  */
-export const formulaFromTemplate = memoize((template: readonly string[]): Formula => {
+export const defineFormulaFromTemplate = memoize((template: readonly string[]): Formula => {
   const segments = template.map((segment) => segment.replace(/\s+/g, " "));
   const text = segments.join("").trim();
   const interleave = (terms: readonly string[]) =>
     segments.map((segment, index) => segment + (terms[index] ?? "")).join("");
-  return text.includes("{") ? formula(text) : variadicFormula((...terms) => interleave(terms).trim());
+  return text.includes("{") ? formula(text) : defineVariadicFormula((...terms) => interleave(terms).trim());
 });
 
 /** Splits a flat list of operands into consecutive groups of `size`, and returns the formatted text of each group. */

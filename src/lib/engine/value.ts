@@ -3,18 +3,18 @@
 
 import {
   buildEstimate,
-  buildRange,
+  buildLowPlanHigh,
   type Estimate,
   type EstimateLevel,
   estimateLevelByRangeKey,
-  type Range
+  type LowPlanHigh
 } from "./estimates.js";
-import {type Formula, formulaFromTemplate} from "./formula.js";
+import {defineFormulaFromTemplate, type Formula} from "./formula.js";
 import {evaluateFormula} from "./formula-compiler.js";
 import {memoize} from "./memoize.js";
 
 /** The values that one model quantity takes in a Monte Carlo simulation, indexed by sample. */
-export interface SampleColumn {
+export interface MonteCarloSamples {
   readonly id: number;
   readonly values: Float64Array;
 }
@@ -53,17 +53,17 @@ export interface Explanation {
  * A quantity in the model, also called a model value. Depending on the active `Evaluator`, it is a plain number, an
  * explanation tree or an array of Monte Carlo samples. The same model code works with all three.
  */
-export type Value = number | Explanation | SampleColumn;
+export type ModelValue = number | Explanation | MonteCarloSamples;
 
-/** The type `T` with every nested `Value` replaced by a plain number. */
-export type Evaluated<T> = WithValueType<T, number>;
+/** The type `T` with every nested `ModelValue` replaced by a plain number. */
+export type WithPlainNumbers<T> = WithModelValuesAs<T, number>;
 
-/** The type `T` with every nested `Value` narrowed to `Kind`, such as `number` or `Explanation`. */
-export type WithValueType<T, Kind extends Value> = [Value] extends [T]
-  ? Kind | Exclude<T, Value>
+/** The type `T` with every nested `ModelValue` narrowed to `Kind`, such as `number` or `Explanation`. */
+export type WithModelValuesAs<T, Kind extends ModelValue> = [ModelValue] extends [T]
+  ? Kind | Exclude<T, ModelValue>
   : T extends Leaf
     ? T
-    : {[K in keyof T]: WithValueType<T[K], Kind>};
+    : {[K in keyof T]: WithModelValuesAs<T[K], Kind>};
 
 type Leaf =
   | string
@@ -75,16 +75,16 @@ type Leaf =
   | ((...args: never[]) => unknown);
 
 /** An input to a formula: either a single value or an uncertain value with low and high bounds. */
-export type Operand = Value | Estimate<Value> | Range<Value>;
+export type Operand = ModelValue | Estimate<ModelValue> | LowPlanHigh<ModelValue>;
 
-/** The result type of a formula: a `Range` or `Estimate` if any operand is one, and otherwise a single `Value`. */
-export type FormulaResult<Terms extends readonly Operand[]> = [Terms[number]] extends [Value]
-  ? Value
+/** The result type of a formula: a `LowPlanHigh` or `Estimate` if any operand is one, and otherwise a single `ModelValue`. */
+export type FormulaResult<Terms extends readonly Operand[]> = [Terms[number]] extends [ModelValue]
+  ? ModelValue
   : [Operand] extends [Terms[number]]
     ? Operand
-    : [Terms[number]] extends [Value | Estimate<Value>]
-      ? Estimate<Value>
-      : Range<Value>;
+    : [Terms[number]] extends [ModelValue | Estimate<ModelValue>]
+      ? Estimate<ModelValue>
+      : LowPlanHigh<ModelValue>;
 
 /** A template tag that evaluates its template as a formula, with the interpolated values as operands. */
 export type FormulaTag = <Terms extends readonly Operand[]>(
@@ -109,7 +109,7 @@ export function figure<Terms extends readonly Operand[]>(
 export function figure(label: string, unit: string, formula?: Formula, ...terms: Operand[]): unknown {
   if (formula) return applyFormula(formula, terms, label, unit);
   return (template: TemplateStringsArray, ...operands: Operand[]) =>
-    applyFormula(formulaFromTemplate(template), operands, label, unit);
+    applyFormula(defineFormulaFromTemplate(template), operands, label, unit);
 }
 
 /** Applies a formula once, or three times (low, likely or planned, and high) if any operand is uncertain. */
@@ -123,7 +123,7 @@ function applyFormula(formula: Formula, terms: readonly Operand[], label: string
     if (middleKey !== "plan") middleKey = "plan" in term ? "plan" : "likely";
   }
 
-  if (!middleKey) return activeEvaluator.apply(formula, terms as readonly Value[], label, unit);
+  if (!middleKey) return activeEvaluator.apply(formula, terms as readonly ModelValue[], label, unit);
 
   const value = activeEvaluator.apply(formula, selectValuesAtLevel(terms, "likely"), label, unit);
   const low = isUncertain ? activeEvaluator.apply(formula, selectValuesAtLevel(terms, "low"), label, unit) : value;
@@ -132,28 +132,28 @@ function applyFormula(formula: Formula, terms: readonly Operand[], label: string
 }
 
 /** Returns the value of each formula operand at one estimate level: low, likely or high. */
-function selectValuesAtLevel(terms: readonly Operand[], level: EstimateLevel): Value[] {
+function selectValuesAtLevel(terms: readonly Operand[], level: EstimateLevel): ModelValue[] {
   // Overwrite a copy, because push() would over-allocate.
   const values = terms.slice();
   for (let index = 0; index < terms.length; index++) values[index] = selectValueAtLevel(terms[index] as Operand, level);
-  return values as Value[];
+  return values as ModelValue[];
 }
 
-function selectValueAtLevel(term: Operand, level: EstimateLevel): Value {
+function selectValueAtLevel(term: Operand, level: EstimateLevel): ModelValue {
   if (!hasBounds(term)) return term;
   if (level !== "likely") return level === "low" ? term.low : term.high;
   return "plan" in term ? term.plan : term.likely;
 }
 
 /** Converts an operand to a low/likely/high estimate. A single value is used for all three levels. */
-export const toEstimate = (term: Operand): Estimate<Value> =>
+export const toEstimate = (term: Operand): Estimate<ModelValue> =>
   hasBounds(term) && "likely" in term ? term : buildEstimate((level) => selectValueAtLevel(term, level));
 
 /** Converts an operand to a low/plan/high range. A single value is used for all three. */
-export const toValueRange = (term: Operand): Range<Value> =>
-  buildRange((bound) => selectValueAtLevel(term, estimateLevelByRangeKey[bound]));
+export const toValueRange = (term: Operand): LowPlanHigh<ModelValue> =>
+  buildLowPlanHigh((bound) => selectValueAtLevel(term, estimateLevelByRangeKey[bound]));
 
-function hasBounds(term: Operand): term is Estimate<Value> | Range<Value> {
+function hasBounds(term: Operand): term is Estimate<ModelValue> | LowPlanHigh<ModelValue> {
   return typeof term === "object" && "low" in term;
 }
 
@@ -169,18 +169,18 @@ export interface SourcedRow {
 export type NumericColumnKey<R> = {[K in keyof R]: R[K] extends number | null ? K : never}[keyof R] & string;
 
 /** Wraps a scenario input as a model value, so that explanations can trace it to the scenario field. */
-export function fromScenario(field: string, label: string, unit: string, value: number): Value {
+export function citeScenarioField(field: string, label: string, unit: string, value: number): ModelValue {
   return activeEvaluator.fromScenario(field, label, unit, value);
 }
 
 /** Wraps a cell of a table in data/ as a model value. An empty cell counts as 0. */
-export function fromTable<R extends SourcedRow>(file: string, row: R, column: NumericColumnKey<R>): Value {
+export function citeTableCell<R extends SourcedRow>(file: string, row: R, column: NumericColumnKey<R>): ModelValue {
   return activeEvaluator.fromTable(file, row, column);
 }
 
 /** Tags a value with what it belongs to, such as a BOM line, so that explanations can tell equal labels apart. */
-export function withLocation<T extends Operand>(location: string, term: T): FormulaResult<[T]>;
-export function withLocation(location: string, term: Operand): Operand {
+export function tagWithExplanationLocation<T extends Operand>(location: string, term: T): FormulaResult<[T]>;
+export function tagWithExplanationLocation(location: string, term: Operand): Operand {
   if (isNumberEvaluatorActive()) return term;
   if (!hasBounds(term)) return activeEvaluator.withLocation(location, term);
   const located = buildEstimate((level) => activeEvaluator.withLocation(location, selectValueAtLevel(term, level)));
@@ -227,7 +227,7 @@ const getLazyDescriptor = memoize(
  * table row. `decide` must be pure. A Monte Carlo simulation groups the samples whose results are identical (`===`) and
  * evaluates each group separately.
  */
-export function branchOn<T>(decide: (...numbers: number[]) => T, ...terms: Value[]): T {
+export function branchOn<T>(decide: (...numbers: number[]) => T, ...terms: ModelValue[]): T {
   return activeEvaluator.branch(decide, terms);
 }
 
@@ -237,29 +237,29 @@ export function branchOn<T>(decide: (...numbers: number[]) => T, ...terms: Value
  */
 export function branchOnFields<Structure extends object, T>(
   structure: Structure,
-  decide: (numbers: Evaluated<Structure>) => T
+  decide: (numbers: WithPlainNumbers<Structure>) => T
 ): T {
-  if (isNumberEvaluatorActive()) return decide(structure as Evaluated<Structure>);
+  if (isNumberEvaluatorActive()) return decide(structure as WithPlainNumbers<Structure>);
   const {terms, substitute} = extractValues(structure);
   return activeEvaluator.branch((...numbers) => decide(substitute(numbers)), terms);
 }
 
 /** Replaces every model value nested in an object with a plain number. A Monte Carlo simulation uses one sample. */
-export function toRepresentativeNumbers<Structure extends object>(structure: Structure): Evaluated<Structure> {
-  if (isNumberEvaluatorActive()) return structure as Evaluated<Structure>;
+export function toRepresentativeNumbers<Structure extends object>(structure: Structure): WithPlainNumbers<Structure> {
+  if (isNumberEvaluatorActive()) return structure as WithPlainNumbers<Structure>;
   const {terms, substitute} = extractValues(structure);
   return substitute(terms.map(toRepresentativeNumber));
 }
 
 interface ExtractedValues<Structure> {
   /** The explanations and Monte Carlo sample arrays that are nested in the object. */
-  readonly terms: Value[];
+  readonly terms: ModelValue[];
   /** Returns a copy of the source object with each extracted value replaced by a number. All calls reuse one copy. */
-  readonly substitute: (numbers: readonly number[]) => Evaluated<Structure>;
+  readonly substitute: (numbers: readonly number[]) => WithPlainNumbers<Structure>;
 }
 
 function extractValues<Structure extends object>(structure: Structure): ExtractedValues<Structure> {
-  const terms: Value[] = [];
+  const terms: ModelValue[] = [];
   const slots: {readonly copy: Record<string, unknown>; readonly key: string}[] = [];
   const deepCopy = (source: object): object => {
     const copy = (Array.isArray(source) ? [] : {}) as Record<string, unknown>;
@@ -271,7 +271,7 @@ function extractValues<Structure extends object>(structure: Structure): Extracte
     return copy;
   };
 
-  const root = deepCopy(structure) as Evaluated<Structure>;
+  const root = deepCopy(structure) as WithPlainNumbers<Structure>;
   const substitute = (numbers: readonly number[]) => {
     let index = 0;
     for (const {copy, key} of slots) copy[key] = numbers[index++];
@@ -280,7 +280,7 @@ function extractValues<Structure extends object>(structure: Structure): Extracte
   return {terms, substitute};
 }
 
-function isValue(value: object): value is Explanation | SampleColumn {
+function isValue(value: object): value is Explanation | MonteCarloSamples {
   return ("value" in value && "unit" in value) || ("values" in value && value.values instanceof Float64Array);
 }
 
@@ -288,7 +288,7 @@ function isValue(value: object): value is Explanation | SampleColumn {
  * Returns a model value as a plain number. A Monte Carlo simulation then evaluates the calling code separately for each
  * distinct number among the samples.
  */
-export function toConcreteNumber(value: Value): number {
+export function toConcreteNumber(value: ModelValue): number {
   const key = getValueCacheKey(value);
   return typeof key === "number" ? key : branchOn((number) => number, key);
 }
@@ -297,7 +297,7 @@ export function toConcreteNumber(value: Value): number {
  * Returns whether a condition is certain to hold in every Monte Carlo sample. Unlike `branchOn()`, it does not split
  * the samples into groups, so use it only to choose a fast path that gives the same result as the general code.
  */
-export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...terms: Value[]): boolean {
+export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...terms: ModelValue[]): boolean {
   return activeEvaluator.holdsForAll(test, terms);
 }
 
@@ -305,18 +305,18 @@ export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...t
  * Returns a model value as a plain number. During a Monte Carlo simulation, the number comes from a single sample, so
  * use this function only for messages and for results that need not vary between samples.
  */
-export function toRepresentativeNumber(value: Value): number {
+export function toRepresentativeNumber(value: ModelValue): number {
   const key = getValueCacheKey(value);
   return typeof key === "number" ? key : activeEvaluator.pickRepresentative(key);
 }
 
-/** Returns the memoization key of a model value: its number, or its `SampleColumn`, which is compared by identity. */
-export function getValueCacheKey(value: Value): number | SampleColumn {
+/** Returns the memoization key of a model value: its number, or its `MonteCarloSamples`, which is compared by identity. */
+export function getValueCacheKey(value: ModelValue): number | MonteCarloSamples {
   return typeof value === "object" && "value" in value ? value.value : value;
 }
 
-/** Implements the model's basic operations for one kind of `Value`: numbers, explanations or Monte Carlo samples. */
-export interface Evaluator<V = Value> {
+/** Implements the model's basic operations for one kind of `ModelValue`: numbers, explanations or Monte Carlo samples. */
+export interface Evaluator<V = ModelValue> {
   readonly fromScenario: (field: string, label: string, unit: string, value: number) => V;
   readonly fromTable: <R extends SourcedRow>(file: string, row: R, column: NumericColumnKey<R>) => V;
   readonly apply: (formula: Formula, terms: readonly V[], label: string, unit: string) => V;
@@ -327,7 +327,7 @@ export interface Evaluator<V = Value> {
   /** Returns whether the condition is certain to hold in every sample. */
   readonly holdsForAll: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
   /** Returns the value of one representative Monte Carlo sample. */
-  readonly pickRepresentative: (column: SampleColumn) => number;
+  readonly pickRepresentative: (column: MonteCarloSamples) => number;
 }
 
 /** The default evaluator computes plain numbers and ignores labels and units. */
@@ -350,11 +350,11 @@ const isNumberEvaluatorActive = () => activeEvaluator === (numberEvaluator as un
  * Runs a synchronous function with the given evaluator active, then restores the previous one. Wrap deferred work in
  * `lazy()` so that it runs with the same evaluator.
  */
-export function withEvaluator<V extends Value, T>(evaluator: Evaluator<V>, run: () => T): WithValueType<T, V> {
+export function withEvaluator<V extends ModelValue, T>(evaluator: Evaluator<V>, run: () => T): WithModelValuesAs<T, V> {
   const previous = activeEvaluator;
   activeEvaluator = evaluator as unknown as Evaluator;
   try {
-    return run() as WithValueType<T, V>;
+    return run() as WithModelValuesAs<T, V>;
   } finally {
     activeEvaluator = previous;
   }
@@ -366,7 +366,7 @@ export function withEvaluator<V extends Value, T>(evaluator: Evaluator<V>, run: 
 export const getActiveEvaluator = (): Evaluator => activeEvaluator;
 
 /** Runs model code with the number evaluator, so that every value in the result is a plain number. */
-export function evaluateAsNumbers<T>(run: () => T): Evaluated<T> {
+export function evaluateAsNumbers<T>(run: () => T): WithPlainNumbers<T> {
   return withEvaluator(numberEvaluator, run);
 }
 

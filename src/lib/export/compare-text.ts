@@ -12,7 +12,7 @@ import {
   type Currency,
   convertDollarAmountsInText,
   formatCurrencyAmount,
-  formatMoney,
+  formatUsdInCurrency,
   getDisplayCurrency
 } from "../text/currency.js";
 import {formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
@@ -74,7 +74,7 @@ function summarize({name, plan, catalog, money}: ComparedPlan, currency: Currenc
   const tco = money && buildCostSummaryRows(money, catalog).at(-1);
   if (tco) {
     const notes = convertDollarAmountsInText(tco.notes.map(upperFirst).join(" "), currency);
-    lines.push(`${tco.name}: ${formatMoney(money.tco, currency)}. ${notes}`);
+    lines.push(`${tco.name}: ${formatUsdInCurrency(money.tco, currency)}. ${notes}`);
   }
   return lines.join("\n");
 }

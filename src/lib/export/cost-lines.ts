@@ -3,12 +3,12 @@
 import type {Catalog} from "../catalog/tables.js";
 import {getBomRoleDisplayName} from "../catalog/vocabulary.js";
 import {type CostLine, getCostLineTermMonths} from "../cost/cost.js";
-import {findPriceRegionMapping, getCostItemLabel, getCostKindLabel} from "../cost/pricing.js";
+import {findPriceRegionMapping, getCostCategoryLabel, getCostItemLabel} from "../cost/pricing.js";
 import {formatMessage} from "../model/messages.js";
 import {hasAmortizedCost, isOnExistingHosts} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
-import {formatDecimal, formatPrice, formatUnitPrice} from "../text/format.js";
+import {formatDecimal, formatPriceWithoutSymbol, formatUnitPrice} from "../text/format.js";
 import {formatRegionList} from "./detailed-bom.js";
 
 /** A row of the cost table: either one cost line or the total. All amounts are in USD. */
@@ -46,7 +46,7 @@ export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefin
     Region: defineColumn({title: "Region"}, ({line, alike}) =>
       line?.kind === "own" ? line.region : line && formatRegionList(alike?.regions ?? [line.region], plan)
     ),
-    "Kind of cost": ({line}) => line && getCostKindLabel(line.kind),
+    "Kind of cost": ({line}) => line && getCostCategoryLabel(line.kind),
     Item: defineColumn({title: "Item"}, ({line, alike}) => {
       if (line)
         return alike && alike.count > 1
@@ -88,10 +88,10 @@ export function formatAmortizationNote({cost}: Plan, catalog: Catalog, headings:
   return formatMessage(catalog, "cost-contained", {columns, isOnExistingHosts: isOnExistingHosts(cost)});
 }
 
-const formatUnitPriceCell = (usd: number) => (usd < 10 ? formatUnitPrice(usd) : formatPrice(usd));
+const formatUnitPriceCell = (usd: number) => (usd < 10 ? formatUnitPrice(usd) : formatPriceWithoutSymbol(usd));
 
 function describeComponent({role, managementCluster, kind}: CostLine, count = 1): string {
-  const name = role ? getBomRoleDisplayName(role) : getCostKindLabel(kind);
+  const name = role ? getBomRoleDisplayName(role) : getCostCategoryLabel(kind);
   return count > 1 ? `${name} × ${count}` : [name, role && managementCluster].filter(Boolean).join(" ");
 }
 

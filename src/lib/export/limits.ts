@@ -1,14 +1,14 @@
 // Defines the columns of the limit and quota tables.
 
 import type {QuotaTableRow} from "../plan/open-quotas.js";
-import type {PlanLimit} from "../sizing/base/limits.js";
+import type {EvaluatedCapacityLimit} from "../sizing/base/limits.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatPercent, formatRoundedNumber} from "../text/format.js";
 
-const limitPath = (key: string) => (limit: PlanLimit) => `limits.${limit.id}.${key}`;
+const limitPath = (key: string) => (limit: EvaluatedCapacityLimit) => `limits.${limit.id}.${key}`;
 
 /** The columns of the capacity limits table. Columns without a title appear only in the CSV file, not on the page. */
-export const limitTableColumns: ColumnDefinitions<PlanLimit> = {
+export const limitTableColumns: ColumnDefinitions<EvaluatedCapacityLimit> = {
   limit: ({id}) => id,
   label: defineColumn({title: "Limit"}, ({label}) => label),
   by: ({by}) => by,

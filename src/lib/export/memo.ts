@@ -1,10 +1,10 @@
 // Writes a decision memo as spreadsheet cells, with the same rows and the same currency as the page.
 
 import type {Catalog} from "../catalog/tables.js";
-import {type DecisionMemo, summarizeSelectedOption} from "../compare/memo.js";
-import {compareMemoOptions} from "../compare/option-rows.js";
+import {type DecisionMemo, summarizeSelectedPlan} from "../compare/memo.js";
+import {buildDecisionMemoTable} from "../compare/option-rows.js";
 import {buildCostSummaryRows} from "../growth/money.js";
-import {convertDollarAmountsInText, formatMoney, getDisplayCurrency} from "../text/currency.js";
+import {convertDollarAmountsInText, formatUsdInCurrency, getDisplayCurrency} from "../text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 
 /**
@@ -24,13 +24,13 @@ export function buildDecisionMemoCells(
   const currency = getDisplayCurrency(plan?.scenario ?? {});
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const tco = money && buildCostSummaryRows(money, catalog, budget).at(-1);
-  const rows = compareMemoOptions(options, currency, catalog).flatMap((section) => section.rows);
+  const rows = buildDecisionMemoTable(options, currency, catalog).flatMap((section) => section.rows);
 
   return [
     [title, date],
     ...warnings.map((text) => ["Warning", convert(text)]),
-    ["Summary", summarizeSelectedOption(options, fleet, catalog, selected)],
-    ...(tco ? [[tco.name, `${formatMoney(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
+    ["Summary", summarizeSelectedPlan(options, fleet, catalog, selected)],
+    ...(tco ? [[tco.name, `${formatUsdInCurrency(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
     ...(reason ? [["Rationale", reason]] : []),
     [],
     ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],

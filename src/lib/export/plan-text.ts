@@ -6,7 +6,7 @@ import {getRequiredDiskGiB} from "../bom/disk-targets.js";
 import {type BomGroup, type BomTotals, describeBomLineSizes, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getBomRoleDisplayName} from "../catalog/vocabulary.js";
-import {listOmittedCostNames} from "../cost/cost.js";
+import {listCostNamesMissingFromTotals} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../cost/existing-hosts.js";
 import {formatBomRegion} from "../cost/pricing.js";
@@ -21,7 +21,7 @@ import {
   describePlanCost,
   describePricing,
   formatPlanHeadline,
-  hasPrice
+  hasAnyPricedItem
 } from "../plan/headline.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../plan/open-quotas.js";
 import {getPlannedHardware, isProvidedByManagedService, type Plan} from "../plan/plan.js";
@@ -34,7 +34,7 @@ import {
 import type {FieldKey} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
-import type {PlanLimit} from "../sizing/base/limits.js";
+import type {EvaluatedCapacityLimit} from "../sizing/base/limits.js";
 import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../text/currency.js";
 import {
   formatCount,
@@ -55,16 +55,16 @@ import {
 } from "../text/terminal.js";
 import {describeMetricsCostOptions} from "../whatif/alternatives.js";
 import {
-  CLOSEST_LIMITS_TITLE,
+  FIRST_BOTTLENECKS_TITLE,
   type ForecastWithBudget,
   formatActionPlanSection,
-  formatClosestLimitsNotes,
-  formatClosestLimitsTable,
   formatCostSummaryTable,
+  formatFirstBottlenecksNotes,
+  formatFirstBottlenecksTable,
+  formatHardwareToReserveNow,
   formatLimitName,
   formatNoticeList,
   formatPaymentsByYear,
-  formatReserveNowLine,
   listForecastWarnings,
   terminalLimitStatusLabels,
   terminalLimitTypeLabels
@@ -145,7 +145,7 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWi
   const countHeading = plan.cost && plan.cost.priceBook !== "onprem" ? "COUNT" : "VMs";
   const hardwareHeadings = [countHeading, "vCPU", "RAM\n(GiB)", "DISK\n(GiB)"];
   const servers = getPlannedHardware(plan).hosts;
-  const reserve = forecast && formatReserveNowLine(forecast);
+  const reserve = forecast && formatHardwareToReserveNow(forecast);
   return formatTitledSection(
     `Bill of materials (${describeManagementClusters(plan, catalog, getSizingMethodTraits(plan.scenario).usesScaleTiers)})`,
     formatTerminalTable(
@@ -172,17 +172,18 @@ function costSection(plan: Plan, catalog: Catalog, forecast: ForecastWithBudget 
 
   // The table already gives the amounts and says whether licenses are excluded.
   const table = forecast && formatCostSummaryTable(forecast);
-  const summary = table && hasPrice(plan.cost) ? describePricing(plan.cost, catalog) : describePlanCost(plan, catalog);
+  const summary =
+    table && hasAnyPricedItem(plan.cost) ? describePricing(plan.cost, catalog) : describePlanCost(plan, catalog);
   return formatTitledSection("Cost (management plane only)", table, summary && wrapText(summary));
 }
 
 function closestLimitsSection(forecast: ForecastWithBudget, withNotes = false): string {
   const {rows} = forecastHeadroom(forecast);
-  const table = formatClosestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
+  const table = formatFirstBottlenecksTable(rows, forecast.months.at(-1)?.fleet.date);
   const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
   const scope =
     hasSeveral && wrapText("Object and VM counts are per management cluster. Any CPU or memory figures are totals.");
-  return formatTitledSection(CLOSEST_LIMITS_TITLE, table, withNotes ? formatClosestLimitsNotes(rows) : scope);
+  return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, withNotes ? formatFirstBottlenecksNotes(rows) : scope);
 }
 
 function formatDetails(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWithBudget | undefined): string {
@@ -285,7 +286,9 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   const notes = [
     cost.priceBook === "onprem" && components.length > 1 && formatMessage(catalog, "cost-shares"),
     convertDollarAmountsInText(describeAmortizedCost(plan, catalog), currency),
-    formatMessage(catalog, "memo-not-included", {parts: listOmittedCostNames(cost).map(lowerFirst).join("; ")})
+    formatMessage(catalog, "memo-not-included", {
+      parts: listCostNamesMissingFromTotals(cost).map(lowerFirst).join("; ")
+    })
   ];
   return formatTitledSection(
     "Cost by component",
@@ -294,7 +297,7 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   );
 }
 
-function limitsSection(limits: readonly PlanLimit[]): string {
+function limitsSection(limits: readonly EvaluatedCapacityLimit[]): string {
   const rows = limits.map((limit) => [
     formatLimitName(limit),
     terminalLimitTypeLabels[limit.class],

@@ -2,8 +2,8 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
-import {getOutcomeUnitSuffix, planResultLabels, type SimulationOutcomeLabel} from "../queries/protocol.js";
-import type {RiskReport} from "../risk/risk.js";
+import {getOutcomeUnitSuffix, hardwareAndCostOutcomeLabels, type SimulationOutcomeLabel} from "../queries/protocol.js";
+import type {MonteCarloReport} from "../risk/risk.js";
 import {getOutcomeValueInPlan, type OutcomeSensitivity} from "../risk/sensitivity.js";
 import type {Chance, Summary} from "../risk/summary.js";
 import {
@@ -28,8 +28,8 @@ type FormatValue = (value: number) => string;
  *
  * @param analyzed The name and unit of the result that the sensitivity analysis is about.
  */
-export function formatRiskReport(
-  risk: RiskReport,
+export function formatMonteCarloReport(
+  risk: MonteCarloReport,
   sensitivity: OutcomeSensitivity,
   analyzed: SimulationOutcomeLabel,
   catalog: Catalog
@@ -66,8 +66,8 @@ function percentileCells(planValue: number, {p10, p50, p90}: Summary, format: Fo
   return [planValue, p10, p50, p90].map((value) => (Number.isNaN(value) ? "–" : format(value)));
 }
 
-function resultsTable({plan, results}: RiskReport): string {
-  const rows = planResultLabels.flatMap((outcomeLabel) => {
+function resultsTable({plan, results}: MonteCarloReport): string {
+  const rows = hardwareAndCostOutcomeLabels.flatMap((outcomeLabel) => {
     const {outcome} = outcomeLabel;
     const summary = outcome === "managementClusters" ? undefined : results[outcome];
     if (!summary) return [];
@@ -83,7 +83,7 @@ function listChances<Value>(chances: readonly Chance<Value>[], name: (value: Val
   return chances.map(({value, chance}) => `${name(value)} (${formatProbability(chance)} of simulations)`).join(", ");
 }
 
-function limitsTable({limits}: RiskReport): string {
+function limitsTable({limits}: MonteCarloReport): string {
   const rows = limits.map(({label, plan, utilisation, over, binding}) => [
     label,
     ...percentileCells(plan, utilisation, formatPercent),

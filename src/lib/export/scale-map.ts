@@ -1,13 +1,13 @@
 // Exports the plans behind the scale map as CSV.
 
 import {sort} from "d3-array";
-import type {FleetSummary} from "../sweep/fleet-summary.js";
+import type {ScaleMapPlanSummary} from "../sweep/fleet-summary.js";
 import {type Currency, convertDollarAmountsInText} from "../text/currency.js";
 import {type CsvCell, formatCsv, formatScaleTierName} from "../text/format.js";
 
 /** Formats the scale map, a chart of plans by cluster and machine count, as CSV with one row per fleet size. */
-export function formatScaleMapCsv(summaries: readonly FleetSummary[], currency: Currency): string {
-  const columns: Readonly<Record<string, (summary: FleetSummary) => CsvCell>> = {
+export function formatScaleMapCsv(summaries: readonly ScaleMapPlanSummary[], currency: Currency): string {
+  const columns: Readonly<Record<string, (summary: ScaleMapPlanSummary) => CsvCell>> = {
     Clusters: ({clusters}) => clusters,
     Machines: ({machines}) => machines,
     "Scale tier": ({tier}) => formatScaleTierName(tier),

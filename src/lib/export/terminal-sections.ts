@@ -2,23 +2,29 @@
 
 import {buildBom} from "../bom/bom.js";
 import {sumBomLines} from "../bom/groups.js";
-import {formatLimitSubject, type LimitClass} from "../catalog/vocabulary.js";
+import {formatLimitSubject, type LimitSeverity} from "../catalog/vocabulary.js";
 import {buildActionPlan, formatActionLine} from "../growth/actions.js";
 import {formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {formatHeadroomRow, type HeadroomRow} from "../growth/headroom/table.js";
-import {buildCashFlow, buildCostSummaryRows, type CostSummary, type CostSummaryRow} from "../growth/money.js";
-import {describeInitialReservation, findLargestPlanInReservation} from "../growth/reserve.js";
+import {formatHeadroomRow, type ResourceHeadroomRow} from "../growth/headroom/table.js";
+import {buildCashFlow, buildCostSummaryRows, type CostSummaryRow, type PaymentsAndTcoSummary} from "../growth/money.js";
+import {describeInitialHardwareReservation, findLargestPlanInReservation} from "../growth/reserve.js";
 import {getPlannedHardware, type Plan} from "../plan/plan.js";
 import type {UtilizationStatus} from "../sizing/base/limits.js";
-import {type Currency, convertDollarAmountsInText, formatMoney, getDisplayCurrency, USD} from "../text/currency.js";
+import {
+  type Currency,
+  convertDollarAmountsInText,
+  formatUsdInCurrency,
+  getDisplayCurrency,
+  USD
+} from "../text/currency.js";
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../text/terminal.js";
 
 /** A growth forecast together with its P90 budget in USD, if that was simulated. */
 export type ForecastWithBudget = GrowthForecast & {readonly budget?: number | undefined};
 
-export const terminalLimitTypeLabels: Readonly<Record<LimitClass, string>> = {
+export const terminalLimitTypeLabels: Readonly<Record<LimitSeverity, string>> = {
   hard: "hard",
   advice: "soft",
   policy: "policy"
@@ -83,7 +89,7 @@ export function formatActionPlanSection(forecast: GrowthForecast): string {
  * Returns the upfront, monthly and amortized monthly cost and the TCO, in USD. They are unrounded, so that converting
  * them to another currency gives the same amounts as the site.
  */
-export function getHeadlineCostsUsd(money: CostSummary): Readonly<Record<CostSummaryRow["id"], number>> {
+export function getHeadlineCostsUsd(money: PaymentsAndTcoSummary): Readonly<Record<CostSummaryRow["id"], number>> {
   return {start: money.atStart, month: money.eachMonth, amortized: money.amortizedMonthly, total: money.tco};
 }
 
@@ -95,7 +101,7 @@ export function formatCostSummaryTable(forecast: ForecastWithBudget): string {
   const currency = getForecastCurrency(forecast);
   const rows = buildCostSummaryRows(money, catalog, budget).map(({id, name, notes}) => [
     name,
-    formatMoney(getHeadlineCostsUsd(money)[id], currency),
+    formatUsdInCurrency(getHeadlineCostsUsd(money)[id], currency),
     convertDollarAmountsInText(notes.map(upperFirst).join("\n"), currency)
   ]);
   return formatTerminalTable(["ITEM", "AMOUNT", "NOTES"], rows);
@@ -127,14 +133,14 @@ export function formatHardwareTotals(plan: Plan, servers = getPlannedHardware(pl
  * Formats the report line "Reserve now", which gives the hardware to set aside or order today to cover growth. Returns
  * `undefined` if nothing is reserved for growth, as in a cloud.
  */
-export function formatReserveNowLine(forecast: GrowthForecast): string | undefined {
-  const reserve = describeInitialReservation(forecast);
+export function formatHardwareToReserveNow(forecast: GrowthForecast): string | undefined {
+  const reserve = describeInitialHardwareReservation(forecast);
   const plan = findLargestPlanInReservation(forecast);
   if (!reserve || !plan) return undefined;
   return `Reserve now (covers growth to ${reserve.until}): ${formatHardwareTotals(plan, forecast.money?.servers)}`;
 }
 
-export const CLOSEST_LIMITS_TITLE = "Limits you will reach first (if no capacity is added)";
+export const FIRST_BOTTLENECKS_TITLE = "Limits you will reach first (if no capacity is added)";
 
 const MIN_CLOSEST_LIMITS = 5;
 
@@ -142,7 +148,7 @@ const MIN_CLOSEST_LIMITS = 5;
  * Returns the first few capacity limits that the fleet would reach, and all that it reaches within the planning
  * horizon.
  */
-function selectClosestLimits(rows: readonly HeadroomRow[]): HeadroomRow[] {
+function selectClosestLimits(rows: readonly ResourceHeadroomRow[]): ResourceHeadroomRow[] {
   return rows.filter(({runsOut}, index) => index < MIN_CLOSEST_LIMITS || runsOut);
 }
 
@@ -151,7 +157,7 @@ function selectClosestLimits(rows: readonly HeadroomRow[]): HeadroomRow[] {
  *
  * @param endDate The ISO date at which the forecast ends, if known.
  */
-export function formatClosestLimitsTable(rows: readonly HeadroomRow[], endDate?: string): string {
+export function formatFirstBottlenecksTable(rows: readonly ResourceHeadroomRow[], endDate?: string): string {
   const cells = selectClosestLimits(rows).map((row) => {
     const {now, later, enough, until} = formatHeadroomRow(row);
     return [row.name, now, later, enough, until];
@@ -163,6 +169,6 @@ export function formatClosestLimitsTable(rows: readonly HeadroomRow[], endDate?:
 /**
  * Formats a bullet list that explains how each of the capacity limits that the fleet will reach first is calculated.
  */
-export function formatClosestLimitsNotes(rows: readonly HeadroomRow[]): string {
+export function formatFirstBottlenecksNotes(rows: readonly ResourceHeadroomRow[]): string {
   return formatBulletList(selectClosestLimits(rows).flatMap(({name, note}) => (note ? `${name}: ${note}` : [])));
 }

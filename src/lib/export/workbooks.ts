@@ -4,7 +4,7 @@ import type {Row} from "write-excel-file/universal";
 import writeExcelFile from "write-excel-file/universal";
 import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
-import {listOmittedCostNames} from "../cost/cost.js";
+import {listCostNamesMissingFromTotals} from "../cost/cost.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
 import {findExtraHostPurchase} from "../growth/money.js";
 import type {Plan} from "../plan/plan.js";
@@ -132,6 +132,6 @@ function buildAboutRows({scenario, dataVersion, cost}: Plan, permalink: string):
     ["Price book", cost ? cost.ownBook || cost.priceBook : "not loaded"],
     ["Price book version", cost?.bookVersion ?? ""],
     ["Data version", dataVersion],
-    ["Not included", cost ? listOmittedCostNames(cost).join("; ") : ""]
+    ["Not included", cost ? listCostNamesMissingFromTotals(cost).join("; ") : ""]
   ];
 }

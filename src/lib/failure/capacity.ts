@@ -2,7 +2,7 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {BomRole, LimitClass} from "../catalog/vocabulary.js";
+import type {BomRole, LimitSeverity} from "../catalog/vocabulary.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../cost/purchase-summary.js";
 import {
   exactCostSumFormula,
@@ -12,29 +12,35 @@ import {
   sumValues,
   sumValuesBy
 } from "../engine/common-formulas.js";
-import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
-import type {BomLineValues} from "../model/bill.js";
+import {
+  citeScenarioField,
+  figure,
+  type ModelValue,
+  tagWithExplanationLocation,
+  toConcreteNumber
+} from "../engine/value.js";
+import type {ModelBomLine} from "../model/bill.js";
 import {isProvidedByManagedService, type PlanValues} from "../plan/plan.js";
 import {formatLimitUsage, toNumericLimitUsage} from "../sizing/base/limits.js";
 import {getZonesPerRegion} from "./losses.js";
 
 /** An amount of management plane hardware, with its cost. */
-export interface HardwareAmounts {
-  readonly nodes: Value;
-  readonly vcpu: Value;
-  readonly memoryGiB: Value;
+export interface HardwareTotalsWithCost {
+  readonly nodes: ModelValue;
+  readonly vcpu: ModelValue;
+  readonly memoryGiB: ModelValue;
   /** The cost of keeping this hardware on standby, in USD per month. It is absent if the plan has no prices. */
-  readonly month?: Value;
+  readonly month?: ModelValue;
 }
 
 /** The hardware that one role lacks after a failure. */
-export interface RoleShortfall extends HardwareAmounts {
+export interface BomRoleHardwareShortfall extends HardwareTotalsWithCost {
   readonly role: BomRole;
 }
 
 /** The hardware that the management plane lacks after a failure. A surplus in one role does not offset another role. */
-export interface HardwareShortfall extends HardwareAmounts {
-  readonly byRole: readonly RoleShortfall[];
+export interface HardwareShortfall extends HardwareTotalsWithCost {
+  readonly byRole: readonly BomRoleHardwareShortfall[];
   /**
    * The cloud instances to add, with negative counts for those they replace. It is empty on premises or without prices.
    */
@@ -44,20 +50,20 @@ export interface HardwareShortfall extends HardwareAmounts {
 const units = {nodes: "nodes", vcpu: "vCPU", memoryGiB: "GiB", month: "USD/month"} as const;
 type Amount = keyof typeof units;
 
-function mapAmounts(isPriced: boolean, compute: (amount: Amount, unit: string) => Value): HardwareAmounts {
+function mapAmounts(isPriced: boolean, compute: (amount: Amount, unit: string) => ModelValue): HardwareTotalsWithCost {
   const at = (amount: Amount) => compute(amount, units[amount]);
   return {nodes: at("nodes"), vcpu: at("vcpu"), memoryGiB: at("memoryGiB"), ...(isPriced && {month: at("month")})};
 }
 
 /** Totals the hardware shortfalls of all roles. */
-export function sumRoleShortfalls(
-  byRole: readonly RoleShortfall[],
+export function sumHardwareShortfalls(
+  byRole: readonly BomRoleHardwareShortfall[],
   changes: readonly InstanceCountChange[],
   isPriced: boolean
 ): HardwareShortfall {
   const total = mapAmounts(isPriced, (amount, unit) => {
-    if (!byRole.length) return fromScenario("layout", "No shortfall", unit, 0);
-    const perRole = byRole.map((role) => withLocation(role.role, role[amount] ?? 0));
+    if (!byRole.length) return citeScenarioField("layout", "No shortfall", unit, 0);
+    const perRole = byRole.map((role) => tagWithExplanationLocation(role.role, role[amount] ?? 0));
     return amount === "month"
       ? figure("Total shortfall", unit, exactCostSumFormula, ...perRole)
       : sumValues("Total shortfall", unit, perRole);
@@ -72,7 +78,7 @@ export function sumRoleShortfalls(
  * @param lostRegion the failed region, or `undefined` if only a management cluster failed
  */
 export function computeFailoverShortfall(
-  isGone: (line: BomLineValues) => boolean,
+  isGone: (line: ModelBomLine) => boolean,
   before: PlanValues,
   after: PlanValues,
   lostRegion: string | undefined
@@ -83,11 +89,11 @@ export function computeFailoverShortfall(
 
   const byRole = Array.from(
     group(after.bill, ({role}) => role),
-    ([role, needed]): RoleShortfall => {
+    ([role, needed]): BomRoleHardwareShortfall => {
       const remaining = surviving.filter((line) => line.role === role);
       const shortfall = (amount: Amount, unit: string) => {
         if (amount === "month" && fitsOnRemainingServers)
-          return fromScenario("priceBook", "Fits on the remaining servers", unit, 0);
+          return citeScenarioField("priceBook", "Fits on the remaining servers", unit, 0);
         return figure(`Shortfall: ${role}`, unit)`
         max(0, {required}${sumValuesBy(`Required: ${role}`, unit, needed, (line) => getLineAmount(amount, line, after))}
         − {remaining}${sumValuesBy(`Remaining: ${role}`, unit, remaining, (line) => getLineAmount(amount, line, before))})`;
@@ -97,17 +103,17 @@ export function computeFailoverShortfall(
   );
 
   const lacking = new Set(byRole.filter((role) => hasHardwareShortfall(role)).map(({role}) => role));
-  const changes = (lines: readonly BomLineValues[], plan: PlanValues, sign: number) =>
+  const changes = (lines: readonly ModelBomLine[], plan: PlanValues, sign: number) =>
     lines.flatMap((line) =>
       lacking.has(line.role)
         ? toInstanceChanges(line, plan, sign * toConcreteNumber(getLineAmount("nodes", line, plan)))
         : []
     );
-  return sumRoleShortfalls(byRole, [...changes(after.bill, after, 1), ...changes(surviving, before, -1)], isPriced);
+  return sumHardwareShortfalls(byRole, [...changes(after.bill, after, 1), ...changes(surviving, before, -1)], isPriced);
 }
 
 /** Returns whether a shortfall includes any nodes, vCPU or memory, as opposed to cost alone. */
-export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: HardwareAmounts): boolean {
+export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: HardwareTotalsWithCost): boolean {
   return [nodes, vcpu, memoryGiB].some((amount) => toConcreteNumber(amount) > 0);
 }
 
@@ -127,7 +133,7 @@ function areRemainingServersEnough(before: PlanValues, after: PlanValues, lostRe
  */
 export function computeZoneFailureShortfall(region: string, plan: PlanValues, catalog: Catalog): HardwareShortfall {
   const machines: InstanceCountChange[] = [];
-  const lacking = plan.bill.flatMap((line): RoleShortfall[] => {
+  const lacking = plan.bill.flatMap((line): BomRoleHardwareShortfall[] => {
     const nodes = getLineAmount("nodes", line, plan);
     const lost = figure(`Nodes lost beyond N+1: ${line.role}`, "nodes")`
       max(0, ceil({nodes}${nodes} / {zones}${getZonesPerRegion(catalog)}) − 1)`;
@@ -144,22 +150,22 @@ export function computeZoneFailureShortfall(region: string, plan: PlanValues, ca
     };
     return [{role: line.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
   });
-  return sumRoleShortfalls(lacking, machines, plan.cost !== undefined);
+  return sumHardwareShortfalls(lacking, machines, plan.cost !== undefined);
 }
 
 /**
  * Returns a BOM line's provisioned nodes, vCPU or memory, or its monthly cost. A managed control plane counts as no
  * hardware. If the plan has no prices, the required hardware is returned instead of the provisioned hardware.
  */
-function getLineAmount(amount: Amount, line: BomLineValues, plan: PlanValues): Value {
+function getLineAmount(amount: Amount, line: ModelBomLine, plan: PlanValues): ModelValue {
   const unit = units[amount];
   if (amount === "month")
     return (
       plan.cost?.byLine.find(({id}) => id === line.id)?.month.plan ??
-      fromScenario("prices", `No price for ${line.id}`, unit, 0)
+      citeScenarioField("prices", `No price for ${line.id}`, unit, 0)
     );
   if (isProvidedByManagedService(line, plan))
-    return fromScenario("managedControlPlane", "Managed by the cloud provider", unit, 0);
+    return citeScenarioField("managedControlPlane", "Managed by the cloud provider", unit, 0);
   const bought = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   if (amount === "nodes") return (bought?.count ?? line.nodes).plan;
   return bought
@@ -171,7 +177,7 @@ function getLineAmount(amount: Amount, line: BomLineValues, plan: PlanValues): V
  * Returns `[{item, added}]`, where `item` is a BOM line's cloud instance type. Returns an empty list on premises,
  * without prices, or if a managed service provides the BOM line.
  */
-function toInstanceChanges(line: BomLineValues, plan: PlanValues, added: number): InstanceCountChange[] {
+function toInstanceChanges(line: ModelBomLine, plan: PlanValues, added: number): InstanceCountChange[] {
   const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   return !machines || machines.hosts || isProvidedByManagedService(line, plan) ? [] : [{item: machines.item, added}];
 }
@@ -179,7 +185,7 @@ function toInstanceChanges(line: BomLineValues, plan: PlanValues, added: number)
 /** A hard or soft limit that is exceeded after failover. */
 export interface LimitExceededAfterFailover {
   readonly id: string;
-  readonly class: LimitClass;
+  readonly class: LimitSeverity;
   /** A description of the limit and its utilization. */
   readonly words: string;
   /** Whether the limit was already exceeded before the failure. */

@@ -4,8 +4,14 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {fractionOfTotalFormula, sumValues, sumValuesBy} from "../engine/common-formulas.js";
-import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
-import {getLayoutConstant} from "../model/catalog-lookup.js";
+import {
+  citeScenarioField,
+  figure,
+  type ModelValue,
+  tagWithExplanationLocation,
+  toConcreteNumber
+} from "../engine/value.js";
+import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
 import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "../sizing/base/context.js";
@@ -30,12 +36,12 @@ export interface FailureBlastRadiusValues {
   /** The workload clusters and machines that keep running, but without scaling, upgrades or repairs. */
   readonly unmanaged: ClusterAndMachineCounts;
   /** The fraction of all workload clusters that are down or unmanaged. */
-  readonly clusterShare: Value;
+  readonly clusterShare: ModelValue;
 }
 
 /** Returns the assumed number of zones in each region. */
-export function getZonesPerRegion(catalog: Catalog): Value {
-  return getLayoutConstant("sites", catalog).likely;
+export function getZonesPerRegion(catalog: Catalog): ModelValue {
+  return getManagementLayoutParameter("sites", catalog).likely;
 }
 
 /** Returns whether a management cluster's etcd loses quorum when the zone with the most members fails. */
@@ -56,9 +62,9 @@ function countDownInZone(
 ): ClusterAndMachineCounts {
   const regionLoad = management.regions.find(({name}) => name === region);
   const sites = getZonesPerRegion(catalog);
-  const inZone = (what: string, unit: string, total: Value | undefined, share: number) => {
-    const regionTotal = total ?? fromScenario("regions", `None in ${region}`, unit, 0);
-    const lost = fromScenario("controlPlaneMachines", `Share of ${unit} exposed to a zone failure`, "", share);
+  const inZone = (what: string, unit: string, total: ModelValue | undefined, share: number) => {
+    const regionTotal = total ?? citeScenarioField("regions", `None in ${region}`, unit, 0);
+    const lost = citeScenarioField("controlPlaneMachines", `Share of ${unit} exposed to a zone failure`, "", share);
     // Machines are spread as evenly as possible, and the fullest zone fails.
     return figure(`${what} in one zone`, unit)`
       ceil({region total}${regionTotal} × {share}${lost} / {zones}${sites})`;
@@ -104,7 +110,7 @@ function computeManagementClusterLoss(
   catalog: Catalog
 ): FailureBlastRadiusValues {
   const {id, region, clusters, machines} = cluster;
-  const {down, unmanaged} = markHostedClustersDown(createZeroClusterCounts(), {clusters, machines}, [
+  const {down, unmanaged} = markHostedClustersDown(createZeroClusterAndMachineCounts(), {clusters, machines}, [
     {clusters, context: findManagementClusterContext(id, plan.management, createSizingContext(plan.scenario, catalog))}
   ]);
   return buildLoss("management-cluster", id, region, down, unmanaged, plan);
@@ -141,9 +147,12 @@ function buildLoss(
   unmanaged: ClusterAndMachineCounts,
   {scenario}: PlanValues
 ): FailureBlastRadiusValues {
-  const both = [withLocation("down", down.clusters), withLocation("unmanaged", unmanaged.clusters)];
+  const both = [
+    tagWithExplanationLocation("down", down.clusters),
+    tagWithExplanationLocation("unmanaged", unmanaged.clusters)
+  ];
   const affected = sumValues("Workload clusters down or unmanaged", "clusters", both);
-  const total = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
+  const total = citeScenarioField("clusters", "Workload clusters", "clusters", scenario.clusters);
   const clusterShare = figure(
     "Blast radius (share of workload clusters)",
     "ratio",
@@ -165,7 +174,7 @@ function sumLoads(
 }
 
 /** Returns workload cluster and machine counts that are both 0, for a failure that affects nothing. */
-export const createZeroClusterCounts = (): ClusterAndMachineCounts => sumLoads("affected", []);
+export const createZeroClusterAndMachineCounts = (): ClusterAndMachineCounts => sumLoads("affected", []);
 
 /** Finds the management cluster with the most workload clusters. Ties go to the most machines, then to the first. */
 const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
@@ -182,7 +191,7 @@ const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
 function markHostedClustersDown(
   down: ClusterAndMachineCounts,
   unmanaged: ClusterAndMachineCounts,
-  byEnvironment: readonly {readonly clusters: Value; readonly context: SizingContext}[]
+  byEnvironment: readonly {readonly clusters: ModelValue; readonly context: SizingContext}[]
 ): Pick<FailureBlastRadiusValues, "down" | "unmanaged"> {
   const shares = byEnvironment.flatMap(
     (environment) => countHostedControlPlanes(environment, environment.context) ?? []
@@ -193,8 +202,8 @@ function markHostedClustersDown(
   // The hosted share of each cluster profile can be fractional, so the total is rounded.
   const hosted = figure("Hosted control planes", "clusters")`round({clusters}${share})`;
   const downCounts = [
-    withLocation("in the failure domain", down.clusters),
-    withLocation("hosted in the failure domain", hosted)
+    tagWithExplanationLocation("in the failure domain", down.clusters),
+    tagWithExplanationLocation("hosted in the failure domain", hosted)
   ];
   const others = figure("Workload clusters with their own control planes", "clusters");
   return {

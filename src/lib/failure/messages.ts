@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {describeInstanceChanges} from "../cost/purchase-summary.js";
 import type {Estimate} from "../engine/estimates.js";
-import {type Evaluated, toConcreteNumber, type Value} from "../engine/value.js";
+import {type ModelValue, toConcreteNumber, type WithPlainNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
@@ -20,12 +20,12 @@ export const failureOutcomes = ["goes-on", "taken-over", "taken-over-with-more",
 export type FailureOutcome = (typeof failureOutcomes)[number];
 
 /** The effect of one failure on the management plane. */
-export interface FailureConsequence {
+export interface ManagementPlaneFailureImpact {
   readonly outcome: FailureOutcome;
   readonly missing: HardwareShortfall;
   /** The regions in which the missing hardware is bought, or `undefined` if all regions have the same prices. */
   readonly places: readonly string[] | undefined;
-  readonly recoveryMinutes: Estimate<Value>;
+  readonly recoveryMinutes: Estimate<ModelValue>;
   /** The number of surviving management clusters that can take over the workload clusters. */
   readonly failoverClusters: number;
   /** The number of management clusters that rebuild the lost workload clusters. */
@@ -34,11 +34,11 @@ export interface FailureConsequence {
   /**
    * The number of workload clusters that are down and that data residency rules prevent from moving to another region.
    */
-  readonly stranded: Value;
+  readonly stranded: ModelValue;
 }
 
 /** The analysis of one failure: its blast radius, outcome and recovery time, as traceable model values. */
-export interface FailureRowValues extends FailureBlastRadiusValues {
+export interface FailureAnalysisRowValues extends FailureBlastRadiusValues {
   readonly outcome: FailureOutcome;
   /** Whether all running clusters stay managed on the existing hardware, within hard limits and without a restore. */
   readonly survived: boolean;
@@ -49,9 +49,9 @@ export interface FailureRowValues extends FailureBlastRadiusValues {
    */
   readonly limitsPassed: number;
   /** The minutes until every running workload cluster is managed again, or 0 if none becomes unmanaged. */
-  readonly recoveryMinutes: Estimate<Value>;
+  readonly recoveryMinutes: Estimate<ModelValue>;
   /** The hours that the surviving or replacement management clusters need to recreate the lost machines. */
-  readonly rebuildHours: Value;
+  readonly rebuildHours: ModelValue;
   readonly message: string;
   /** Short phrases that describe what stops working. */
   readonly stops: readonly string[];
@@ -62,13 +62,13 @@ export interface FailureRowValues extends FailureBlastRadiusValues {
 }
 
 /** The blast radius of one failure, evaluated to plain numbers. */
-export type FailureBlastRadius = Evaluated<FailureBlastRadiusValues>;
+export type FailureBlastRadius = WithPlainNumbers<FailureBlastRadiusValues>;
 /** The analysis of one failure, evaluated to plain numbers. */
-export type FailureRow = Evaluated<FailureRowValues>;
+export type FailureAnalysisRow = WithPlainNumbers<FailureAnalysisRowValues>;
 
 /** A plan's failure analysis, with one row for the worst zone, the largest management cluster and each region. */
 export interface FailureAnalysis {
-  readonly rows: readonly FailureRow[];
+  readonly rows: readonly FailureAnalysisRow[];
   readonly note: string;
 }
 
@@ -80,12 +80,12 @@ export const failureScopeLabels = {
 } as const;
 
 /** The text fields of the analysis of one failure. */
-export type FailureDescription = Pick<FailureRowValues, "message" | "stops" | "takes" | "exceeds">;
+export type FailureDescription = Pick<FailureAnalysisRowValues, "message" | "stops" | "takes" | "exceeds">;
 
 /** Describes a failure in words: what stops, what failover requires and which clusters must stay in their region. */
 export function describeFailure(
   loss: FailureBlastRadiusValues,
-  consequence: FailureConsequence,
+  consequence: ManagementPlaneFailureImpact,
   plan: PlanValues,
   catalog: Catalog
 ): FailureDescription {
@@ -157,7 +157,7 @@ function describeGlobalTierLoss(
  */
 function describeFailover(
   loss: FailureBlastRadiusValues,
-  consequence: FailureConsequence,
+  consequence: ManagementPlaneFailureImpact,
   plan: PlanValues,
   catalog: Catalog
 ) {
@@ -232,9 +232,9 @@ export function describeFailureTolerance(failure: Pick<FailureAnalysis, "rows">,
  * Explains why the management clusters are not N+1: after a failure, the survivors would lack hardware, exceed a limit
  * or need a restore from backup. Returns "" if they are N+1.
  */
-export function describeRedundancyGap(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
+export function explainMissingNPlusOneRedundancy(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
   const row = findWorstFailure(failure, "management-cluster");
-  const overLimit = ({scope, exceeds}: FailureRow) =>
+  const overLimit = ({scope, exceeds}: FailureAnalysisRow) =>
     formatMessage(catalog, "redundancy/limits", {scope: failureScopeLabels[scope], limits: exceeds.join(", and ")});
 
   if (row.down.clusters > 0) return formatMessage(catalog, "redundancy/hosted", {down: row.down.clusters});
@@ -252,19 +252,19 @@ export function describeRedundancyGap(failure: Pick<FailureAnalysis, "rows">, ca
  * Returns whether the management plane tolerates a failure: "yes", "no", or "more" if hardware must be added. Returns
  * `undefined` if the hardware is sufficient but failover exceeds a limit, which is reported separately.
  */
-function judgeTolerance(row: FailureRow): "yes" | "more" | "no" | undefined {
-  if (getEffectiveFailureOutcome(row) === "taken-over-with-more") return "more";
+function judgeTolerance(row: FailureAnalysisRow): "yes" | "more" | "no" | undefined {
+  if (getFailureOutcomeForRunningClusters(row) === "taken-over-with-more") return "more";
   if (!recoversWithoutRestore(row)) return "no";
   return countExceededLimits(row) ? undefined : "yes";
 }
 
-const countExceededLimits = (row: FailureRow) =>
-  getEffectiveFailureOutcome(row).startsWith("taken-over") ? row.limitsPassed : 0;
+const countExceededLimits = (row: FailureAnalysisRow) =>
+  getFailureOutcomeForRunningClusters(row).startsWith("taken-over") ? row.limitsPassed : 0;
 
 /** Summarizes a failure for a table cell: the affected clusters, the recovery time and the outcome. */
-export function formatFailureSummary(failure: FailureRow, catalog: Catalog): string {
+export function formatFailureSummary(failure: FailureAnalysisRow, catalog: Catalog): string {
   const {scope, down, unmanaged, clusterShare, recoveryMinutes} = failure;
-  const outcome = getEffectiveFailureOutcome(failure);
+  const outcome = getFailureOutcomeForRunningClusters(failure);
   const hasOthers = outcome !== "goes-on" || (scope === "region" && clusterShare < 1);
   const time = formatDuration(recoveryMinutes.likely);
   const phrases = [
@@ -294,8 +294,8 @@ export const countMaxClustersDown = (losses: readonly FailureBlastRadius[], scop
  * Returns the zone, management cluster or region failure (`scope`) with the worst outcome. Ties go to the failure that
  * exceeds the most limits, and then to the one that lacks the most vCPU.
  */
-export function findWorstFailure({rows}: Pick<FailureAnalysis, "rows">, scope: FailureScope): FailureRow {
-  const rank = ({outcome}: FailureRow) => failureOutcomes.indexOf(outcome);
+export function findWorstFailure({rows}: Pick<FailureAnalysis, "rows">, scope: FailureScope): FailureAnalysisRow {
+  const rank = ({outcome}: FailureAnalysisRow) => failureOutcomes.indexOf(outcome);
   return findWorstInScope(
     rows,
     scope,
@@ -317,7 +317,11 @@ function findWorstInScope<L extends FailureBlastRadius>(
  * row's `outcome`, except "goes-on" if no cluster needs to fail over, and "restored" if hosted control planes must be
  * restored from backup.
  */
-export function getEffectiveFailureOutcome({survived, outcome, unmanaged}: FailureRow): FailureOutcome {
+export function getFailureOutcomeForRunningClusters({
+  survived,
+  outcome,
+  unmanaged
+}: FailureAnalysisRow): FailureOutcome {
   if (survived) return unmanaged.clusters ? outcome : "goes-on";
   const isFromBackups = outcome === "taken-over" || (outcome === "taken-over-with-more" && !unmanaged.clusters);
   return isFromBackups ? "restored" : outcome;
@@ -327,11 +331,13 @@ export function getEffectiveFailureOutcome({survived, outcome, unmanaged}: Failu
  * Returns whether the workload clusters that keep running can be managed again without a restore from backup, even if
  * hardware must be added. Returns false if failover would exceed a hard limit.
  */
-export function recoversWithoutRestore(row: FailureRow): boolean {
-  return !["beyond-limits", "restored"].includes(getEffectiveFailureOutcome(row));
+export function recoversWithoutRestore(row: FailureAnalysisRow): boolean {
+  return !["beyond-limits", "restored"].includes(getFailureOutcomeForRunningClusters(row));
 }
 
 /** Returns the minutes until every cluster is managed again, or `undefined` if no cluster becomes unmanaged. */
-export function getRecoveryMinutes({recoveryMinutes}: Pick<FailureRow, "recoveryMinutes">): Estimate | undefined {
+export function getRecoveryMinutes({
+  recoveryMinutes
+}: Pick<FailureAnalysisRow, "recoveryMinutes">): Estimate | undefined {
   return recoveryMinutes.likely ? recoveryMinutes : undefined;
 }

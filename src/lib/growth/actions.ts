@@ -11,7 +11,7 @@ import {getPlannedHardware, type Plan} from "../plan/plan.js";
 import {findProviderContractRemoval} from "../plan/version-notices.js";
 import {describeUpgradeStages} from "../rollout/upgrade-order.js";
 import type {Scenario} from "../scenario/fields.js";
-import {getLimitRow} from "../sizing/base/context.js";
+import {getCapacityLimitRow} from "../sizing/base/context.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatLongDate, formatMonthAndYear} from "../text/dates.js";
@@ -21,14 +21,14 @@ import {formatForecastDate} from "./dates.js";
 import {computeDeliveryDate, type OrderDeadline, specifiesGrowth} from "./fleet.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import {describePurchase, isOutgrownBeforeDelivery} from "./headline.js";
-import {type CapacityShortage, createHeadroomSearch} from "./headroom/search.js";
+import {type CapacityShortage, getMaxFleetSizeSearch} from "./headroom/search.js";
 import {forecastHeadroom, type HeadroomForecast} from "./headroom/table.js";
 import {type GrowthForecastMonth, roundUsdToCents} from "./inventory.js";
-import type {CostSummary} from "./money.js";
-import {computePurchaseDeadline, type GrowthPurchase, isDueNow} from "./purchases.js";
+import type {PaymentsAndTcoSummary} from "./money.js";
+import {computePurchaseDeadline, isDueWithinOneMonth, type ScheduledHardwarePurchase} from "./purchases.js";
 
 /** An amount of hardware in vCPU, GiB of memory and GB of disk. */
-export interface HardwareSize {
+export interface CpuMemoryDiskTotals {
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly storageGB: number;
@@ -45,14 +45,14 @@ export interface MonthlyHardwareAndCost {
    * The resources that the pods request, including headroom. It is `undefined` for plans sized by the NKP scaling
    * guide.
    */
-  readonly needed: Omit<HardwareSize, "storageGB"> | undefined;
+  readonly needed: Omit<CpuMemoryDiskTotals, "storageGB"> | undefined;
   /** The total size of the nodes in the month's plan. */
-  readonly planned: HardwareSize;
+  readonly planned: CpuMemoryDiskTotals;
   /**
    * The hardware that is available. This is the first of these that applies: the free N+1 capacity of the hosts that
    * the user listed, the running cluster's nodes, the reserved capacity, or the planned nodes.
    */
-  readonly has: HardwareSize;
+  readonly has: CpuMemoryDiskTotals;
   /**
    * The most utilized capacity limit, excluding those that a component flag can raise. Its `utilisation` is a ratio.
    */
@@ -72,7 +72,7 @@ export interface HardwareAndCostForecast {
   /** The amortized cost in USD of all months before the horizon, or `undefined` without prices. */
   readonly total: number | undefined;
   /** The payments within the horizon, or `undefined` without prices. */
-  readonly money: CostSummary | undefined;
+  readonly money: PaymentsAndTcoSummary | undefined;
   /**
    * How the initial fleet fits on the existing hosts and when it outgrows them, or `undefined` if the user listed no
    * hosts.
@@ -117,13 +117,13 @@ function forecastExistingHostFit(
 
 function summarizeMonth(
   {fleet: {date, clusters, machines}, plan, cost}: GrowthForecastMonth,
-  reserved: HardwareSize | undefined,
+  reserved: CpuMemoryDiskTotals | undefined,
   catalog: Catalog
 ): MonthlyHardwareAndCost {
   const {vcpu, memoryGiB, storageGB} = getPlannedHardware(plan);
   const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
   const available = checkExistingHostFit(plan, catalog)?.free ?? sumExistingNodes(plan) ?? reserved ?? planned;
-  const fullest = plan.limits.find(({id}) => getLimitRow(id, catalog).mend !== "flags");
+  const fullest = plan.limits.find(({id}) => getCapacityLimitRow(id, catalog).mend !== "flags");
 
   return {
     date,
@@ -198,7 +198,7 @@ interface Task {
 /** Returns the action plan for a forecast, the earliest deadline first. All pages and exports share this list. */
 export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): GrowthAction[] {
   const {scenario, start, today} = forecast.growth;
-  const {shortagesIn, timelines: supplies} = createHeadroomSearch(forecast);
+  const {shortagesIn, timelines: supplies} = getMaxFleetSizeSearch(forecast);
   // The etcd quota comes first, because a full etcd rejects every other change.
   const sortsAfterQuota = ({kind}: CapacityShortage) => kind !== "quota";
   const shortages = sort(
@@ -224,7 +224,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Gro
   const actions = tasks.map(({kind, id = kind, deadline: {date, orderBy, late}, params, shortage, path = ""}) => {
     const why = shortage ? describeShortage(shortage, catalog) : formatMessage(catalog, `reason/${id}`, params);
     const isFirst = date === start && !shortage;
-    const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueNow(orderBy, today);
+    const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueWithinOneMonth(orderBy, today);
     const arrival = isOrdered && computeDeliveryDate(scenario, today);
     const delivery = arrival && arrival > (isFirst ? today : date) && formatLongDate(arrival);
     return {
@@ -256,7 +256,7 @@ export function formatActionLine({what, why, ...action}: GrowthAction, today: st
 
 /** Formats an action's deadline as "Now" if it is due within a month, and otherwise like "By March 2028". */
 export function formatActionDeadline({date}: Pick<GrowthAction, "date">, today: string): string {
-  return isDueNow(date, today) ? "Now" : `By ${formatForecastDate(date)}`;
+  return isDueWithinOneMonth(date, today) ? "Now" : `By ${formatForecastDate(date)}`;
 }
 
 /** Returns the deadline for an action that takes effect at once: the last day to act is `date` itself. */
@@ -278,7 +278,7 @@ function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
 function shortageTasks(
   shortage: CapacityShortage,
   forecast: GrowthForecast,
-  purchases: readonly GrowthPurchase[]
+  purchases: readonly ScheduledHardwarePurchase[]
 ): Task[] {
   const {kind, month, date} = shortage;
   const {growth, months, catalog} = forecast;
@@ -291,7 +291,7 @@ function shortageTasks(
   if (kind === "account") return []; // A single increase request covers all provider quotas.
   if (kind === "objects") return [{kind: "order", id: "objects", deadline: due, params: {}, shortage, path}];
   if (kind === "limits") {
-    const params = {isSplit: getLimitRow(shortage.reason, catalog).mend === "clusters"};
+    const params = {isSplit: getCapacityLimitRow(shortage.reason, catalog).mend === "clusters"};
     return [{kind: "limit", deadline: withoutLeadTime(date), params, shortage}];
   }
 
@@ -319,7 +319,7 @@ function shortageTasks(
     ];
   }
 
-  const changes = createHeadroomSearch(forecast).timelines.hardware.find(({since}) => since === month)?.changes;
+  const changes = getMaxFleetSizeSearch(forecast).timelines.hardware.find(({since}) => since === month)?.changes;
   if (changes)
     return changes.map(({current: pool, what, resource: resourceId}): Task => {
       const tier = pool.role === "worker" ? "platform" : pool.role;
@@ -348,7 +348,7 @@ function shortageTasks(
  * Returns the tasks for a purchase. In month 0, reserving capacity and ordering additional hosts are separate tasks.
  */
 function purchaseTasks(
-  purchase: GrowthPurchase,
+  purchase: ScheduledHardwarePurchase,
   forecast: GrowthForecast,
   shortages: readonly CapacityShortage[]
 ): Task[] {
@@ -393,7 +393,7 @@ function purchaseTasks(
  * Returns an empty object if it is not larger.
  */
 function describeReservedGrowth(
-  {reserved, lastsTo}: GrowthPurchase,
+  {reserved, lastsTo}: ScheduledHardwarePurchase,
   months: readonly GrowthForecastMonth[]
 ): MessageParams {
   const {plan} = months[0] as GrowthForecastMonth;
@@ -468,7 +468,7 @@ function contractEndTasks({growth, months}: GrowthForecast, catalog: Catalog): T
 }
 
 /** The parts of a growth forecast that are included in an exported plan. */
-export interface GrowthSummary {
+export interface ExportedGrowthForecast {
   readonly outlook: HardwareAndCostForecast;
   readonly actions: readonly GrowthAction[];
   readonly room: HeadroomForecast;
@@ -478,7 +478,11 @@ export interface GrowthSummary {
  * Returns a scenario's monthly hardware and cost, action plan and remaining capacity, or `undefined` if it specifies no
  * growth.
  */
-export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string): GrowthSummary | undefined {
+export function summarizeGrowth(
+  scenario: Scenario,
+  catalog: Catalog,
+  today: string
+): ExportedGrowthForecast | undefined {
   if (!specifiesGrowth(scenario)) return undefined;
   const forecast = forecastGrowth(scenario, catalog, today);
   return defineLazyProperties(

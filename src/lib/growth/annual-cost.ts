@@ -8,16 +8,16 @@ import type {Currency} from "../text/currency.js";
 import {computeMonthlyDepreciation} from "./depreciation.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./inventory.js";
-import {type CostSummary, findExtraHostPurchase, roundDepreciation} from "./money.js";
+import {findExtraHostPurchase, type PaymentsAndTcoSummary, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";
 
 /** The components that add up to the TCO. `later` is for servers and commitments paid for after month 0. */
-export const tcoParts = ["upfront", "later", "recurring", "depreciation"] as const;
+export const tcoComponentIds = ["upfront", "later", "recurring", "depreciation"] as const;
 /** The name of one component of the TCO, such as "upfront" or "recurring". */
-export type TcoPart = (typeof tcoParts)[number];
+export type TcoComponentId = (typeof tcoComponentIds)[number];
 
 /** The cost of one calendar year in USD, split into the parts of the TCO. */
-export interface CalendarYearCost extends Readonly<Record<TcoPart, number>> {
+export interface CalendarYearCost extends Readonly<Record<TcoComponentId, number>> {
   /** The name of the period, such as "2027", or "Apr–Dec 2027" for part of a year. */
   readonly name: string;
   /** The number of workload clusters in the last month of the period. */
@@ -26,7 +26,7 @@ export interface CalendarYearCost extends Readonly<Record<TcoPart, number>> {
 
 /** The cost of a forecast by calendar year. All amounts are in USD. */
 export interface CostForecast {
-  readonly money: CostSummary;
+  readonly money: PaymentsAndTcoSummary;
   readonly years: readonly CalendarYearCost[];
   readonly addedPurchase: UpfrontGrowthPurchase | undefined;
   /** The part of the TCO that pays for server life or commitment terms beyond the planning horizon. */
@@ -64,20 +64,20 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
 const getYear = (date: string): string => date.slice(0, 4);
 
 /** The amount of one cost component in each year and in total, rounded to whole units of the display currency. */
-export interface AnnualAmounts {
+export interface YearlyCostsAndTotal {
   readonly years: readonly number[];
   readonly total: number;
 }
 
 /** The rounded yearly amounts of each part of the TCO, and of the TCO itself. */
-export type AnnualCosts = Readonly<Record<TcoPart | "tco", AnnualAmounts>>;
+export type YearlyCostsByTcoComponent = Readonly<Record<TcoComponentId | "tco", YearlyCostsAndTotal>>;
 
 /**
  * Converts annual costs to a currency and rounds them, so that the years still add up to each total and the components
  * to the TCO. Rounding differences go into the recurring payments, so that the other totals match the cost summary.
  */
-export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency): AnnualCosts {
-  const roundPart = (part: TcoPart, total: number): AnnualAmounts => {
+export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency): YearlyCostsByTcoComponent {
+  const roundPart = (part: TcoComponentId, total: number): YearlyCostsAndTotal => {
     const amounts = years.map((year) => year[part] * rate);
     return {years: roundToTotal(amounts, total), total};
   };
@@ -105,7 +105,7 @@ function roundToTotal(amounts: readonly number[], total: number): number[] {
 }
 
 /** Returns the difference between two costs over the same years, such as net prices minus list prices. */
-export function subtractAnnualAmounts(amounts: AnnualAmounts, other: AnnualAmounts): AnnualAmounts {
+export function subtractAnnualAmounts(amounts: YearlyCostsAndTotal, other: YearlyCostsAndTotal): YearlyCostsAndTotal {
   return {
     years: amounts.years.map((amount, index) => amount - (other.years[index] ?? 0)),
     total: amounts.total - other.total

@@ -16,18 +16,18 @@ export function addDays(date: string, days: number): string {
   return new Date(toEpochMs(date) + days * DAY_MS).toISOString().slice(0, 10);
 }
 
-export function daysBetween(from: string, to: string): number {
+export function countDaysBetweenIsoDates(from: string, to: string): number {
   return (toEpochMs(to) - toEpochMs(from)) / DAY_MS;
 }
 
 /** Returns the number of months from `from` to `date`, counting a partial month as a whole one. */
-export function monthsUntil(date: string, from: string): number {
+export function countMonthsUntil(date: string, from: string): number {
   const [year = 0, month = 0, day = 0] = date.split("-").map(Number);
   const [fromYear = 0, fromMonth = 0, fromDay = 0] = from.split("-").map(Number);
   return MONTHS_PER_YEAR * (year - fromYear) + month - fromMonth + Number(day > fromDay);
 }
 
-export function firstOfNextMonth(date: string): string {
+export function getFirstDayOfNextMonth(date: string): string {
   return addMonths(`${date.slice(0, 7)}-01`, 1);
 }
 

@@ -11,18 +11,18 @@ import {
   nodePoolCapacityLimits
 } from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
-import {fields, type Scenario} from "../scenario/fields.js";
-import {formatLimitUsage, getTightUtilizationThreshold, type PlanLimit} from "../sizing/base/limits.js";
+import {type Scenario, scenarioFields} from "../scenario/fields.js";
+import {type EvaluatedCapacityLimit, formatLimitUsage, getTightUtilizationThreshold} from "../sizing/base/limits.js";
 import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
-import {computeCurrentHeadroom, type HeadroomForecast, type HeadroomRow} from "./headroom/table.js";
+import {computeCurrentHeadroom, type HeadroomForecast, type ResourceHeadroomRow} from "./headroom/table.js";
 
 /**
  * Returns two descriptions, of the nodes in `a` and in `b`. If only the workers or only the control plane nodes differ,
  * the descriptions cover only those nodes.
  */
-export function describeNodeDifference(
+export function describeDifferingNodePools(
   a: Scenario["ownNodes"],
   b: Scenario["ownNodes"],
   texts: Pick<Catalog, "sentences">
@@ -38,7 +38,7 @@ export function describeNodeDifference(
 /**
  * Returns etcd's usage against its current storage quota if the plan recommends a larger quota, or else `undefined`.
  */
-function findRaisableEtcdQuota({limits}: Plan): PlanLimit["withoutFlags"] {
+function findRaisableEtcdQuota({limits}: Plan): EvaluatedCapacityLimit["withoutFlags"] {
   const {capacity = 0, withoutFlags} = limits.find(({id}) => id === "etcd-db") ?? {};
   return withoutFlags && withoutFlags.capacity < capacity ? withoutFlags : undefined;
 }
@@ -64,7 +64,7 @@ export interface ExistingNodeCheckResult {
    */
   readonly until: string | undefined;
   readonly sentence: string;
-  readonly room: readonly HeadroomRow[];
+  readonly room: readonly ResourceHeadroomRow[];
 }
 
 /**
@@ -79,7 +79,7 @@ export function checkExistingNodeCapacity(
 ): ExistingNodeCheckResult {
   const quota = findRaisableEtcdQuota(plan) && rows.find(({id}) => id === "etcd-db");
   const bottleneck = rows.find((row) => row !== quota && row.clusters !== null);
-  const clusters = bottleneck?.clusters ?? fields.clusters.max;
+  const clusters = bottleneck?.clusters ?? scenarioFields.clusters.max;
   const required = plan.scenario.clusters;
   const enough = clusters >= required;
   const until = (enough && bottleneck?.runsOut) || undefined;
@@ -105,7 +105,7 @@ export function checkExistingNodeCapacity(
  */
 export function recommendNodeUpgrades(
   plan: Plan,
-  limits: readonly PlanLimit[],
+  limits: readonly EvaluatedCapacityLimit[],
   catalog: Catalog
 ): Pick<NodePoolResize, "needed" | "what" | "why">[] {
   const nodes = listExistingNodeGroups(plan.scenario);

@@ -3,11 +3,11 @@
 import type {Catalog} from "../catalog/tables.js";
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {ClusterProfile, Milestone} from "../scenario/field-kinds.js";
-import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {DEFAULT_GROWTH_PERCENT, type GrowthFieldKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {scaleScenario} from "../sizing/placement/placement.js";
-import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
+import {scaleScenarioToClusterCount} from "../sizing/placement/placement.js";
+import {addDays, addMonths, countDaysBetweenIsoDates, countMonthsUntil, getFirstDayOfNextMonth} from "./dates.js";
 
 /**
  * A scenario's growth settings with defaults applied and shorthand fields, such as `to` and `growthPercent`, converted
@@ -36,11 +36,11 @@ export interface GrowthForecastInputs {
  * @param today the current ISO date, which the caller supplies because the model has no clock
  */
 export function resolveForecastInputs(scenario: Scenario, today: string): GrowthForecastInputs {
-  const start = scenario.start === "auto" ? firstOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
+  const start = scenario.start === "auto" ? getFirstDayOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
   const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
   const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
   const clustersPercent = scenario.clustersPercent === "auto" ? DEFAULT_GROWTH_PERCENT : scenario.clustersPercent;
-  const months = by === "none" ? scenario.horizon : Math.max(1, monthsUntil(by, start));
+  const months = by === "none" ? scenario.horizon : Math.max(1, countMonthsUntil(by, start));
 
   const settings: GrowthSettings = {
     start: scenario.start,
@@ -65,7 +65,7 @@ export function resolveForecastInputs(scenario: Scenario, today: string): Growth
 /**
  * Returns a copy of a scenario with an explicit start date, so that its deadlines do not move when it is opened later.
  */
-export function pinStartDate(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
+export function withExplicitStartDate(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
   return {...input, start: resolveForecastInputs(completeScenario(input, catalog), today).start};
 }
 
@@ -86,14 +86,14 @@ function findEarliestStart(scenario: Scenario, today: string): string {
 }
 
 /** The longest planning horizon, in months. */
-export const MAX_HORIZON_MONTHS = fields.horizon.max;
+export const MAX_HORIZON_MONTHS = scenarioFields.horizon.max;
 
 /** Returns the field with which a scenario specifies its growth, or `undefined` if the default growth is assumed. */
 export const findGrowthField = (
   input: ScenarioInput
 ): "to" | "growthPercent" | "mode" | "clustersPercent" | undefined =>
   (["to", "growthPercent", "mode", "clustersPercent"] as const).find(
-    (key) => input[key] !== undefined && input[key] !== fields[key].default
+    (key) => input[key] !== undefined && input[key] !== scenarioFields[key].default
   );
 
 /** Returns whether a scenario specifies its own growth instead of relying on the default rate. */
@@ -107,7 +107,7 @@ export function inferFleetFromFirstMilestone(input: ScenarioInput, today: string
   const {mode, start = "auto", milestones: [first] = []} = input;
   if (mode !== "milestones" || !first || input.clusters !== undefined || input.classes?.length) return input;
   const {date, clusters, machines} = first;
-  const isInFuture = start === "auto" && date > firstOfNextMonth(today);
+  const isInFuture = start === "auto" && date > getFirstDayOfNextMonth(today);
   return {...input, clusters, ...(machines && {machines}), ...(isInFuture && {start: date})};
 }
 
@@ -139,10 +139,10 @@ interface Projection {
 export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs): MonthlyFleetSize {
   const date = addMonths(growth.start, month);
   const projection = projectFleet(month, date, growth);
-  const clusters = clamp(fields.clusters, Math.round(projection.clusters));
-  const proportional = scaleScenario(growth.scenario, clusters);
+  const clusters = clamp(scenarioFields.clusters, Math.round(projection.clusters));
+  const proportional = scaleScenarioToClusterCount(growth.scenario, clusters);
   const projectedMachines = projection.machines === undefined ? proportional.machines : Math.round(projection.machines);
-  const machines = clamp({min: clusters, max: fields.machines.max}, projectedMachines);
+  const machines = clamp({min: clusters, max: scenarioFields.machines.max}, projectedMachines);
 
   return {
     month,
@@ -158,7 +158,10 @@ export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs)
 }
 
 /** Returns whether a fleet has no more clusters and no more machines than another. */
-export function isFleetNoLarger(fleet: Pick<MonthlyFleetSize, "clusters" | "machines">, other: typeof fleet): boolean {
+export function isFleetSmallerOrEqual(
+  fleet: Pick<MonthlyFleetSize, "clusters" | "machines">,
+  other: typeof fleet
+): boolean {
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
@@ -186,7 +189,7 @@ function selectProfiles(
 /** Returns whether machines that grow in proportion to clusters would exceed the supported maximum. */
 function exceedsMaxMachines({scenario}: GrowthForecastInputs, {machines}: Projection, proportional: Scenario): boolean {
   const density = scenario.machines / scenario.clusters;
-  return machines === undefined && Math.round(density * proportional.clusters) > fields.machines.max;
+  return machines === undefined && Math.round(density * proportional.clusters) > scenarioFields.machines.max;
 }
 
 function projectFleet(month: number, date: string, {scenario, start, settings}: GrowthForecastInputs): Projection {
@@ -222,7 +225,7 @@ function interpolateMilestones(points: readonly Milestone[], date: string): Proj
   const from = points[points.indexOf(to) - 1];
   if (!from) return first;
 
-  const share = daysBetween(from.date, date) / daysBetween(from.date, to.date);
+  const share = countDaysBetweenIsoDates(from.date, date) / countDaysBetweenIsoDates(from.date, to.date);
   const interpolate = (a: number, b: number) => a + share * (b - a);
   const machines = from.machines && to.machines && interpolate(from.machines, to.machines);
   return {clusters: interpolate(from.clusters, to.clusters), machines};

@@ -5,9 +5,9 @@ import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {ScalingGuideTierId} from "../catalog/vocabulary.js";
 import {type Cost, sumOneTimeCosts} from "../cost/cost.js";
-import {withFixedServerModel} from "../cost/servers.js";
+import {restrictCatalogToServerModel} from "../cost/servers.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
-import {buildRange, rangeKeys} from "../engine/estimates.js";
+import {buildLowPlanHigh, lowPlanHighKeys} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy} from "../engine/value.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
@@ -16,11 +16,11 @@ import {formatMessage} from "../model/messages.js";
 import {explain} from "../plan/explain.js";
 import {buildQuotaNotice} from "../plan/open-quotas.js";
 import {listPlanWarnings, type Plan, plan} from "../plan/plan.js";
-import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import type {GrowthFieldKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
-import {getLimitRow} from "../sizing/base/context.js";
+import {getCapacityLimitRow} from "../sizing/base/context.js";
 import {sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {formatForecastDate} from "./dates.js";
 import {
@@ -34,24 +34,24 @@ import {
   withFleetSize
 } from "./fleet.js";
 import {
-  computeAssetCosts,
+  computeServerAndCommitmentCosts,
   type GrowthForecastMonth,
   getRequiredInventory,
   listAddedHostAssets,
-  listCommittedAssets,
-  type MonthlyAssetCost,
-  type MonthlyAssetRequirement
+  listServersAndCloudCommitments,
+  type MonthlyServerAndCommitmentCost,
+  type MonthlyServerAndCommitmentNeeds
 } from "./inventory.js";
-import {buildLimitTimelines, type LimitTimeline} from "./limit-timelines.js";
-import {type CostSummary, summarizeForecastCosts} from "./money.js";
+import {buildLimitTimelines, type LimitUtilizationTimeline} from "./limit-timelines.js";
+import {type PaymentsAndTcoSummary, summarizeForecastCosts} from "./money.js";
 import {
   buildPurchases,
   countMonthsCoveredByOrder,
-  type GrowthPurchase,
   groupPaymentsByYear,
   type HardwarePurchaseOrder,
-  type PeriodPayments,
-  schedulePurchaseOrders
+  type ScheduledHardwarePurchase,
+  schedulePurchaseOrders,
+  type UpfrontOrYearlyPayments
 } from "./purchases.js";
 
 /**
@@ -73,11 +73,11 @@ export interface GrowthForecast {
   readonly orders: readonly HardwarePurchaseOrder[];
   /** The additions of management clusters, one per month and region. */
   readonly rises: readonly RegionScaleOut[];
-  readonly purchases: readonly GrowthPurchase[];
-  readonly payments: readonly PeriodPayments[];
+  readonly purchases: readonly ScheduledHardwarePurchase[];
+  readonly payments: readonly UpfrontOrYearlyPayments[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
-  readonly money: CostSummary | undefined;
-  readonly limits: readonly LimitTimeline[];
+  readonly money: PaymentsAndTcoSummary | undefined;
+  readonly limits: readonly LimitUtilizationTimeline[];
   readonly tiers: readonly ScaleTierChange[];
   /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
   readonly moreManagers: FirstScaleOut | undefined;
@@ -195,12 +195,12 @@ function buildMonths(
   const monthsCovered = new Map(
     orders.map(({month, months = countMonthsCoveredByOrder(month, growth, false)}) => [month, months])
   );
-  const commitmentCosts = computeAssetCosts(
+  const commitmentCosts = computeServerAndCommitmentCosts(
     plans.map(
-      (planned, month): MonthlyAssetRequirement => ({
+      (planned, month): MonthlyServerAndCommitmentNeeds => ({
         fleet: planned.scenario,
         assets: [
-          ...listCommittedAssets(planned.cost, growth.scenario, catalog.prices),
+          ...listServersAndCloudCommitments(planned.cost, growth.scenario, catalog.prices),
           ...listAddedHostAssets(planned, catalog)
         ],
         monthsCovered: monthsCovered.get(month) ?? 1
@@ -216,16 +216,21 @@ function buildMonths(
 
     const cost =
       plan.cost &&
-      buildRange((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
-    const spent = cost && buildRange((bound) => cents[bound] / 100);
-    for (const bound of rangeKeys) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
+      buildLowPlanHigh((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
+    const spent = cost && buildLowPlanHigh((bound) => cents[bound] / 100);
+    for (const bound of lowPlanHighKeys) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
     const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
     return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, begun: commitments.begun}];
   });
 }
 
 /** Returns a month's payments. Depreciation of existing hosts is part of the month's cost, but it is not a payment. */
-function computePayments(planned: Cost, cost: number, {bought, renewed, share}: MonthlyAssetCost, isStart: boolean) {
+function computePayments(
+  planned: Cost,
+  cost: number,
+  {bought, renewed, share}: MonthlyServerAndCommitmentCost,
+  isStart: boolean
+) {
   const oneTimeCosts = sumOneTimeCosts(planned);
   const depreciation = planned.upfront.plan > oneTimeCosts ? 0 : planned.month.plan - planned.eachMonth.plan;
   return {
@@ -254,7 +259,7 @@ function buildFleetPlanners(scenario: Scenario, catalog: Catalog): FleetPlanners
   const isBuying = scenario.hosts === "new" && catalog.prices?.id === "onprem";
   const server = isBuying ? getServerModel(plan(scenario, catalog)) : undefined;
   const planOnServerModel = memoize(
-    (fleet: FleetSize) => plan(withFleetSize(scenario, fleet), withFixedServerModel(server, catalog)),
+    (fleet: FleetSize) => plan(withFleetSize(scenario, fleet), restrictCatalogToServerModel(server, catalog)),
     ({clusters, machines, classes}) => [JSON.stringify([clusters, machines, classes])]
   );
   if (server === undefined) return {planFleet: planOnServerModel, sizeFleet: planOnServerModel};
@@ -296,7 +301,7 @@ function findFirstScaleOut(
     sizeFleet({...after.plan.scenario, layout, managementClusters: from}, catalog)
   );
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
-    demand > usable && getLimitRow(id, catalog).mend === "clusters";
+    demand > usable && getCapacityLimitRow(id, catalog).mend === "clusters";
   const hubClusters = getModelParameterRow(catalog, "hub-clusters").value;
   const isTooLarge = getSizingMethodTraits(figures.scenario).nodesGrow && sized.some(({sizeRatio}) => sizeRatio > 1);
 
@@ -312,7 +317,7 @@ function findFirstScaleOut(
 
 function findScaleTierChanges(
   months: readonly GrowthForecastMonth[],
-  purchases: readonly GrowthPurchase[],
+  purchases: readonly ScheduledHardwarePurchase[],
   growth: GrowthForecastInputs
 ): ScaleTierChange[] {
   return months.flatMap(({fleet, plan}, index) => {
@@ -324,7 +329,7 @@ function findScaleTierChanges(
 /** Lists each month in which a region needs more management clusters than in any earlier month. */
 function findRegionScaleOuts(
   months: readonly GrowthForecastMonth[],
-  purchases: readonly GrowthPurchase[],
+  purchases: readonly ScheduledHardwarePurchase[],
   growth: GrowthForecastInputs
 ): RegionScaleOut[] {
   const highestCounts = new Map<string, number>();
@@ -346,7 +351,7 @@ function findRegionScaleOuts(
  */
 function findPurchaseDeadline(
   fleet: MonthlyFleetSize,
-  purchases: readonly GrowthPurchase[],
+  purchases: readonly ScheduledHardwarePurchase[],
   growth: GrowthForecastInputs
 ): PurchaseDeadline {
   const last = purchases.findLast(
@@ -417,7 +422,11 @@ export function explainForecastValue(
     throw new Error(
       `growth.${month}: is not a forecast month; use a month from 0 to ${months.length - 1}, such as growth.0.totals.nodes.plan`
     );
-  return explain(forecastMonth.plan, withFixedServerModel(getServerModel(forecastMonth.plan), catalog), rest.join("."));
+  return explain(
+    forecastMonth.plan,
+    restrictCatalogToServerModel(getServerModel(forecastMonth.plan), catalog),
+    rest.join(".")
+  );
 }
 
 /** A caveat about the forecast. `field` is the scenario input that the user can change to resolve it. */
@@ -452,7 +461,11 @@ function growthNotices(
     ["start-past", "start", start < today ? formatForecastDate(start) : undefined]
   ] as const;
 
-  const params = {clusters: fields.clusters.max, machines: fields.machines.max, end: formatForecastDate(end)};
+  const params = {
+    clusters: scenarioFields.clusters.max,
+    machines: scenarioFields.machines.max,
+    end: formatForecastDate(end)
+  };
   return candidates.flatMap(([code, field, date]) =>
     date ? [{code, message: formatMessage(catalog, `growth-notice/${code}`, {...params, date}), field}] : []
   );

@@ -3,22 +3,22 @@
 import {sum} from "d3-array";
 import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {limitClasses} from "../catalog/vocabulary.js";
-import {getLimitRow} from "../sizing/base/context.js";
-import type {PlanLimit} from "../sizing/base/limits.js";
+import {limitSeverities} from "../catalog/vocabulary.js";
+import {getCapacityLimitRow} from "../sizing/base/context.js";
+import type {EvaluatedCapacityLimit} from "../sizing/base/limits.js";
 import {computeOrderDeadline, type GrowthForecastInputs, type OrderDeadline} from "./fleet.js";
 import type {GrowthForecastMonth} from "./inventory.js";
 
 /** The month in which a limit reaches a threshold, with the limit's state in that month. */
 interface LimitCrossing extends OrderDeadline {
-  readonly limit: PlanLimit;
+  readonly limit: EvaluatedCapacityLimit;
 }
 
 /** The utilization of one scaling limit over a forecast. Utilizations are ratios. */
-export interface LimitTimeline {
+export interface LimitUtilizationTimeline {
   readonly id: string;
   readonly label: string;
-  readonly class: PlanLimit["class"];
+  readonly class: EvaluatedCapacityLimit["class"];
   /** The utilization in the first month in which the limit applies. */
   readonly first: number;
   /** The utilization in the last month in which the limit applies. */
@@ -47,7 +47,7 @@ export function buildLimitTimelines(
   months: readonly GrowthForecastMonth[],
   growth: GrowthForecastInputs,
   catalog: Catalog
-): LimitTimeline[] {
+): LimitUtilizationTimeline[] {
   const ids = new Set(months.flatMap(({plan}) => plan.limits.map(({id}) => id)));
   return Array.from(ids, (id) => trackLimit(id, months, growth, catalog)).sort(byUrgency);
 }
@@ -57,7 +57,7 @@ function trackLimit(
   months: readonly GrowthForecastMonth[],
   growth: GrowthForecastInputs,
   catalog: Catalog
-): LimitTimeline {
+): LimitUtilizationTimeline {
   const samples = months.flatMap(({fleet, plan}) => {
     const limit = plan.limits.find((candidate) => candidate.id === id);
     return limit ? [{fleet, limit}] : [];
@@ -66,7 +66,7 @@ function trackLimit(
   const last = samples.at(-1)?.limit;
   if (!first || !last) throw new Error(`the limit ${id} does not apply in any forecast month`);
 
-  const crossing = (statuses: readonly PlanLimit["status"][]) => {
+  const crossing = (statuses: readonly EvaluatedCapacityLimit["status"][]) => {
     const sample = samples.find(({limit}) => statuses.includes(limit.status));
     return sample && {...computeOrderDeadline(sample.fleet, growth), limit: sample.limit};
   };
@@ -83,16 +83,16 @@ function trackLimit(
     over: crossing(["over"]),
     unset: unset && {...computeOrderDeadline(unset.fleet, growth), limit: unset.limit},
     staysOver: last.status === "over",
-    mend: getLimitRow(id, catalog).mend
+    mend: getCapacityLimitRow(id, catalog).mend
   };
 }
 
-function byUrgency(a: LimitTimeline, b: LimitTimeline): number {
+function byUrgency(a: LimitUtilizationTimeline, b: LimitUtilizationTimeline): number {
   return (
     monthForSorting(a.over) - monthForSorting(b.over) ||
     monthForSorting(a.tight) - monthForSorting(b.tight) ||
     b.most - a.most ||
-    limitClasses.indexOf(a.class) - limitClasses.indexOf(b.class)
+    limitSeverities.indexOf(a.class) - limitSeverities.indexOf(b.class)
   );
 }
 
@@ -108,7 +108,7 @@ interface LimitBreach {
 
 /** Returns when a limit is exceeded, or when it would be if the forecast did not add management clusters. */
 export function findLimitBreach(
-  {id, over}: LimitTimeline,
+  {id, over}: LimitUtilizationTimeline,
   {moreManagers: scaleOut}: {readonly moreManagers: (OrderDeadline & {readonly limits: readonly string[]}) | undefined}
 ): LimitBreach {
   const avoided = !over && scaleOut?.limits.includes(id) === true;
@@ -116,7 +116,7 @@ export function findLimitBreach(
 }
 
 /** The 10th, 50th and 90th percentiles of a simulated value in one month. */
-export interface PercentileBand {
+export interface MonthlyPercentiles {
   readonly month: number;
   readonly p10: number;
   readonly p50: number;
@@ -126,11 +126,11 @@ export interface PercentileBand {
 /** The simulated percentiles of a forecast's cost and limit utilization over time. */
 export interface ForecastPercentileBands {
   /** The amortized cost of each month in USD. */
-  readonly cost?: readonly PercentileBand[];
+  readonly cost?: readonly MonthlyPercentiles[];
   /** The cumulative amortized cost in USD of all earlier months. */
-  readonly spent?: readonly PercentileBand[];
+  readonly spent?: readonly MonthlyPercentiles[];
   /** The utilization of each limit, by its ID. */
-  readonly limits?: Readonly<Record<string, readonly PercentileBand[]>>;
+  readonly limits?: Readonly<Record<string, readonly MonthlyPercentiles[]>>;
 }
 
 /** Adds the cost of unused servers and commitments to simulated cost percentiles, which otherwise omit it. */
@@ -140,7 +140,7 @@ export function addIdleCostToPercentiles(
 ): ForecastPercentileBands {
   const idle = months.map(({idle}) => idle);
   const cumulativeIdle = idle.map((_, month) => sum(idle.slice(0, month)));
-  const shift = (series: readonly PercentileBand[] | undefined, offsets: readonly number[]) =>
+  const shift = (series: readonly MonthlyPercentiles[] | undefined, offsets: readonly number[]) =>
     series?.map(({month, p10, p50, p90}) => {
       const offset = offsets[month] ?? 0;
       return {month, p10: p10 + offset, p50: p50 + offset, p90: p90 + offset};

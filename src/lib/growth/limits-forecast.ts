@@ -4,8 +4,8 @@ import {getPlannedHardware} from "../plan/plan.js";
 import {buildActionPlan, type GrowthAction} from "./actions.js";
 import type {GrowthForecast} from "./forecast.js";
 import {describeFleetGrowth} from "./headline.js";
-import {forecastHeadroom, type HeadroomRow} from "./headroom/table.js";
-import type {LimitTimeline} from "./limit-timelines.js";
+import {forecastHeadroom, type ResourceHeadroomRow} from "./headroom/table.js";
+import type {LimitUtilizationTimeline} from "./limit-timelines.js";
 
 /** The fleet, hardware, payment and limit utilization of one month on the Limits page. */
 export interface LimitsPageMonth {
@@ -24,7 +24,7 @@ export interface LimitsPageMonth {
 }
 
 /** The months in which one limit is approached and exceeded. */
-export interface LimitCrossingDates extends Pick<LimitTimeline, "id" | "label" | "last" | "mend"> {
+export interface LimitCrossingDates extends Pick<LimitUtilizationTimeline, "id" | "label" | "last" | "mend"> {
   /** The first month in which usage is close to the limit, or `undefined` if there is none. */
   readonly nearFrom: string | undefined;
   /** The first month in which the limit is exceeded, or `undefined` if there is none. */
@@ -39,7 +39,7 @@ export interface LimitsPageForecast {
   /** The limits over time, including the effect of the management clusters that the plan adds. */
   readonly limits: readonly LimitCrossingDates[];
   /** The capacity of each resource, assuming that nothing is added after the first purchase. */
-  readonly resources: readonly HeadroomRow[];
+  readonly resources: readonly ResourceHeadroomRow[];
   readonly orders: readonly GrowthAction[];
 }
 

@@ -10,8 +10,8 @@ import type {Plan} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
 import {computeMonthlyDepreciation} from "./depreciation.js";
-import {type CommittedAsset, type GrowthForecastMonth, roundUsdToCents} from "./inventory.js";
-import {buildPaymentRows, type PeriodPayments} from "./purchases.js";
+import {type GrowthForecastMonth, roundUsdToCents, type ServerOrCloudCommitment} from "./inventory.js";
+import {buildPaymentRows, type UpfrontOrYearlyPayments} from "./purchases.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
 export {formatTcoLabel};
@@ -20,7 +20,7 @@ export {formatTcoLabel};
  * The payments for a growing fleet from its start to the planning horizon, in USD. `atStart + allMonths + later` equals
  * `total` to the cent. Unlike a plan's monthly cost, payments are not amortized.
  */
-export interface CostSummary {
+export interface PaymentsAndTcoSummary {
   /** The upfront payment for servers, prepaid commitments and one-time costs. */
   readonly atStart: number;
   /** The part of `atStart` that is for one-time costs that the user entered. */
@@ -67,15 +67,15 @@ export interface CostSummary {
  */
 export function summarizeForecastCosts(
   months: readonly GrowthForecastMonth[],
-  payments: readonly PeriodPayments[],
+  payments: readonly UpfrontOrYearlyPayments[],
   catalog: Catalog
-): CostSummary | undefined {
+): PaymentsAndTcoSummary | undefined {
   const [start, ...years] = payments;
   const first = months[0];
   const last = months.at(-1);
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
 
-  const sumUsd = (paid: readonly PeriodPayments[], getAmount: (payment: PeriodPayments) => number) =>
+  const sumUsd = (paid: readonly UpfrontOrYearlyPayments[], getAmount: (payment: UpfrontOrYearlyPayments) => number) =>
     roundUsdToCents(sum(paid, getAmount));
   const total = sumUsd(payments, (payment) => payment.total);
   const depreciation = roundUsdToCents(sum(months.slice(0, -1), ({plan}) => computeMonthlyDepreciation(plan, catalog)));
@@ -102,11 +102,11 @@ export function summarizeForecastCosts(
   };
 }
 
-const countServers = (assets: readonly CommittedAsset[]) =>
+const countServers = (assets: readonly ServerOrCloudCommitment[]) =>
   sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
 /** Lists the servers and drives that are bought in a month but are not included in the cost of that month's plan. */
-export function listExtraPurchasedHardware({begun, plan: {cost}}: GrowthForecastMonth): CommittedAsset[] {
+export function listExtraPurchasedHardware({begun, plan: {cost}}: GrowthForecastMonth): ServerOrCloudCommitment[] {
   return (cost?.priceBook === "onprem" ? begun : []).flatMap((asset) => {
     const planned = cost?.hosts.find(({region}) => region === asset.region);
     const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
@@ -118,7 +118,7 @@ export function listExtraPurchasedHardware({begun, plan: {cost}}: GrowthForecast
  * Returns the depreciation of existing hosts in whole USD. It is computed as the rounded TCO minus the rounded
  * payments, so that the displayed amounts add up.
  */
-export function roundDepreciation({total, tco}: Pick<CostSummary, "total" | "tco">): number {
+export function roundDepreciation({total, tco}: Pick<PaymentsAndTcoSummary, "total" | "tco">): number {
   return Math.round(tco) - Math.round(total);
 }
 
@@ -137,7 +137,7 @@ export interface CostSummaryRow {
  * row states it as the P90 budget.
  */
 export function buildCostSummaryRows(
-  money: CostSummary,
+  money: PaymentsAndTcoSummary,
   catalog: Pick<Catalog, "sentences">,
   budget?: number
 ): CostSummaryRow[] {
@@ -190,7 +190,7 @@ export type CashFlowRow = {
  * Returns cash flow rows for the upfront payment, each year and the total. Rounding differences go into the recurring
  * payments, so that rows and columns add up.
  */
-export function buildYearlyPaymentRows(payments: readonly PeriodPayments[]): CashFlowRow[] {
+export function buildYearlyPaymentRows(payments: readonly UpfrontOrYearlyPayments[]): CashFlowRow[] {
   const [start, ...rows] = buildPaymentRows(payments);
   const years = rows.slice(0, -1);
   const totalRow = rows.at(-1);
@@ -212,8 +212,8 @@ export function buildYearlyPaymentRows(payments: readonly PeriodPayments[]): Cas
 
 /** Returns the cash flow table: the payments by year, then rows for total payments, any depreciation, and the TCO. */
 export function buildCashFlow(
-  payments: readonly PeriodPayments[],
-  money: CostSummary
+  payments: readonly UpfrontOrYearlyPayments[],
+  money: PaymentsAndTcoSummary
 ): {readonly years: CashFlowRow[]; readonly totals: CashFlowRow[]} {
   const paid = buildYearlyPaymentRows(payments);
   const depreciation = roundDepreciation(money);
@@ -238,7 +238,10 @@ export function buildCashFlow(
  * Returns the upfront cost in USD of hosts that are bought at the start but omitted from `plan.cost`. These are hosts
  * that supplement the existing ones, or servers bought early for growth.
  */
-export function computeExtraHostUpfrontCost({cost}: Pick<Plan, "cost">, money: CostSummary | undefined): number {
+export function computeExtraHostUpfrontCost(
+  {cost}: Pick<Plan, "cost">,
+  money: PaymentsAndTcoSummary | undefined
+): number {
   return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
 }
 
@@ -248,7 +251,7 @@ export function computeExtraHostUpfrontCost({cost}: Pick<Plan, "cost">, money: C
  */
 export function findExtraHostPurchase(
   plan: Pick<Plan, "cost">,
-  money: CostSummary | undefined
+  money: PaymentsAndTcoSummary | undefined
 ): UpfrontGrowthPurchase | undefined {
   const usd = computeExtraHostUpfrontCost(plan, money);
   if (!usd) return undefined;

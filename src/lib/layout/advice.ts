@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {describeRecoveryTimeSteps} from "../failure/failure.js";
-import {getLayoutConstant, getModelParameterRow, getRowById} from "../model/catalog-lookup.js";
+import {getManagementLayoutParameter, getModelParameterRow, getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../plan/headline.js";
 import {shouldUsePullBasedGitOps} from "../plan/layout-notices.js";
@@ -122,7 +122,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
 const automaticLayout = {layout: "auto", managementClusters: "auto"} as const;
 
 /** How the plan would change if the user gave a different answer to one of the questions that determine the layout. */
-export interface AlternativeAnswerEffect {
+export interface LayoutAnswerImpact {
   /** The scenario changes that select the answer. */
   readonly changes: ScenarioInput;
   /** A sentence that describes the resulting management clusters and the change in cost. */
@@ -134,7 +134,7 @@ export interface AlternativeAnswerEffect {
 }
 
 /** A question that determines the layout, such as "Can clusters be managed from another region?", with its answers. */
-export interface LayoutQuestion {
+export interface LayoutQuestionnaireItem {
   readonly id: string;
   readonly question: string;
   /** The explanation of how the current answer affects the layout. */
@@ -143,7 +143,7 @@ export interface LayoutQuestion {
     readonly id: string;
     readonly answer: string;
     /** How the plan would change if the user chose this answer, or `null` if it is already chosen. */
-    readonly instead: AlternativeAnswerEffect | null;
+    readonly instead: LayoutAnswerImpact | null;
   }[];
 }
 
@@ -166,7 +166,7 @@ export interface LayoutAdvice {
    * The scenario changes that reset the layout and management cluster count to "auto", or `null` if both already are.
    */
   readonly changes: typeof automaticLayout | null;
-  readonly questions: readonly LayoutQuestion[];
+  readonly questions: readonly LayoutQuestionnaireItem[];
   /** A description of the rule that determines the number of management clusters. */
   readonly rule: string;
   /** A note on what an optional fleet controller would cost, or "" if it does not apply. */
@@ -236,7 +236,7 @@ export function recommendLayout(input: ScenarioInput, catalog: Catalog): LayoutA
 }
 
 /** Returns whether a different answer to a layout question would change the plan's management clusters or its cost. */
-export function doesQuestionAffectPlan({answers}: LayoutQuestion, catalog: Catalog): boolean {
+export function doesLayoutAnswerAffectPlan({answers}: LayoutQuestionnaireItem, catalog: Catalog): boolean {
   const unchanged = formatMessage(catalog, "layout-advice/same");
   return answers.some(
     ({instead: describeAlternative}) => describeAlternative && describeAlternative.outcome !== unchanged
@@ -259,7 +259,7 @@ function describeCountRule({scenario, management, room}: Plan, catalog: Catalog)
 /** Builds the table that compares pull-based GitOps at edge sites with central management. */
 function compareEdgeSiteOptions(advised: Plan, catalog: Catalog): EdgeSiteComparisonRow[] {
   const {cores, memoryGiB} = getRowById(catalog.components, "flux", "platform/components.csv");
-  const likely = (id: string) => evaluateAsNumbers(() => getLayoutConstant(id, catalog)).likely;
+  const likely = (id: string) => evaluateAsNumbers(() => getManagementLayoutParameter(id, catalog)).likely;
   const params = {
     cores,
     memoryGiB,

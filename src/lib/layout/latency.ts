@@ -5,9 +5,9 @@ import {getPriceTablePath, type PriceBook} from "../catalog/price-books.js";
 import type {PriceRegionRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {greatCircleDistanceFormula, mapToPriceRegion} from "../cost/pricing.js";
-import {type Estimate, fixedEstimate} from "../engine/estimates.js";
-import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
-import {getLayoutConstant} from "../model/catalog-lookup.js";
+import {createZeroWidthEstimate, type Estimate} from "../engine/estimates.js";
+import {citeScenarioField, citeTableCell, figure, type ModelValue, toConcreteNumber} from "../engine/value.js";
+import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
@@ -19,7 +19,7 @@ import {formatRoundedNumber} from "../text/format.js";
 export interface RegionRttValues {
   readonly a: string;
   readonly b: string;
-  readonly ms: Estimate<Value>;
+  readonly ms: Estimate<ModelValue>;
   readonly origin: "set" | "estimated" | "unknown";
 }
 
@@ -33,22 +33,25 @@ type Place = Pick<PriceRegionRow, "id" | "latitude" | "longitude" | "source" | "
 export function getRttBetweenRegions(a: string, b: string, scenario: Scenario, catalog: Catalog): RegionRttValues {
   const enteredMs = scenario.regionRtt[`${a}/${b}`] ?? scenario.regionRtt[`${b}/${a}`];
   if (enteredMs !== undefined) {
-    const ms = fromScenario("regionRtt", `RTT between ${a} and ${b} (entered)`, "ms", enteredMs);
-    return {a, b, ms: fixedEstimate(ms), origin: "set"};
+    const ms = citeScenarioField("regionRtt", `RTT between ${a} and ${b} (entered)`, "ms", enteredMs);
+    return {a, b, ms: createZeroWidthEstimate(ms), origin: "set"};
   }
 
   const {prices} = catalog;
   const from = locateRegion(a, scenario, prices);
   const to = locateRegion(b, scenario, prices);
   if (!prices || !from || !to || from === to) {
-    return {a, b, ms: getLayoutConstant("rtt-unknown", catalog), origin: "unknown"};
+    return {a, b, ms: getManagementLayoutParameter("rtt-unknown", catalog), origin: "unknown"};
   }
   return {a, b, ms: estimateRttFromDistance(measureDistance([from, to], prices), catalog), origin: "estimated"};
 }
 
-function measureDistance(places: readonly [Place, Place], book: PriceBook): Value {
+function measureDistance(places: readonly [Place, Place], book: PriceBook): ModelValue {
   const file = getPriceTablePath(book.id, "regions");
-  const cells = places.flatMap((place) => [fromTable(file, place, "latitude"), fromTable(file, place, "longitude")]);
+  const cells = places.flatMap((place) => [
+    citeTableCell(file, place, "latitude"),
+    citeTableCell(file, place, "longitude")
+  ]);
   return figure("Great-circle distance", "km", greatCircleDistanceFormula, ...cells);
 }
 
@@ -67,8 +70,8 @@ function locateRegion(name: string, {regions}: Scenario, prices: PriceBook | und
 }
 
 /** Estimates the RTT in ms over a distance in km, from the speed of light in fiber and a factor for indirect routes. */
-export function estimateRttFromDistance(distance: Value, catalog: Catalog): Estimate<Value> {
-  const constant = (id: string) => getLayoutConstant(id, catalog);
+export function estimateRttFromDistance(distance: ModelValue, catalog: Catalog): Estimate<ModelValue> {
+  const constant = (id: string) => getManagementLayoutParameter(id, catalog);
   const factor = constant("rtt-path-factor");
   const speed = constant("rtt-km-per-ms");
   const fixed = constant("rtt-fixed");
@@ -93,7 +96,7 @@ export function listCrossRegionConnections(
   rtts: readonly RegionRttValues[],
   catalog: Catalog
 ): CrossRegionConnection[] {
-  const advised = toConcreteNumber(getLayoutConstant("workload-rtt-advised", catalog).likely);
+  const advised = toConcreteNumber(getManagementLayoutParameter("workload-rtt-advised", catalog).likely);
   const toLinks = (pairs: readonly [string, string][], maxMs: number) =>
     pairs.flatMap(([from, to]) => {
       const rtt = rtts.find(({a, b}) => (a === from && b === to) || (a === to && b === from));

@@ -1,12 +1,12 @@
 // Plans the same fleet in every layout, so that the layouts can be compared by cost, blast radius and latency.
 
 import type {Catalog} from "../catalog/tables.js";
-import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
+import {evaluateAsNumbers, type WithPlainNumbers} from "../engine/value.js";
 import {computeBlastRadii, type FailureBlastRadiusValues} from "../failure/losses.js";
 import {findLargestBlastRadius} from "../failure/messages.js";
 import {listInfeasibilityReasons, listSizingWarnings, type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
-import {fields, layoutIds, type ScenarioInput} from "../scenario/fields.js";
+import {managementLayoutIds, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {isSingleRegionLayout, type ManagementLayout} from "../sizing/placement/placement.js";
 import {splitSentences} from "../text/format.js";
@@ -19,20 +19,22 @@ import {
 } from "./latency.js";
 
 /** One management cluster layout, such as Regional, with the plan, blast radii and latencies used to compare it. */
-export interface LayoutOption extends LayoutInput, Evaluated<LayoutMetrics> {
+export interface ComparedManagementLayout extends LayoutInput, WithPlainNumbers<LayoutBlastRadiusAndLatency> {
   readonly id: ManagementLayout;
   readonly isCurrent: boolean;
 }
 
 /** The layouts that the comparison shows: all except "auto". */
-export const comparedLayouts = layoutIds.filter((layout): layout is ManagementLayout => layout !== "auto");
+export const comparedManagementLayoutIds = managementLayoutIds.filter(
+  (layout): layout is ManagementLayout => layout !== "auto"
+);
 
 /** Plans a fleet in every layout, and computes the blast radius and latency of each. */
-export function planAllLayouts(input: ScenarioInput, catalog: Catalog): LayoutOption[] {
+export function planAllLayouts(input: ScenarioInput, catalog: Catalog): ComparedManagementLayout[] {
   const current = plan(input, catalog);
-  return comparedLayouts.map((id) => {
-    const planned = planInLayout(id, current, input, catalog);
-    const figures = evaluateAsNumbers(() => computeLayoutMetrics(planned.plan, catalog));
+  return comparedManagementLayoutIds.map((id) => {
+    const planned = planWithManagementLayout(id, current, input, catalog);
+    const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(planned.plan, catalog));
     return {id, isCurrent: planned.plan === current, ...planned, ...figures};
   });
 }
@@ -56,7 +58,7 @@ interface LayoutInput {
  * - Regional and hierarchical split a single-region fleet across two equal regions.
  * - Centralized gets at least two management clusters.
  */
-export function planInLayout(
+export function planWithManagementLayout(
   layout: ManagementLayout,
   current: Plan,
   input: ScenarioInput,
@@ -69,7 +71,7 @@ export function planInLayout(
   if (automaticPlan && automaticPlan.management.layout === layout)
     return {input: automaticInput, plan: automaticPlan, hypothetical: false};
 
-  const regions = input.regions ?? fields.regions.default;
+  const regions = input.regions ?? scenarioFields.regions.default;
   const hypothetical = !isSingleRegionLayout(layout) && regions.length === 1;
   const {managementClusters: fixedCount = "auto"} = input;
   const environmentCount = current.management.environments?.length ?? 1;
@@ -94,7 +96,7 @@ const splitRegion = (first: Region): Region[] =>
   [first.name, first.name === "region-2" ? "region-3" : "region-2"].map((name) => ({...first, name, share: 0.5}));
 
 /** The blast radii and cross-region latencies that the layout comparison shows next to each layout's plan. */
-export interface LayoutMetrics {
+export interface LayoutBlastRadiusAndLatency {
   /** The blast radius of each failure. The slower failover analysis is in `analyzeFailures`. */
   readonly losses: FailureBlastRadiusValues[];
   /** The explanation of why etcd should not span regions, or "" for a single region. */
@@ -104,7 +106,7 @@ export interface LayoutMetrics {
 }
 
 /** Computes the blast radius and cross-region latency of a plan's layout. */
-export function computeLayoutMetrics(plan: PlanValues, catalog: Catalog): LayoutMetrics {
+export function computeLayoutBlastRadiusAndLatency(plan: PlanValues, catalog: Catalog): LayoutBlastRadiusAndLatency {
   const rtt = listRegionPairRtts(plan.scenario, catalog);
   return {
     losses: computeBlastRadii(plan, catalog),
@@ -123,7 +125,7 @@ const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hos
  * Returns one sentence on why a plan is infeasible or not recommended, or "" if it is neither. Exceeding a limit that
  * the user set does not count.
  */
-export function describeLayoutRejection(plan: Plan): string {
+export function explainWhyLayoutIsRuledOut(plan: Plan): string {
   const [why = ""] = splitSentences(findRejectionMessage(plan) ?? "");
   return why; // The remedy is omitted, because the other layouts are shown alongside.
 }
@@ -137,13 +139,13 @@ function findRejectionMessage(plan: Plan): string | undefined {
   return listSizingWarnings(plan).find(({code}) => disqualifyingWarnings.includes(code))?.message;
 }
 
-type ScoredLayout = Pick<LayoutOption, "plan" | "losses">;
+type ScoredLayout = Pick<ComparedManagementLayout, "plan" | "losses">;
 
 /**
  * Returns whether a layout is no better than `other` on all of three measures: cost, the blast radius of a management
  * cluster failure, and the blast radius of a region failure.
  */
-export function isLayoutDominatedBy(option: ScoredLayout, other: ScoredLayout): boolean {
+export function isLayoutNoBetterThan(option: ScoredLayout, other: ScoredLayout): boolean {
   const priced = option.plan.cost !== undefined && other.plan.cost !== undefined;
   const otherScores = scoreLayout(other, priced);
   return scoreLayout(option, priced).every((value, index) => value >= (otherScores[index] ?? 0));

@@ -2,7 +2,7 @@
 
 import {extent, groups} from "d3-array";
 import type {ClusterProfile} from "../scenario/field-kinds.js";
-import {fields} from "../scenario/fields.js";
+import {scenarioFields} from "../scenario/fields.js";
 import {
   getProfileCountMinimum,
   type ProfileCountKey,
@@ -13,7 +13,7 @@ import {MAX_NAME_LENGTH, makeUniqueName} from "../text/parse.js";
 import {mergeClusterProfiles} from "./grouping.js";
 import {
   formatInventoryImportMessage,
-  type ImportedList,
+  type ImportedValueWithNotes,
   type InventoryImportLookups,
   type InventoryRow,
   listQuotedRowNames,
@@ -26,7 +26,10 @@ import {
  *
  * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
-export function parseClusterList(text: string, tables: InventoryImportLookups): ImportedList<ClusterProfile[]> {
+export function parseClusterList(
+  text: string,
+  tables: InventoryImportLookups
+): ImportedValueWithNotes<ClusterProfile[]> {
   const {rows, notes, has} = parseInventoryTable(text, "classes", tables);
   const allRows = rows.map((row) => parseProfile(row, has("workers") && has("controlPlaneMachines")));
   const listed = allRows.filter((row) => !isEmpty(row)).map(withOddControlPlane);
@@ -41,9 +44,9 @@ export function parseClusterList(text: string, tables: InventoryImportLookups): 
   }))
     if (profiles.length)
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
-  if (listed.length <= fields.classes.most) return {value: withValidNames(listed), notes};
+  if (listed.length <= scenarioFields.classes.most) return {value: withValidNames(listed), notes};
 
-  const {classes, members} = mergeClusterProfiles(listed, fields.classes.most);
+  const {classes, members} = mergeClusterProfiles(listed, scenarioFields.classes.most);
   const merged = members.flatMap((profiles) => {
     const workers = formatRange(profiles, "workers");
     const deployments = formatRange(profiles, "machineDeployments");

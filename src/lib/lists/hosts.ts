@@ -1,12 +1,12 @@
 // Imports the user's list of existing hosts and groups the hosts by size.
 
 import {groups, sum} from "d3-array";
-import {getHostTypePropertyKey, type NamedAmounts} from "../scenario/field-kinds.js";
-import {fields} from "../scenario/fields.js";
+import {getHostTypePropertyKey, type NumberMap} from "../scenario/field-kinds.js";
+import {scenarioFields} from "../scenario/fields.js";
 import {formatFieldForInput} from "../scenario/link.js";
 import {
   formatInventoryImportMessage,
-  type ImportedList,
+  type ImportedValueWithNotes,
   type InventoryImportLookups,
   parseInventoryTable
 } from "./list.js";
@@ -19,7 +19,7 @@ const MAX_HOST_MEMORY_GIB = 30_000;
  *
  * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
-export function parseHostList(text: string, tables: InventoryImportLookups): ImportedList<NamedAmounts> {
+export function parseHostList(text: string, tables: InventoryImportLookups): ImportedValueWithNotes<NumberMap> {
   const {rows, notes, has} = parseInventoryTable(text, "ownHosts", tables);
   const percent = {max: 100, unit: "%", percents: true};
   const listed = rows.map(({number}) => ({
@@ -32,7 +32,7 @@ export function parseHostList(text: string, tables: InventoryImportLookups): Imp
   }));
 
   const sizes = groups(listed, ({cores, memoryGiB, diskTB}) => [cores, memoryGiB, diskTB].join());
-  const maxSizes = fields.ownHosts.sizes;
+  const maxSizes = scenarioFields.ownHosts.sizes;
   if (sizes.length > maxSizes)
     throw new Error(formatInventoryImportMessage(tables, "hosts/sizes", {most: maxSizes, sizes: sizes.length}));
 
@@ -50,7 +50,7 @@ export function parseHostList(text: string, tables: InventoryImportLookups): Imp
       name === "hosts" || has(name) ? [[getHostTypePropertyKey(name, size), amount]] : []
     );
   });
-  const value: NamedAmounts = Object.fromEntries(entries);
+  const value: NumberMap = Object.fromEntries(entries);
 
   const pools = [...new Set(rows.map(({cell}) => cell("pool")).filter(Boolean))];
   notes.push(

@@ -11,7 +11,7 @@ import {
   type ImportedTableRow,
   readTextTable,
   removeTotalRows,
-  type TableImportSpec
+  type TableImportRules
 } from "../text/tables.js";
 
 /**
@@ -21,7 +21,7 @@ import {
 export type InventoryImportLookups = Pick<OperationsTables, "headings" | "quoted" | "listSentences">;
 
 /** A scenario value that was imported from a file, with notes that tell the user how the file was interpreted. */
-export interface ImportedList<T> {
+export interface ImportedValueWithNotes<T> {
   readonly value: T;
   readonly notes: string[];
 }
@@ -52,7 +52,7 @@ export interface InventoryTable {
 type MatchedColumn = InventoryImportLookups["headings"][number] & {readonly at: number};
 
 /** The rules that recognize the header row and the columns of an imported table. */
-export interface InventoryImportSpec extends TableImportSpec {
+export interface InventoryHeaderRules extends TableImportRules {
   readonly most: number;
   /** Matches header cells to known columns. If two headings mean the same column, the first in headings.csv wins. */
   readonly columnsIn: (cells: readonly string[]) => Map<string, MatchedColumn>;
@@ -78,7 +78,7 @@ export const formatInventoryImportMessage = (
 const normalizeHeading = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 
 /** Builds the rules that recognize the header row and the columns of a cluster list, host list or vendor quote. */
-export function buildInventoryImportSpec(list: ListKind, tables: InventoryImportLookups): InventoryImportSpec {
+export function buildInventoryHeaderRules(list: ListKind, tables: InventoryImportLookups): InventoryHeaderRules {
   const known = tables.headings.flatMap((row) =>
     row.headings.map((heading) => ({...row, heading: normalizeHeading(heading)}))
   );
@@ -93,7 +93,7 @@ export function buildInventoryImportSpec(list: ListKind, tables: InventoryImport
 
   const hasRequiredColumns = (columns: ReadonlyMap<string, unknown>) =>
     columns.has("name") && requiredColumns[list].some((set) => set.every((column) => columns.has(column)));
-  const isHeader: TableImportSpec["isHeader"] = (names) => hasRequiredColumns(columnsIn(names));
+  const isHeader: TableImportRules["isHeader"] = (names) => hasRequiredColumns(columnsIn(names));
   return {columns: formatInventoryImportMessage(tables, `columns/${list}`), isHeader, most: MAX_ROWS + 1, columnsIn};
 }
 
@@ -104,7 +104,7 @@ export function buildInventoryImportSpec(list: ListKind, tables: InventoryImport
  * @throws Error if the table is invalid. The caller should prefix the message with the file name.
  */
 export function parseInventoryTable(text: string, list: ListKind, tables: InventoryImportLookups): InventoryTable {
-  const form = buildInventoryImportSpec(list, tables);
+  const form = buildInventoryHeaderRules(list, tables);
   const {rows, header, bodyRows: nonEmptyRows, separator, problem} = readTextTable(text, form);
   if (problem) throw new Error(problem);
   const names = header?.cells;

@@ -1,14 +1,14 @@
 // Fills a scenario field from an imported file of clusters, hosts or growth milestones.
 
-import {fields, type ScenarioInput} from "../scenario/fields.js";
-import {milestonesTableSpec, parseMilestonesTable} from "../scenario/milestones-table.js";
+import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
+import {milestonesImportRules, parseMilestonesTable} from "../scenario/milestones-table.js";
 import {validateFieldValue} from "../scenario/parse.js";
 import {findScenarioProblem} from "../scenario/scenario.js";
 import type {TableFileContents} from "../text/files.js";
-import type {TableImportSpec} from "../text/tables.js";
+import type {TableImportRules} from "../text/tables.js";
 import {parseClusterList} from "./clusters.js";
 import {parseHostList} from "./hosts.js";
-import {buildInventoryImportSpec, type InventoryImportLookups} from "./list.js";
+import {buildInventoryHeaderRules, type InventoryImportLookups} from "./list.js";
 
 /** The scenario fields that can be imported from a file. */
 export type ImportableFieldKey = keyof typeof readers;
@@ -28,15 +28,15 @@ export interface ImportedScenarioField {
  */
 export async function importScenarioField(
   key: ImportableFieldKey,
-  loadTable: (form: TableImportSpec) => Promise<TableFileContents>,
+  loadTable: (form: TableImportRules) => Promise<TableFileContents>,
   tables: InventoryImportLookups
 ): Promise<ImportedScenarioField> {
   const {text, notes} = await loadTable(
-    key === "milestones" ? milestonesTableSpec : buildInventoryImportSpec(key, tables)
+    key === "milestones" ? milestonesImportRules : buildInventoryHeaderRules(key, tables)
   );
   const parsed = readers[key](text, tables);
 
-  const checked = validateFieldValue(fields[key], parsed.value);
+  const checked = validateFieldValue(scenarioFields[key], parsed.value);
   const input: ScenarioInput = {[key]: parsed.value};
   const problem = "problem" in checked ? checked.problem : findScenarioProblem(input)?.message;
   if (problem) throw new Error(problem);

@@ -2,11 +2,11 @@
 
 import {greatest, rollup, sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import {priceBookImportSpec} from "../cost/custom-price-rows.js";
+import {priceBookHeaderRules} from "../cost/custom-price-rows.js";
 import {normalizePastedText, quoteForMessage} from "../text/parse.js";
-import {readTextTable, type TableImportSpec} from "../text/tables.js";
+import {readTextTable, type TableImportRules} from "../text/tables.js";
 import {
-  buildInventoryImportSpec,
+  buildInventoryHeaderRules,
   formatInventoryImportMessage,
   type InventoryImportLookups,
   type InventoryRow,
@@ -47,9 +47,9 @@ export function parseVendorQuote(
   book: PriceBook,
   tables: InventoryImportLookups
 ): VendorQuoteSuggestions | undefined {
-  const hasHeader = ({isHeader}: TableImportSpec) =>
+  const hasHeader = ({isHeader}: TableImportRules) =>
     readTextTable(text, {isHeader, most: MAX_LINES}).header !== undefined;
-  if (hasHeader(priceBookImportSpec) || !hasHeader(buildInventoryImportSpec("quote", tables))) return undefined;
+  if (hasHeader(priceBookHeaderRules) || !hasHeader(buildInventoryHeaderRules("quote", tables))) return undefined;
 
   // Rows without a name are subtotals.
   const pricedRows = parseInventoryTable(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name"));

@@ -3,28 +3,32 @@
 import type {ScalingGuideBomRow} from "../catalog/schemas.js";
 import type {BomRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
-import {fixedRange, type Range} from "../engine/estimates.js";
-import {type Evaluated, figure, type Value} from "../engine/value.js";
+import {createZeroWidthRange, type LowPlanHigh} from "../engine/estimates.js";
+import {figure, type ModelValue, type WithPlainNumbers} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
-export interface BomLineSpec {
+export interface BomLineHardware {
   readonly role: BomRole;
   readonly component: string;
   readonly hostsEtcd: boolean;
-  readonly nodes: Range<Value>;
-  readonly vcpu: Range<Value>;
-  readonly memoryGiB: Range<Value>;
-  readonly storageGB: Range<Value>;
+  readonly nodes: LowPlanHigh<ModelValue>;
+  readonly vcpu: LowPlanHigh<ModelValue>;
+  readonly memoryGiB: LowPlanHigh<ModelValue>;
+  readonly storageGB: LowPlanHigh<ModelValue>;
   /**
    * The vCPU, memory and disk of the whole BOM line: each size times the node or instance count, whichever is larger.
    */
-  readonly total: {readonly vcpu: Range<Value>; readonly memoryGiB: Range<Value>; readonly storageGB: Range<Value>};
+  readonly total: {
+    readonly vcpu: LowPlanHigh<ModelValue>;
+    readonly memoryGiB: LowPlanHigh<ModelValue>;
+    readonly storageGB: LowPlanHigh<ModelValue>;
+  };
   /**
    * The vCPUs that etcd and the control plane need without hypervisor overcommit, on each node that also runs other
    * pods. If this property is absent, all vCPUs of a control plane or etcd node are exempt from overcommit.
    */
-  readonly unsharedVcpu?: Value;
+  readonly unsharedVcpu?: ModelValue;
   readonly storageClass: string;
   /** The sizing method that determined this line: the NKP scaling guide ("guide") or calculated load ("demand"). */
   readonly basis: "guide" | "demand";
@@ -35,46 +39,46 @@ export interface BomLineSpec {
  * A BOM line with its region, management cluster and disk requirements. Its quantities are model values, which can be
  * numbers, explanation trees or Monte Carlo samples.
  */
-export interface BomLineValues extends BomLineSpec {
+export interface ModelBomLine extends BomLineHardware {
   readonly id: string;
   readonly region: string;
   readonly managementCluster: string | null;
-  readonly instances?: Value;
+  readonly instances?: ModelValue;
   /** The low, planned and high instance counts, for components that scale out instead of up. */
-  readonly instanceRange?: Range<Value>;
-  readonly objectTB?: Range<Value>;
+  readonly instanceRange?: LowPlanHigh<ModelValue>;
+  readonly objectTB?: LowPlanHigh<ModelValue>;
   /** The peak IOPS that each disk must sustain, or `null` if the line has no write load. */
-  readonly iops: Value | null;
-  readonly writeMBps?: Value;
+  readonly iops: ModelValue | null;
+  readonly writeMBps?: ModelValue;
   /** The p99 write latency that each disk must meet. For etcd, this is the fsync latency. */
-  readonly latencyMs: Value | null;
+  readonly latencyMs: ModelValue | null;
 }
 
 /** A BOM line with plain numbers, as it appears in a plan. */
-export type PlanBomLine = Evaluated<BomLineValues>;
+export type PlanBomLine = WithPlainNumbers<ModelBomLine>;
 
 export const SCALING_GUIDE_BOM_FILE = "guide/bill.csv";
 
-type LineSizes = Pick<BomLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
+type LineSizes = Pick<ModelBomLine, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
 
 /** Builds a BOM line's hardware from a row of the NKP scaling guide, with totals for `count` nodes or instances. */
-export function createBomLineSpecFromScalingGuide(
+export function createBomHardwareFromScalingGuide(
   row: ScalingGuideBomRow,
   sizes: LineSizes,
-  count: Range<Value>
-): BomLineSpec {
+  count: LowPlanHigh<ModelValue>
+): BomLineHardware {
   const {component, hostsEtcd, storageClass, source} = row;
   const role = row.role as BomRole;
-  return createBomLineSpecWithTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
+  return createBomHardwareWithTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
 }
 
 /** Builds a BOM line specification whose totals are the per-unit sizes multiplied by `count`. */
-export function createBomLineSpecWithTotals(
-  row: Omit<BomLineSpec, keyof LineSizes | "total">,
+export function createBomHardwareWithTotals(
+  row: Omit<BomLineHardware, keyof LineSizes | "total">,
   sizes: LineSizes,
-  count: Range<Value>
-): BomLineSpec {
-  const total = (resource: string, unit: string, size: Range<Value>) =>
+  count: LowPlanHigh<ModelValue>
+): BomLineHardware {
+  const total = (resource: string, unit: string, size: LowPlanHigh<ModelValue>) =>
     figure(`${row.component}: total ${resource}`, unit, productFormula, count, size);
   const vcpu = total("vCPU", "vCPU", sizes.vcpu);
   const memoryGiB = total("memory", "GiB", sizes.memoryGiB);
@@ -86,10 +90,11 @@ export function createBomLineSpecWithTotals(
 
 /** Returns the instance count of a BOM line, or its node count if it has no instances. */
 export const getNodeOrInstanceCount = <V>(line: {
-  nodes: Range<V>;
+  nodes: LowPlanHigh<V>;
   instances?: V | undefined;
-  instanceRange?: Range<V> | undefined;
-}): Range<V> => line.instanceRange ?? (line.instances === undefined ? line.nodes : fixedRange(line.instances));
+  instanceRange?: LowPlanHigh<V> | undefined;
+}): LowPlanHigh<V> =>
+  line.instanceRange ?? (line.instances === undefined ? line.nodes : createZeroWidthRange(line.instances));
 
 /**
  * Returns the BOM lines that match a selector such as `role=etcd&region=us-east`. "|" separates alternative values, and

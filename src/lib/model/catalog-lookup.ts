@@ -4,20 +4,20 @@ import type {ModelParameterRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {buildEstimate, type Estimate} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
-import {fromTable, type SourcedRow, type Value} from "../engine/value.js";
+import {citeTableCell, type ModelValue, type SourcedRow} from "../engine/value.js";
 
 /** Returns the low, likely and high estimates in the table row with the given ID. */
 export function lookUpEstimate<R extends SourcedRow & Estimate>(
   file: string,
   rows: readonly R[],
   id: string
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const row = getRowById(rows, id, file);
-  return buildEstimate((level) => fromTable<SourcedRow & Estimate>(file, row, level));
+  return buildEstimate((level) => citeTableCell<SourcedRow & Estimate>(file, row, level));
 }
 
 /** Returns a parameter from data/layouts/constants.csv as an estimate. */
-export function getLayoutConstant(id: string, {layoutConstants}: Catalog): Estimate<Value> {
+export function getManagementLayoutParameter(id: string, {layoutConstants}: Catalog): Estimate<ModelValue> {
   return lookUpEstimate("layouts/constants.csv", layoutConstants, id);
 }
 
@@ -38,7 +38,7 @@ export function getModelParameterRow(catalog: Catalog, id: string): ModelParamet
   return getRowById(catalog.rules, id, "rules.csv");
 }
 
-/** Returns a parameter from data/rules.csv as a `Value`, so that explanations can cite its row. */
-export function getModelParameterValue(catalog: Catalog, id: string): Value {
-  return fromTable("rules.csv", getModelParameterRow(catalog, id), "value");
+/** Returns a parameter from data/rules.csv as a `ModelValue`, so that explanations can cite its row. */
+export function getModelParameterValue(catalog: Catalog, id: string): ModelValue {
+  return citeTableCell("rules.csv", getModelParameterRow(catalog, id), "value");
 }

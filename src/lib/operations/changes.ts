@@ -2,31 +2,31 @@
 
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {checkExistingNodeCapacity, describeNodeDifference} from "../growth/existing-node-check.js";
+import {checkExistingNodeCapacity, describeDifferingNodePools} from "../growth/existing-node-check.js";
 import {formatMessage} from "../model/messages.js";
 import {plan} from "../plan/plan.js";
 import {formatPercent, roundToThreeDigits} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
 import {
   BYTES_PER_GIBIBYTE,
-  type ClusterSnapshot,
   getEtcdQuotaBytes,
   inferScenarioFromSnapshot,
+  type ManagementClusterSnapshot,
   summarizeExistingNodes
 } from "./health-check/snapshot.js";
-import type {HealthCheckData} from "./health-check/tables.js";
-import {getSnapshotMetric} from "./observed-growth.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
+import {getMetricValueFromSnapshot} from "./observed-growth.js";
 
 /** Returns one sentence for each change between two snapshots in fleet size, etcd, nodes, versions or flags. */
-export function describeSnapshotChanges(
-  before: ClusterSnapshot,
-  now: ClusterSnapshot,
+export function describeChangesBetweenSnapshots(
+  before: ManagementClusterSnapshot,
+  now: ManagementClusterSnapshot,
   catalog: Catalog,
-  tables: HealthCheckData
+  tables: HealthCheckDefinitions
 ): string[] {
-  const compare = <T>(read: (snapshot: ClusterSnapshot) => T) => ({from: read(before), to: read(now)});
+  const compare = <T>(read: (snapshot: ManagementClusterSnapshot) => T) => ({from: read(before), to: read(now)});
   const compareMetric = (id: string) =>
-    compare((snapshot) => roundToThreeDigits(getSnapshotMetric(snapshot, id, tables)));
+    compare((snapshot) => roundToThreeDigits(getMetricValueFromSnapshot(snapshot, id, tables)));
   const describeIf = (condition: unknown, id: string, params: MessageParams) =>
     condition ? formatMessage(tables, `change/${id}`, params) : [];
 
@@ -67,14 +67,14 @@ export function describeSnapshotChanges(
     describeIf(quota.to - quota.from, "quota", {...quota, ...shares, isRaised: quota.to > quota.from})
   ];
 
-  const [from, to] = describeNodeDifference(
+  const [from, to] = describeDifferingNodePools(
     summarizeExistingNodes(before.nodes, catalog),
     summarizeExistingNodes(now.nodes, catalog),
     tables
   );
   const isResized = from && to && from !== to;
   const scenario = isResized ? inferScenarioFromSnapshot(now, tables.queries, catalog) : undefined;
-  const clusterCapacity = ({nodes}: ClusterSnapshot) =>
+  const clusterCapacity = ({nodes}: ManagementClusterSnapshot) =>
     checkExistingNodeCapacity(plan({...scenario, ownNodes: summarizeExistingNodes(nodes, catalog)}, catalog), catalog)
       .clusters;
   const capacity = scenario && compare(clusterCapacity);

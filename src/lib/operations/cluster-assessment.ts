@@ -1,22 +1,22 @@
 // Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs.
 
 import {sort} from "d3-array";
-import {getBundledFile, getConfigParameterValue} from "../catalog/flags.js";
-import type {Catalog, ConfigTables} from "../catalog/tables.js";
+import {getBundledScriptOrManifest, getConfigParameterValue} from "../catalog/flags.js";
+import type {Catalog, DeploymentConfigTables} from "../catalog/tables.js";
 import {compareVersions, toMinorVersion} from "../catalog/versions.js";
-import type {CapiComponent} from "../catalog/vocabulary.js";
+import type {CapiControllerId} from "../catalog/vocabulary.js";
 import {
   checkExistingNodeCapacity,
   describeEtcdQuotaAlarm,
   recommendNodeUpgrades
 } from "../growth/existing-node-check.js";
-import type {HeadroomRow} from "../growth/headroom/table.js";
+import type {ResourceHeadroomRow} from "../growth/headroom/table.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {nodePoolCapacityLimits} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
-import {formatLimitUsage, type PlanLimit} from "../sizing/base/limits.js";
+import {type EvaluatedCapacityLimit, formatLimitUsage} from "../sizing/base/limits.js";
 import {getControllerManagerComponentId} from "../sizing/demand/controllers.js";
 import {PLATFORMS_FILE} from "../sizing/demand/platform.js";
 import {findNumericTarget} from "../sizing/demand/targets.js";
@@ -24,18 +24,18 @@ import {type ExistingNodeGroup, listExistingNodeGroups} from "../sizing/nodes/ex
 import {formatLongDate} from "../text/dates.js";
 import {formatPercent} from "../text/format.js";
 import {parseDurationSeconds} from "./config/check/values.js";
-import type {ConfigSetting} from "./config/config-file.js";
+import type {ExplainedConfigSetting} from "./config/config-file.js";
 import {setScriptVariables} from "./config/config-file.js";
-import type {ConfigContext} from "./config/context.js";
+import type {ConfigGenerationInputs} from "./config/context.js";
 import {type TunedController, tuneControllers} from "./config/controllers/settings.js";
 import {findFlagDefault} from "./config/flags.js";
-import {getClusterApiSupport, resolveConfigVersions} from "./config/versions.js";
+import {getClusterApiSupportWindow, resolveConfigVersions} from "./config/versions.js";
 import {
   BYTES_PER_GIBIBYTE,
   CLUSTER_API_GROUP,
-  type ClusterSnapshot,
   getEtcdQuotaBytes,
-  type SnapshotController,
+  type ManagementClusterSnapshot,
+  type ObservedControllerDeployment,
   summarizeExistingNodes
 } from "./health-check/snapshot.js";
 import type {HealthCheckMessages} from "./health-check/tables.js";
@@ -58,7 +58,7 @@ export interface ClusterRemediation {
 }
 
 /** The data for building remediations: component flags and templates, and the health check's message texts. */
-type Tables = ConfigTables & HealthCheckMessages;
+type Tables = DeploymentConfigTables & HealthCheckMessages;
 
 const QUOTA_FLAG = "--quota-backend-bytes";
 
@@ -74,9 +74,9 @@ const raiseQuota = (quota: number) =>
  * defragmentation. If the quota is below the planned quota, also recommends raising it and keeping it across upgrades.
  */
 function remediateEtcd(
-  snapshot: ClusterSnapshot,
+  snapshot: ManagementClusterSnapshot,
   {targets}: Plan,
-  tables: ConfigTables & HealthCheckMessages
+  tables: DeploymentConfigTables & HealthCheckMessages
 ): ClusterRemediation[] {
   const size = snapshot.databaseBytes ?? 0;
   const currentQuota = getEtcdQuotaBytes(snapshot);
@@ -90,12 +90,14 @@ function remediateEtcd(
     }),
     setting: "etcd",
     value: "defragmented",
-    command: getBundledFile(tables.scripts, "etcd/defragment.sh").trimEnd()
+    command: getBundledScriptOrManifest(tables.scripts, "etcd/defragment.sh").trimEnd()
   };
   if (currentQuota >= quota) return [defragment];
 
   const quotaChange = {kind: "quota", setting: QUOTA_FLAG, value: String(quota)} as const;
-  const keepQuota = setScriptVariables(getBundledFile(tables.scripts, "etcd/keep-quota.sh"), {quota}).trimEnd();
+  const keepQuota = setScriptVariables(getBundledScriptOrManifest(tables.scripts, "etcd/keep-quota.sh"), {
+    quota
+  }).trimEnd();
   return [
     defragment,
     {
@@ -128,8 +130,8 @@ const toNodeRemediation = ({
  * controller flags or a higher etcd quota would fix.
  */
 function remediateLimits(
-  limits: readonly PlanLimit[],
-  exceeded: HeadroomRow | undefined,
+  limits: readonly EvaluatedCapacityLimit[],
+  exceeded: ResourceHeadroomRow | undefined,
   catalog: Catalog,
   texts: Tables
 ): ClusterRemediation[] {
@@ -159,8 +161,8 @@ function remediateLimits(
 }
 
 /** Returns the Cluster API provider label on a controller's Deployment. */
-function providerLabel(component: CapiComponent, {scenario}: Pick<Plan, "scenario">): string {
-  const known: Readonly<Partial<Record<CapiComponent, string>>> = {
+function providerLabel(component: CapiControllerId, {scenario}: Pick<Plan, "scenario">): string {
+  const known: Readonly<Partial<Record<CapiControllerId, string>>> = {
     core: "cluster-api",
     kcp: "control-plane-kubeadm",
     cabpk: "bootstrap-kubeadm",
@@ -174,9 +176,14 @@ function providerLabel(component: CapiComponent, {scenario}: Pick<Plan, "scenari
  * Builds the inputs for generating configuration for the versions that the cluster runs. If the catalog does not list a
  * running version, the planned version is used instead.
  */
-function buildRunningContext({managers}: ClusterSnapshot, plan: Plan, catalog: Catalog, tables: Tables): ConfigContext {
+function buildRunningContext(
+  {managers}: ManagementClusterSnapshot,
+  plan: Plan,
+  catalog: Catalog,
+  tables: Tables
+): ConfigGenerationInputs {
   const {scenario} = plan;
-  const findRunningVersion = (component: CapiComponent, product: string = component) =>
+  const findRunningVersion = (component: CapiControllerId, product: string = component) =>
     managers.find(
       ({provider, version}) =>
         provider === providerLabel(component, plan) &&
@@ -196,7 +203,7 @@ function buildRunningContext({managers}: ClusterSnapshot, plan: Plan, catalog: C
 }
 
 interface RunningController {
-  readonly own: SnapshotController;
+  readonly own: ObservedControllerDeployment;
   readonly tuned: TunedController;
 }
 
@@ -204,10 +211,13 @@ interface RunningController {
  * Pairs each running controller with its planned settings. Skips a controller whose minor version is not the one that
  * the settings were generated for, because flags for another version can prevent it from starting.
  */
-function runningManagers(managers: readonly SnapshotController[], context: ConfigContext): RunningController[] {
+function runningManagers(
+  managers: readonly ObservedControllerDeployment[],
+  context: ConfigGenerationInputs
+): RunningController[] {
   return tuneControllers(context).flatMap((tuned) => {
     const label = providerLabel(tuned.component, context.plan);
-    const matches = ({provider, version}: SnapshotController) =>
+    const matches = ({provider, version}: ObservedControllerDeployment) =>
       provider === label && toMinorVersion(version) === toMinorVersion(tuned.version);
     return managers.filter(matches).map((controller) => ({own: controller, tuned}));
   });
@@ -219,7 +229,7 @@ function runningManagers(managers: readonly SnapshotController[], context: Confi
  */
 function remediateLeaderElection(
   {own: {copies: replicas, flags}, tuned}: RunningController,
-  context: ConfigContext,
+  context: ConfigGenerationInputs,
   texts: Tables
 ): ClusterRemediation[] {
   const name = [...flags.keys()].find((flag) => /leader-elect/.test(flag)) ?? "--leader-elect";
@@ -232,13 +242,13 @@ function remediateLeaderElection(
 /** Returns a remediation that raises a controller's QPS, concurrency and sync period flags to the planned values. */
 function remediateFlags(
   {own: controller, tuned}: RunningController,
-  context: ConfigContext,
+  context: ConfigGenerationInputs,
   texts: Tables
 ): ClusterRemediation[] {
   const {component, version, row, settings} = tuned;
   const valueNow = (name: string) =>
     controller.flags.get(name) ?? String(findFlagDefault(context, component, name, version) ?? "");
-  const isLower = ({name, value, isDefault}: ConfigSetting) => {
+  const isLower = ({name, value, isDefault}: ExplainedConfigSetting) => {
     const amount = name === "--sync-period" ? parseDurationSeconds : Number;
     return !isDefault && valueNow(name) !== "" && amount(valueNow(name)) < amount(String(value));
   };
@@ -256,7 +266,7 @@ function remediateFlags(
 }
 
 /** Builds the kubectl command that appends flags to a controller. An appended flag overrides an earlier occurrence. */
-function withFlags({row}: TunedController, flags: readonly Pick<ConfigSetting, "name" | "value">[]) {
+function withFlags({row}: TunedController, flags: readonly Pick<ExplainedConfigSetting, "name" | "value">[]) {
   const path = `/spec/template/spec/containers/${row.containerIndex}/args/-`;
   const patch = JSON.stringify(flags.map(({name, value}) => ({op: "add", path, value: `${name}=${value}`})));
   const command = `kubectl -n ${row.namespace} patch deployment ${row.deployment} --type json -p '${patch}'`;
@@ -272,15 +282,15 @@ const CORE_PROVIDER_ARGUMENTS: Readonly<Record<string, string>> = {
 };
 
 /** The platforms on which the user installs Cluster API. All other platforms bundle Cluster API. */
-const SELF_INSTALLED_PLATFORMS: readonly ClusterSnapshot["platform"][] = ["cluster-api", "flux", "argo-cd"];
+const SELF_INSTALLED_PLATFORMS: readonly ManagementClusterSnapshot["platform"][] = ["cluster-api", "flux", "argo-cd"];
 
 /** Returns the Cluster API versions to upgrade through, ending with the newest that supports the Kubernetes version. */
-function findUpgradePath(capi: string, kubernetes: string, context: ConfigContext): string[] {
+function findUpgradePath(capi: string, kubernetes: string, context: ConfigGenerationInputs): string[] {
   const next = capiVersions
     .filter((version) => compareVersions(version, capi) > 0)
     .slice(0, getConfigParameterValue(context, "capi-skip"))
     .findLast(
-      (version) => compareVersions(getClusterApiSupport(context.tables, version).managementFrom, kubernetes) <= 0
+      (version) => compareVersions(getClusterApiSupportWindow(context.tables, version).managementFrom, kubernetes) <= 0
     );
   return next ? [next, ...findUpgradePath(next, kubernetes, context)] : [];
 }
@@ -293,19 +303,19 @@ function findUpgradePath(capi: string, kubernetes: string, context: ConfigContex
  * to a supported version yet, the upgrade comes last.
  */
 function remediateVersion(
-  snapshot: ClusterSnapshot,
-  context: ConfigContext,
+  snapshot: ManagementClusterSnapshot,
+  context: ConfigGenerationInputs,
   texts: Tables,
   today: string
 ): ClusterRemediation[] {
   const {tables, versions, catalog} = context;
-  const remediateFlagsAt = (managers: readonly SnapshotController[], targetContext: ConfigContext) =>
+  const remediateFlagsAt = (managers: readonly ObservedControllerDeployment[], targetContext: ConfigGenerationInputs) =>
     runningManagers(managers, targetContext).flatMap((running) => remediateFlags(running, targetContext, texts));
   const capi = toMinorVersion(versions.capi);
   const supported = tables.capiSupport.filter(({ended}) => ended === null || ended > today);
   if (supported.some((row) => row.capi === capi)) return remediateFlagsAt(snapshot.managers, context);
 
-  const endOfLife = getClusterApiSupport(tables, capi).ended;
+  const endOfLife = getClusterApiSupportWindow(tables, capi).ended;
   const ended = endOfLife && formatLongDate(endOfLife);
   const isSelfInstalled = SELF_INSTALLED_PLATFORMS.includes(snapshot.platform);
   const path = isSelfInstalled && snapshot.kubernetes ? findUpgradePath(capi, snapshot.kubernetes, context) : [];
@@ -345,7 +355,7 @@ function remediateVersion(
 }
 
 /** Whether a running management cluster's nodes are large enough for a plan, and the changes that the cluster needs. */
-export interface ClusterAssessment {
+export interface ClusterCapacityAssessment {
   /** Whether the nodes support the planned fleet, or `null` if the snapshot lists no nodes. */
   enough: boolean | null;
   /** The number of workload clusters that the nodes support, or `null` if the snapshot lists no nodes. */
@@ -354,7 +364,7 @@ export interface ClusterAssessment {
   until?: string | undefined;
   sentence: string;
   /** One row for each node resource and each capacity limit, comparing its usage with its capacity. */
-  room: readonly HeadroomRow[];
+  room: readonly ResourceHeadroomRow[];
   /** The changes to make, in order. */
   mends: ClusterRemediation[];
 }
@@ -367,13 +377,13 @@ export interface ClusterAssessment {
  * @param limits the plan's capacity limits, evaluated with the usage measured on the cluster
  */
 export function assessRunningCluster(
-  snapshot: ClusterSnapshot,
+  snapshot: ManagementClusterSnapshot,
   plan: Plan,
   catalog: Catalog,
   tables: Tables,
   today: string,
-  limits: readonly PlanLimit[] = []
-): ClusterAssessment {
+  limits: readonly EvaluatedCapacityLimit[] = []
+): ClusterCapacityAssessment {
   const ownNodes = summarizeExistingNodes(snapshot.nodes, catalog);
   const planOnCurrentNodes =
     listExistingNodeGroups({ownNodes}).length > 0 &&

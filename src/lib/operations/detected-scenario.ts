@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {ParsedHealthCheckFiles} from "./health-check/measurements.js";
 import {inferFleetFromMetrics, inferScenarioFromSnapshot} from "./health-check/snapshot.js";
-import type {HealthCheckData} from "./health-check/tables.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {estimateObservedGrowth, toLinearGrowthSettings} from "./observed-growth.js";
 
 export type {ParsedHealthCheckFiles};
@@ -15,7 +15,7 @@ export type {ParsedHealthCheckFiles};
  */
 export function detectScenarioFromFiles(
   files: ParsedHealthCheckFiles,
-  tables: HealthCheckData,
+  tables: HealthCheckDefinitions,
   catalog: Catalog
 ): ScenarioInput {
   const {own: snapshot, looks: snapshots, answers = []} = files;

@@ -3,28 +3,32 @@
 import type {Catalog} from "../catalog/tables.js";
 import {directlyMeasurableMetricKeys} from "../catalog/vocabulary.js";
 import {toConcreteNumber} from "../engine/value.js";
-import {describeNodeDifference} from "../growth/existing-node-check.js";
+import {describeDifferingNodePools} from "../growth/existing-node-check.js";
 import {formatMessage} from "../model/messages.js";
-import {findLargestClusterDemand, type Plan, plan} from "../plan/plan.js";
+import {findLargestManagementClusterDemand, type Plan, plan} from "../plan/plan.js";
 import {formatFieldForDisplay} from "../scenario/link.js";
 import {findNumericTarget} from "../sizing/demand/targets.js";
 import {roundToThreeDigits} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
 import {compareMeasurementsWithPlan} from "./health-check/compare.js";
 import {listPlannedNodes} from "./health-check/limits.js";
-import {type ClusterSnapshot, inferScenarioFromSnapshot, summarizeExistingNodes} from "./health-check/snapshot.js";
-import type {HealthCheckData} from "./health-check/tables.js";
+import {
+  inferScenarioFromSnapshot,
+  type ManagementClusterSnapshot,
+  summarizeExistingNodes
+} from "./health-check/snapshot.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {getClusterReviewParameter} from "./observed-growth.js";
 
 /**
  * Returns one sentence, with the probable cause, for each difference between a cluster snapshot and the plan that the
  * cluster was deployed from.
  */
-export function describeBaselineDifferences(
-  snapshot: ClusterSnapshot,
+export function describeDriftFromDeployedPlan(
+  snapshot: ManagementClusterSnapshot,
   baseline: Plan,
   catalog: Catalog,
-  tables: HealthCheckData
+  tables: HealthCheckDefinitions
 ): string[] {
   // Resource usage is compared with the estimate for the actual fleet, so that a change in fleet size does not count
   // twice.
@@ -36,7 +40,7 @@ export function describeBaselineDifferences(
   const describeIf = (condition: unknown, id: string, params: MessageParams) =>
     condition ? formatMessage(tables, `differs/${id}`, params) : [];
 
-  const {id = "", clusters = 0, machines = 0} = findLargestClusterDemand(baseline) ?? {};
+  const {id = "", clusters = 0, machines = 0} = findLargestManagementClusterDemand(baseline) ?? {};
   const {clusters: actualClusters = 0, machines: actualMachines = Number.NaN} = detected;
   const describeDeviation = (name: string, actual: number, planned: number) => {
     const params = {is: roundToThreeDigits(actual), planned: roundToThreeDigits(planned), isMore: actual > planned};
@@ -72,7 +76,11 @@ export function describeBaselineDifferences(
     const isInSnapshot = role !== "etcd" && (role !== "control-plane" || !baseline.scenario.managedControlPlane);
     return isInSnapshot ? ({...size, storageGB: 0, role: role === "control-plane" ? role : "worker"} as const) : [];
   });
-  const [actual, planned] = describeNodeDifference(ownNodes, summarizeExistingNodes(baselineNodes, catalog), tables);
+  const [actual, planned] = describeDifferingNodePools(
+    ownNodes,
+    summarizeExistingNodes(baselineNodes, catalog),
+    tables
+  );
   const quota = ownNodes.etcdQuotaGiB;
   const targetQuota = findNumericTarget(baseline.targets, "quota") ?? 0;
 

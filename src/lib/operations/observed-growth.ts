@@ -8,8 +8,8 @@ import {formatMessage} from "../model/messages.js";
 import {formatLongDate} from "../text/dates.js";
 import {roundToThreeDigits} from "../text/format.js";
 import {findMeasuredValue, resolveMeasuredValues} from "./health-check/limits.js";
-import type {ClusterSnapshot} from "./health-check/snapshot.js";
-import type {HealthCheckData} from "./health-check/tables.js";
+import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 
 const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
@@ -18,19 +18,27 @@ const DAYS_PER_MONTH = 365.25 / 12;
  * Returns a numeric parameter for reviewing a running cluster, such as how many months of cluster snapshots to analyze,
  * from data/verify/rules.csv.
  */
-export const getClusterReviewParameter = ({reviewRules}: HealthCheckData, id: string): number =>
+export const getClusterReviewParameter = ({reviewRules}: HealthCheckDefinitions, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
-export const formatSnapshotDate = ({taken}: ClusterSnapshot): string => formatLongDate(taken.slice(0, 10));
+export const formatSnapshotDate = ({taken}: ManagementClusterSnapshot): string => formatLongDate(taken.slice(0, 10));
 
 /** Returns a snapshot's value for a health check query, in the query's unit, or NaN if the snapshot lacks it. */
-export const getSnapshotMetric = ({answers}: ClusterSnapshot, id: string, {queries}: HealthCheckData): number =>
+export const getMetricValueFromSnapshot = (
+  {answers}: ManagementClusterSnapshot,
+  id: string,
+  {queries}: HealthCheckDefinitions
+): number =>
   findMeasuredValue(resolveMeasuredValues([getRowById(queries, id, "verify/queries.csv")], [answers]), id) ??
   Number.NaN;
 
-function listIntervals(snapshots: readonly ClusterSnapshot[], id: string, tables: HealthCheckData): Interval[] {
+function listIntervals(
+  snapshots: readonly ManagementClusterSnapshot[],
+  id: string,
+  tables: HealthCheckDefinitions
+): Interval[] {
   const known = snapshots
-    .map((snapshot) => ({look: snapshot, value: getSnapshotMetric(snapshot, id, tables)}))
+    .map((snapshot) => ({look: snapshot, value: getMetricValueFromSnapshot(snapshot, id, tables)}))
     .filter(({value}) => value >= 0);
   return pairs(known, ({look: from, value: before}, {look: to, value: after}) => {
     return {
@@ -46,8 +54,8 @@ function listIntervals(snapshots: readonly ClusterSnapshot[], id: string, tables
 
 /** The change in one metric between two consecutive snapshots. */
 interface Interval {
-  readonly from: ClusterSnapshot;
-  readonly to: ClusterSnapshot;
+  readonly from: ManagementClusterSnapshot;
+  readonly to: ManagementClusterSnapshot;
   readonly before: number;
   readonly after: number;
   readonly change: number;
@@ -58,7 +66,7 @@ interface Interval {
  * Returns the intervals between snapshots in which many clusters were added or removed at once, as in a migration. At
  * least three intervals are needed to tell such a jump from typical growth.
  */
-function findJumps(intervals: readonly Interval[], tables: HealthCheckData): Interval[] {
+function findJumps(intervals: readonly Interval[], tables: HealthCheckDefinitions): Interval[] {
   const typicalRate = intervals.length > 2 ? (median(intervals, ({change, months}) => change / months) ?? 0) : 0;
   const outliers = intervals.filter(({change, months, before}) => {
     const minJump = Math.max(
@@ -85,7 +93,7 @@ const t90 = (degrees: number) => 1.2816 + 0.8466 / degrees + 0.5709 / degrees **
  * walk with drift, plus measurement noise in each snapshot.
  */
 function fitTrend(
-  {id, label, unit, noisePercent}: HealthCheckData["trends"][number],
+  {id, label, unit, noisePercent}: HealthCheckDefinitions["trends"][number],
   intervals: readonly Interval[],
   now: number
 ): MetricTrend {
@@ -137,10 +145,13 @@ export interface ObservedGrowth {
  * Estimates each metric's growth from the last year of snapshots, which must be sorted oldest first. A metric is
  * omitted if its snapshots cover too short a period.
  */
-export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tables: HealthCheckData): ObservedGrowth {
-  const last = history.at(-1) as ClusterSnapshot;
+export function estimateObservedGrowth(
+  history: readonly ManagementClusterSnapshot[],
+  tables: HealthCheckDefinitions
+): ObservedGrowth {
+  const last = history.at(-1) as ManagementClusterSnapshot;
   const since = last.taken && addMonths(last.taken.slice(0, 10), -getClusterReviewParameter(tables, "window"));
-  const snapshots: ClusterSnapshot[] = [];
+  const snapshots: ManagementClusterSnapshot[] = [];
   for (const snapshot of history.filter(({taken}, index) => taken >= since || index === history.length - 2).reverse())
     if (
       !snapshots[0] ||
@@ -155,7 +166,7 @@ export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tabl
       !jumps.some(({from, to}) => interval.from.taken <= from.taken && to.taken <= interval.to.taken) &&
       !(row.id === "etcd-size" && interval.change < (-interval.before * row.noisePercent) / 100); // etcd was defragmented
     const intervals = listIntervals(snapshots, row.id, tables).filter(isTypical);
-    const now = getSnapshotMetric(last, row.id, tables);
+    const now = getMetricValueFromSnapshot(last, row.id, tables);
     const isKnown =
       now >= 0 &&
       sum(intervals, ({months}) => months * DAYS_PER_MONTH) >= getClusterReviewParameter(tables, "least-span");
@@ -196,7 +207,7 @@ export const computeRelativeMonthlyGrowth = ({perMonth, now}: MetricTrend, end: 
  * Returns whether `trend` clearly grows faster than `other` in percentage terms: its low estimate must exceed the
  * other's high estimate.
  */
-export const growsFasterThan = (trend: MetricTrend, other: MetricTrend): boolean =>
+export const isClearlyGrowingFaster = (trend: MetricTrend, other: MetricTrend): boolean =>
   computeRelativeMonthlyGrowth(trend, "low") > computeRelativeMonthlyGrowth(other, "high");
 
 export const getClusterAndMachineTrends = ({trends}: ObservedGrowth): (MetricTrend | undefined)[] =>
@@ -208,20 +219,22 @@ export const getClusterAndMachineTrends = ({trends}: ObservedGrowth): (MetricTre
  */
 export function findFleetGrowthTrend(growth: ObservedGrowth): MetricTrend | undefined {
   const [clusters, machines] = getClusterAndMachineTrends(growth);
-  return clusters && machines && growsFasterThan(machines, clusters) ? machines : clusters;
+  return clusters && machines && isClearlyGrowingFaster(machines, clusters) ? machines : clusters;
 }
 
 /** Returns the etcd size and memory trends that are clearly growing faster than the fleet. */
 export function findTrendsOutgrowingFleet(growth: ObservedGrowth): MetricTrend[] {
   const leading = findFleetGrowthTrend(growth);
   return growth.trends.filter(
-    (trend) => leading && trend.unit && trend.perMonth.low > 0 && growsFasterThan(trend, leading)
+    (trend) => leading && trend.unit && trend.perMonth.low > 0 && isClearlyGrowingFaster(trend, leading)
   );
 }
 
 /** Describes the monthly growth of a metric, such as etcd size, that is growing faster than the fleet. */
-export const describeGrowthOutpacingFleet = ({id, unit, perMonth}: MetricTrend, tables: HealthCheckData): string =>
-  formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
+export const describeGrowthOutpacingFleet = (
+  {id, unit, perMonth}: MetricTrend,
+  tables: HealthCheckDefinitions
+): string => formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
 
 /** The scenario's growth settings for a fixed number of new clusters and machines per month. */
 interface LinearGrowthSettings {
@@ -238,7 +251,8 @@ interface LinearGrowthSettings {
 export function toLinearGrowthSettings(growth: ObservedGrowth): LinearGrowthSettings | undefined {
   const [clusters, machines] = getClusterAndMachineTrends(growth);
   if (!clusters) return undefined;
-  const hasDifferentRate = machines && (growsFasterThan(machines, clusters) || growsFasterThan(clusters, machines));
+  const hasDifferentRate =
+    machines && (isClearlyGrowingFaster(machines, clusters) || isClearlyGrowingFaster(clusters, machines));
   const monthlyRate = ({perMonth}: MetricTrend) => Number(roundToThreeDigits(perMonth.likely).toFixed(2));
   return {
     mode: "linear",

@@ -1,8 +1,8 @@
 // Formats the review of a running management cluster as text or Markdown.
 
-import {formatClosestLimitsWithNotes} from "../export/growth.js";
+import {formatFirstBottlenecksWithNotes} from "../export/growth.js";
 import {escapeMarkdown, formatAlignedTable, joinParagraphs} from "../text/format.js";
-import {type ClusterReview, formatStepReason, formatTrendRow} from "./review.js";
+import {type ClusterReview, formatGrowthTrendTableRow, formatReasonAsSentence} from "./review.js";
 
 /** The maximum number of recommended actions in the Markdown report, which is meant for a pull request comment. */
 const MAX_MARKDOWN_STEPS = 3;
@@ -21,15 +21,15 @@ export function formatClusterReview(review: ClusterReview, format: "text" | "mar
     .slice(0, isText ? undefined : MAX_MARKDOWN_STEPS)
     .map(({when, problem, why, command}, index) => {
       const commands = isText && command ? `\n${command}`.replaceAll("\n", "\n   ") : "";
-      return `${index + 1}. ${escapeText(`${when}: ${problem}.${why && ` ${formatStepReason(why)}`}`)}${commands}`;
+      return `${index + 1}. ${escapeText(`${when}: ${problem}.${why && ` ${formatReasonAsSentence(why)}`}`)}${commands}`;
     });
-  const cells = growth.trends.map(formatTrendRow);
+  const cells = growth.trends.map(formatGrowthTrendTableRow);
   const trends = isText && cells[0] ? [formatAlignedTable([Object.keys(cells[0]), ...cells.map(Object.values)])] : [];
 
   return joinParagraphs(
     section(since, list(changes)),
     escapeText(`${heading} ${lead}`.trim()),
-    headroomRows.length ? code(formatClosestLimitsWithNotes({rows: headroomRows})) : "",
+    headroomRows.length ? code(formatFirstBottlenecksWithNotes({rows: headroomRows})) : "",
     section("Recommended actions, in order", numbered),
     section(`Growth rate${trends.length ? ` over the last ${growth.span} (P10 to P90 in parentheses)` : ""}`, [
       ...trends,

@@ -2,24 +2,24 @@
 // when.
 
 import {sort} from "d3-array";
-import type {Catalog, ConfigTables} from "../catalog/tables.js";
+import type {Catalog, DeploymentConfigTables} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
 import {buildActionPlan, formatActionDeadline, type GrowthAction} from "../growth/actions.js";
-import {addMonths, firstOfNextMonth, formatForecastDate, monthsUntil} from "../growth/dates.js";
+import {addMonths, countMonthsUntil, formatForecastDate, getFirstDayOfNextMonth} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import {createHeadroomSearch} from "../growth/headroom/search.js";
-import type {HeadroomRow} from "../growth/headroom/table.js";
+import {getMaxFleetSizeSearch} from "../growth/headroom/search.js";
+import type {ResourceHeadroomRow} from "../growth/headroom/table.js";
 import {forecastHeadroom} from "../growth/headroom/table.js";
 import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
-import type {PlanLimit} from "../sizing/base/limits.js";
+import type {EvaluatedCapacityLimit} from "../sizing/base/limits.js";
 import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatRoundedNumber, upperFirst} from "../text/format.js";
-import {describeSnapshotChanges} from "./changes.js";
-import {assessRunningCluster, type ClusterAssessment, type ClusterRemediation} from "./cluster-assessment.js";
-import {describeBaselineDifferences} from "./differences.js";
-import type {ClusterSnapshot} from "./health-check/snapshot.js";
-import type {HealthCheckData} from "./health-check/tables.js";
+import {describeChangesBetweenSnapshots} from "./changes.js";
+import {assessRunningCluster, type ClusterCapacityAssessment, type ClusterRemediation} from "./cluster-assessment.js";
+import {describeDriftFromDeployedPlan} from "./differences.js";
+import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {
   computeRelativeMonthlyGrowth,
   countDaysBetween,
@@ -36,10 +36,10 @@ import {
 
 interface ReviewContext {
   readonly catalog: Catalog;
-  readonly tables: ConfigTables & HealthCheckData;
+  readonly tables: DeploymentConfigTables & HealthCheckDefinitions;
   readonly today: string;
   /** The plan's capacity limits, evaluated with the usage in the newest snapshot. */
-  readonly limits?: readonly PlanLimit[] | undefined;
+  readonly limits?: readonly EvaluatedCapacityLimit[] | undefined;
   /** The baseline plan that the cluster was deployed from. */
   readonly madeBy?: Plan | undefined;
 }
@@ -56,7 +56,7 @@ interface ReviewStep {
 }
 
 /** The assessment of a running management cluster, with its recent changes, growth outlook and recommended actions. */
-export interface ClusterReview extends ClusterAssessment {
+export interface ClusterReview extends ClusterCapacityAssessment {
   /** The most important finding: a current capacity shortage if there is one, and otherwise the growth outlook. */
   heading: string;
   /** The sentences that follow the heading. */
@@ -80,12 +80,12 @@ export interface ClusterReview extends ClusterAssessment {
 
 /** Reviews a running management cluster against a plan, from its snapshots in chronological order. */
 export function reviewRunningCluster(
-  snapshots: readonly ClusterSnapshot[],
+  snapshots: readonly ManagementClusterSnapshot[],
   plan: Plan,
   context: ReviewContext
 ): ClusterReview {
   const {catalog, tables, today, limits = [], madeBy: baseline} = context;
-  const latest = snapshots.at(-1) as ClusterSnapshot;
+  const latest = snapshots.at(-1) as ManagementClusterSnapshot;
   const previous = snapshots.at(-2);
   const assessment = assessRunningCluster(latest, plan, catalog, tables, today, limits);
   const forecast = forecastGrowth(plan.scenario, catalog, today);
@@ -135,7 +135,7 @@ export function reviewRunningCluster(
   );
 
   const leadsWithOutlook =
-    (usesObservedGrowth || urgentOutlier) && outlook.length && !createHeadroomSearch(forecast).shortagesIn(0).length;
+    (usesObservedGrowth || urgentOutlier) && outlook.length && !getMaxFleetSizeSearch(forecast).shortagesIn(0).length;
   const [heading = "", ...lead] = leadsWithOutlook
     ? [...outlook, ...causes, assessment.sentence]
     : [assessment.sentence, ...outlook, ...causes];
@@ -147,21 +147,21 @@ export function reviewRunningCluster(
     room: assessment.room.length ? applyObservedGrowth(forecastHeadroom(forecast).rows, outliers) : [],
     end: forecast.months.at(-1)?.fleet.date,
     since: previous && formatMessage(tables, "since", {day: formatSnapshotDate(previous)}),
-    changes: previous ? describeSnapshotChanges(previous, latest, catalog, tables) : [],
+    changes: previous ? describeChangesBetweenSnapshots(previous, latest, catalog, tables) : [],
     pace: {...observed, notes},
     steps: scheduleSteps(assessment.mends, forecast, outliers, tables),
-    differences: baseline ? describeBaselineDifferences(latest, baseline, catalog, tables) : []
+    differences: baseline ? describeDriftFromDeployedPlan(latest, baseline, catalog, tables) : []
   };
 }
 
 const nextShortage = (forecast: GrowthForecast) =>
-  forecast.months.slice(1).flatMap(({fleet}) => createHeadroomSearch(forecast).shortagesIn(fleet.month))[0];
+  forecast.months.slice(1).flatMap(({fleet}) => getMaxFleetSizeSearch(forecast).shortagesIn(fleet.month))[0];
 
 /** Describes the next resource to run out as the fleet grows, and the growth rate that this assumes. */
 function describeOutlook(
   forecast: GrowthForecast,
   observed: ObservedGrowth | undefined,
-  tables: HealthCheckData
+  tables: HealthCheckDefinitions
 ): string[] {
   const {growth, months} = forecast;
   const {mode, clustersPercent, per} = growth.settings;
@@ -178,7 +178,7 @@ function describeOutlook(
   const late = dateAt("low");
   const growing = {span: observed?.span, percent: mode === "compound" && clustersPercent, per, to: last?.clusters};
   const date = formatForecastDate(next?.date ?? last?.date ?? "");
-  const isMore = createHeadroomSearch(forecast).shortagesIn(0).length > 0;
+  const isMore = getMaxFleetSizeSearch(forecast).shortagesIn(0).length > 0;
 
   const outlook = formatMessage(tables, "outlook", {...growing, lack: next?.lack, date, isMore});
   return [outlook, formatMessage(tables, "outlook-range", early === late ? {} : {early, late})];
@@ -209,16 +209,16 @@ function findGrowthOutliers(
   observed: ObservedGrowth,
   taken: string,
   until: string,
-  limits: readonly PlanLimit[],
-  tables: HealthCheckData
+  limits: readonly EvaluatedCapacityLimit[],
+  tables: HealthCheckDefinitions
 ): GrowthOutlier[] {
   const found = findTrendsOutgrowingFleet(observed).flatMap((trend) => {
     const {id} = trend;
     const limit = limits.find((candidate) => candidate.id === tables.queries.find((query) => query.id === id)?.limit);
     if (!limit || limit.utilisation >= 1) return [];
-    const first = firstOfNextMonth(taken);
+    const first = getFirstDayOfNextMonth(taken);
 
-    const months = monthsUntil(until, first) + 1;
+    const months = countMonthsUntil(until, first) + 1;
     const share = computeRelativeMonthlyGrowth(trend);
     const monthsUntilFull = (end: keyof Estimate) =>
       Math.ceil((1 / limit.utilisation - 1) / computeRelativeMonthlyGrowth(trend, end));
@@ -243,7 +243,10 @@ function findGrowthOutliers(
  * Updates the capacity table with the observed growth of resources that outgrow the fleet, and sorts its rows by the
  * date on which each resource runs out.
  */
-function applyObservedGrowth(rows: readonly HeadroomRow[], outliers: readonly GrowthOutlier[]): HeadroomRow[] {
+function applyObservedGrowth(
+  rows: readonly ResourceHeadroomRow[],
+  outliers: readonly GrowthOutlier[]
+): ResourceHeadroomRow[] {
   const updated = rows.map((row) => {
     const isMemory = row.id === "machines/control-plane" && row.unit === "GiB";
     const resource = outliers.find(({id}) => (id === "etcd-size" ? row.id === "etcd-db" : isMemory));
@@ -254,13 +257,13 @@ function applyObservedGrowth(rows: readonly HeadroomRow[], outliers: readonly Gr
 }
 
 /** Capitalizes the reason for a recommended action and ends it with a period. A leading "etcd" stays lowercase. */
-export function formatStepReason(why: string): string {
+export function formatReasonAsSentence(why: string): string {
   const sentence = why.startsWith("etcd") ? why : upperFirst(why);
   return sentence.endsWith(".") ? sentence : `${sentence}.`;
 }
 
 /** Formats a metric's growth trend as a table row, keyed by column heading. */
-export function formatTrendRow({
+export function formatGrowthTrendTableRow({
   label,
   unit,
   now,
@@ -288,7 +291,7 @@ function scheduleSteps(
   remediations: readonly ClusterRemediation[],
   forecast: GrowthForecast,
   outliers: readonly GrowthOutlier[],
-  tables: HealthCheckData
+  tables: HealthCheckDefinitions
 ): ReviewStep[] {
   const {today, start} = forecast.growth;
   // Without known nodes, the forecast's hardware orders would be for a new cluster.
@@ -296,7 +299,7 @@ function scheduleSteps(
   const actions = buildActionPlan(forecast, forecast.catalog).filter(
     ({kind}) => hasNodes || !["order", "reserve"].includes(kind)
   );
-  const changes = createHeadroomSearch(forecast).timelines.hardware.flatMap(({changes = []}) => changes);
+  const changes = getMaxFleetSizeSearch(forecast).timelines.hardware.flatMap(({changes = []}) => changes);
   const flags = actions.find(({kind, reason}) => kind === "flags" && !reason);
   const areFlagsDue = !flags || formatActionDeadline(flags, today) === formatActionDeadline({date: today}, today);
   const findAction = ({kind, setting}: ClusterRemediation) =>

@@ -3,26 +3,26 @@
 
 import {groups, maxIndex, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
+import {type LimitSeverity, limitSeverities} from "../catalog/vocabulary.js";
 import {memoize} from "../engine/memoize.js";
-import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
-import type {BomLineSpec} from "../model/bill.js";
+import {evaluateAsNumbers, type WithPlainNumbers} from "../engine/value.js";
+import type {BomLineHardware} from "../model/bill.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {Scenario} from "../scenario/fields.js";
-import {createSizingContext, type FleetPartition} from "../sizing/base/context.js";
+import {createSizingContext, type ManagementClusterAssignment} from "../sizing/base/context.js";
 import {findManagementClusterContext, hasEnvironmentsOrCustomers} from "../sizing/base/environments.js";
 import {classifyFleetScaleTier} from "../sizing/base/guide.js";
-import {type PlanLimit, summarizeFleetLimits, withFixedNodeSizes} from "../sizing/base/limits.js";
+import {type EvaluatedCapacityLimit, summarizeFleetLimits, withLimitsAtPlannedNodeSize} from "../sizing/base/limits.js";
 import {computeLimitUsage} from "../sizing/cluster/limit-usage.js";
-import {estimateClusterDemand} from "../sizing/demand/demand.js";
+import {estimateManagementClusterDemand} from "../sizing/demand/demand.js";
 import {findCapacityByBisection} from "../sizing/fleet/capacity-search.js";
 import {sizeAllSubfleets} from "../sizing/fleet/subfleets.js";
 import {convertExistingNodeGroupToBomLine, type ExistingNodeGroup} from "../sizing/nodes/existing-nodes.js";
 import {getAssumedManagementNodeCount} from "../sizing/nodes/node-groups.js";
 import {
   placeManagementClusters,
-  scaleScenario,
+  scaleScenarioToClusterCount,
   splitFleetAmongManagementClusters
 } from "../sizing/placement/placement.js";
 import {getPlannedHardware, type Plan, type PlannedHardware, plan} from "./plan.js";
@@ -30,13 +30,13 @@ import {getPlannedHardware, type Plan, type PlannedHardware, plan} from "./plan.
 /**
  * Returns whether a limit's class (hard, soft or policy) is `upTo` or stricter. `--fail-on` selects limits this way.
  */
-export function isLimitInClassOrStricter(limit: Pick<PlanLimit, "class">, upTo: LimitClass): boolean {
-  return limitClasses.indexOf(limit.class) <= limitClasses.indexOf(upTo);
+export function isLimitInClassOrStricter(limit: Pick<EvaluatedCapacityLimit, "class">, upTo: LimitSeverity): boolean {
+  return limitSeverities.indexOf(limit.class) <= limitSeverities.indexOf(upTo);
 }
 
 interface Hardware {
   readonly managementClusters: number;
-  readonly rows: readonly Evaluated<BomLineSpec>[];
+  readonly rows: readonly WithPlainNumbers<BomLineHardware>[];
 }
 
 /**
@@ -48,11 +48,15 @@ export function evaluateLimitsOnHardware(
   {managementClusters, rows}: Hardware,
   clusters: number,
   catalog: Catalog
-): PlanLimit[] {
+): EvaluatedCapacityLimit[] {
   const multiLayout = scenario.regions.length > 1 ? "regional" : "multi";
   const singleLayout = scenario.layout === "sharded" ? "sharded" : "single";
   const layout = managementClusters > 1 ? multiLayout : singleLayout;
-  const fixedScenario = withFixedNodeSizes({...scaleScenario(scenario, clusters), managementClusters, layout});
+  const fixedScenario = withLimitsAtPlannedNodeSize({
+    ...scaleScenarioToClusterCount(scenario, clusters),
+    managementClusters,
+    layout
+  });
 
   return evaluateAsNumbers(() => {
     const fleetContext = createSizingContext(fixedScenario, catalog);
@@ -65,9 +69,9 @@ export function evaluateLimitsOnHardware(
       splitFleetAmongManagementClusters(management),
       (fleetShare) => `${fleetShare.clusters} ${fleetShare.machines}`
     ).map(([, [first]]) => {
-      const share = first as FleetPartition;
+      const share = first as ManagementClusterAssignment;
       const context = findManagementClusterContext(share.id, management, fleetContext);
-      const demand = estimateClusterDemand(share, getAssumedManagementNodeCount(context), context);
+      const demand = estimateManagementClusterDemand(share, getAssumedManagementNodeCount(context), context);
       return {
         ...share,
         uses: computeLimitUsage({...management, demand, rows, fleetTier: classifyFleetScaleTier(context).id, context})
@@ -102,7 +106,7 @@ function createRequirementEstimator(
   const overrides = {basis: "demand", managementClusters, managementTopology} as const;
 
   return (clusters) => {
-    const {bill, ladder} = plan({...scaleScenario(scenario, clusters), ...overrides}, catalog);
+    const {bill, ladder} = plan({...scaleScenarioToClusterCount(scenario, clusters), ...overrides}, catalog);
     const lines = bill.filter(
       ({managementCluster, instances}) =>
         managementCluster === ladder.largestManagementCluster && instances === undefined
@@ -232,7 +236,10 @@ export const nodePoolCapacityLimits: readonly NodePoolCapacityLimit[] = [
   {nodes: "others", resource: "memoryGiB", limit: "controller-memory"}
 ];
 
-function sumPoolResource(rows: readonly Evaluated<BomLineSpec>[], {nodes, resource}: NodePoolCapacityLimit): number {
+function sumPoolResource(
+  rows: readonly WithPlainNumbers<BomLineHardware>[],
+  {nodes, resource}: NodePoolCapacityLimit
+): number {
   const poolRows = rows.filter(
     ({role}) => (role === "control-plane" || role === "etcd") === (nodes === "control plane")
   );
@@ -240,11 +247,11 @@ function sumPoolResource(rows: readonly Evaluated<BomLineSpec>[], {nodes, resour
 }
 
 /** The smallest fleet that exceeds the capacity of a plan's management clusters. */
-export interface FleetOverCapacity {
+export interface SmallestFleetOverCapacity {
   readonly clusters: number;
   readonly machines: number;
   /** The capacity limit that this fleet exceeds. It is absent if the planner would add a management cluster instead. */
-  readonly by?: PlanLimit;
+  readonly by?: EvaluatedCapacityLimit;
   /** The number of management clusters that this fleet requires. */
   readonly takes: number;
 }
@@ -254,7 +261,7 @@ export interface FleetOverCapacity {
  * added, or else "Capacity exceeded".
  */
 export function getOverCapacityLabel(
-  outgrown: FleetOverCapacity | null,
+  outgrown: SmallestFleetOverCapacity | null,
   {management}: Pick<Plan, "management">
 ): string {
   return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
@@ -269,14 +276,19 @@ export function findSmallestFleetOverCapacity({
   scenario,
   management,
   limits
-}: Plan): FleetOverCapacity | null {
+}: Plan): SmallestFleetOverCapacity | null {
   const {next} = headroom;
   if (!next) return null;
 
   const clusters = headroom.clusters + 1;
   const required = next.managementClusters;
   const limit = required > management.clusters ? undefined : limits.find(({id}) => id === next.limit);
-  return {clusters, machines: scaleScenario(scenario, clusters).machines, ...(limit && {by: limit}), takes: required};
+  return {
+    clusters,
+    machines: scaleScenarioToClusterCount(scenario, clusters).machines,
+    ...(limit && {by: limit}),
+    takes: required
+  };
 }
 
 /** The number of workload clusters that a plan supports on its planned hardware, and with more or larger nodes. */
@@ -300,7 +312,8 @@ export function findPlanGrowthCapacity(
   catalog: Catalog
 ): PlanGrowthCapacity {
   const current = getPlannedHardware(currentPlan);
-  const hardwareAt = (clusters: number) => getPlannedHardware(plan(scaleScenario(scenario, clusters), catalog));
+  const hardwareAt = (clusters: number) =>
+    getPlannedHardware(plan(scaleScenarioToClusterCount(scenario, clusters), catalog));
   const exceedsCurrent = ({vcpu, memoryGiB, hosts}: PlannedHardware) =>
     hosts && current.hosts
       ? hosts.plan > current.hosts.plan

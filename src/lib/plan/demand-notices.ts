@@ -2,19 +2,19 @@
 
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type BomRole, formatLimitSubject, getProviderFacts} from "../catalog/vocabulary.js";
+import {type BomRole, formatLimitSubject, getProviderMetadata} from "../catalog/vocabulary.js";
 import {toConcreteNumber} from "../engine/value.js";
-import type {BomLineValues, Notice} from "../model/bill.js";
+import type {ModelBomLine, Notice} from "../model/bill.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {createNotice, formatMessage} from "../model/messages.js";
-import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
-import {getLimitRow} from "../sizing/base/context.js";
+import {getCapacityLimitRow} from "../sizing/base/context.js";
 import {
+  type EvaluatedCapacityLimit,
   formatLimitUsage,
-  isFatalLimitBreach,
+  isUnraisableHardLimitExceeded,
   type LimitValues,
-  type PlanLimit,
   toNumericLimitUsage
 } from "../sizing/base/limits.js";
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
@@ -27,7 +27,7 @@ import {
   getHostedControlPlaneRow
 } from "../sizing/demand/hosted-control-planes.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
-import {formatMinutes, formatQuantity, formatRoundedNumber, lowerFirst} from "../text/format.js";
+import {formatMinutesWithoutUnit, formatQuantity, formatRoundedNumber, lowerFirst} from "../text/format.js";
 import {toSentenceCase} from "../text/sentence-case.js";
 import {buildQuotaNotice, findUnknownQuotaName} from "./open-quotas.js";
 import {buildPlatformNotices} from "./platform-notices.js";
@@ -95,7 +95,7 @@ export function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices
       return {
         ...notice,
         code: `limit-${limit.class}`,
-        ...(obstacle && isFatalLimitBreach(limit, catalog) && {obstacle})
+        ...(obstacle && isUnraisableHardLimitExceeded(limit, catalog) && {obstacle})
       };
     });
 }
@@ -112,7 +112,7 @@ function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Not
 /** Reports an object count that exceeds the published recommendation but is within what a benchmark has run. */
 function checkRecommendedObjectCount({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, noun, demand, status, managementCluster, capacity, source}) => {
-    const advised = getLimitRow(id, catalog).value;
+    const advised = getCapacityLimitRow(id, catalog).value;
     if (id !== "objects-per-type" || status === "over" || toConcreteNumber(demand) <= advised) return [];
     const measured = toConcreteNumber(capacity);
     const params = {managementCluster, demand: formatRoundedNumber(toConcreteNumber(demand)), noun, advised, measured};
@@ -126,7 +126,7 @@ function checkQuotaNames({scenario}: PlanWithoutNotices, catalog: Catalog) {
 }
 
 function getLimitField(limit: string, catalog: Catalog): FieldKey {
-  return getLimitRow(limit, catalog).field as FieldKey;
+  return getCapacityLimitRow(limit, catalog).field as FieldKey;
 }
 
 /**
@@ -148,7 +148,7 @@ function explainAddedClusters(
     return needs === null ? 0 : toConcreteNumber(needs);
   };
   const [strictest] = limits
-    .filter(({id}) => getLimitRow(id, catalog).mend === "clusters")
+    .filter(({id}) => getCapacityLimitRow(id, catalog).mend === "clusters")
     .sort((a, b) => needs(b) - needs(a));
   const isByLimit = strictest && (isOnePerRegion ? needs(strictest) > 1 : needs(strictest) >= clusters);
 
@@ -234,7 +234,7 @@ function compareGuideWithDemand({bases}: PlanWithoutNotices, bills: FleetSizing[
   });
 }
 
-function countManagementClusters(bill: readonly BomLineValues[]): number {
+function countManagementClusters(bill: readonly ModelBomLine[]): number {
   return new Set(bill.flatMap(({managementCluster}) => managementCluster?.match(/^mc\d+$/) ?? [])).size;
 }
 
@@ -253,7 +253,7 @@ const comparedNodeGroups: readonly {readonly name: string; readonly roles: reado
  */
 function sumVcpuByNodeGroup(bills: FleetSizing["bills"]) {
   return comparedNodeGroups.map(({name, roles}) => {
-    const sum = (bill: readonly BomLineValues[]) =>
+    const sum = (bill: readonly ModelBomLine[]) =>
       bill.reduce(
         (vcpuSum, {role, total}) => vcpuSum + (roles.includes(role) ? toConcreteNumber(total.vcpu.plan) : 0),
         0
@@ -263,11 +263,11 @@ function sumVcpuByNodeGroup(bills: FleetSizing["bills"]) {
 }
 
 function checkProviderMeasurements({scenario: {provider}}: PlanWithoutNotices, catalog: Catalog) {
-  const {measured = "nothing", isUnknown} = getProviderFacts(provider);
+  const {measured = "nothing", isUnknown} = getProviderMetadata(provider);
   if (isUnknown) return createNotice(catalog, "provider-not-counted/unknown");
   if (measured === "objects") return undefined;
   return createNotice(catalog, `provider-not-counted/${measured}-measured`, {
-    provider: getProviderFacts(provider).name
+    provider: getProviderMetadata(provider).name
   });
 }
 
@@ -277,7 +277,7 @@ function checkMachinePools({scenario, demand}: PlanWithoutNotices, catalog: Cata
 
   const pools = demand.managementClusters.flatMap(({pools}) => pools ?? []);
   if (!pools.length)
-    return createNotice(catalog, "no-machine-pools", {provider: getOptionLabel(fields.provider, provider)});
+    return createNotice(catalog, "no-machine-pools", {provider: getOptionLabel(scenarioFields.provider, provider)});
   if (workersIn === "managed-pools" && listControlPlaneSizes(scenario).every((machines) => machines > 0))
     return createNotice(catalog, "pools-not-managed");
   const hasMachineObjects = pools.some(({machineObjects}) => toConcreteNumber(machineObjects) > 0);
@@ -393,7 +393,9 @@ function checkGitOpsSync({platform}: PlanWithoutNotices, catalog: Catalog) {
 
   if (toConcreteNumber(sync.byDefault.likely) <= getModelParameterRow(catalog, "argo-reconciliation").value)
     return undefined;
-  const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) => formatMinutes(toConcreteNumber(likely)));
+  const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) =>
+    formatMinutesWithoutUnit(toConcreteNumber(likely))
+  );
   return createNotice(catalog, "gitops-sync", {byDefault, tuned});
 }
 
@@ -416,7 +418,7 @@ function checkCustomOperatorQueue(
       objects,
       seconds: formatRoundedNumber((60 * periodMinutes * workers) / objects)
     });
-  const duration = formatMinutes(work / Math.max(1, workers));
+  const duration = formatMinutesWithoutUnit(work / Math.max(1, workers));
   return createNotice(catalog, "own-queue", {
     takes: duration,
     objects,
@@ -434,9 +436,9 @@ function checkIgnoredShards({scenario: {shards}, management: {layout}}: PlanWith
  * shared instance. The plan's capacity checks already assume one instance per management cluster.
  */
 function checkSharedProviderLimit({scenario: {provider, machines}, management}: PlanWithoutNotices, catalog: Catalog) {
-  const infrastructureManager = getProviderFacts(provider).maker;
+  const infrastructureManager = getProviderMetadata(provider).maker;
   if (!infrastructureManager || toConcreteNumber(management.clusters) < 2) return undefined;
-  const {value: maxMachines, source} = getLimitRow(infrastructureManager.limit, catalog);
+  const {value: maxMachines, source} = getCapacityLimitRow(infrastructureManager.limit, catalog);
   return (
     machines > maxMachines &&
     createNotice(catalog, "maker-each", {maker: infrastructureManager.name, machines, most: maxMachines}, {source})
@@ -445,7 +447,7 @@ function checkSharedProviderLimit({scenario: {provider, machines}, management}: 
 
 /** Describes how to resolve a limit that is exceeded even with tuned flags. Returns `undefined` if nothing helps. */
 export function describeLimitRemedy(
-  {id, of: subject, needs}: Pick<PlanLimit, "id" | "of" | "needs">,
+  {id, of: subject, needs}: Pick<EvaluatedCapacityLimit, "id" | "of" | "needs">,
   scenario: Pick<Scenario, "clusters">,
   catalog: Catalog
 ): string | undefined {

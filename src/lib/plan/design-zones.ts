@@ -15,12 +15,12 @@ export interface ManagementClusterCountRange {
 }
 
 /** The quantity that a slider changes. "linked-clusters" changes the clusters and keeps the machines per cluster. */
-export type FleetSizeSliderKind = "clusters" | "linked-clusters" | "machines";
+export type FleetSizeSliderQuantity = "clusters" | "linked-clusters" | "machines";
 
 /** Divides a fleet size slider into ranges that each need the same number of management clusters. */
 export function findManagementClusterCountRanges(
   input: ScenarioInput & {readonly clusters: number; readonly machines: number},
-  kind: FleetSizeSliderKind,
+  kind: FleetSizeSliderQuantity,
   {min, max, step}: SliderRange,
   catalog: Catalog
 ): ManagementClusterCountRange[] {

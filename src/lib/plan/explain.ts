@@ -6,12 +6,18 @@ import {findIdenticalCostLines} from "../cost/cost.js";
 import {sumProvisionedHardware} from "../cost/purchase-summary.js";
 import {exactCostSumFormula, productFormula, sumValues} from "../engine/common-formulas.js";
 import {memoize} from "../engine/memoize.js";
-import {figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
+import {
+  citeScenarioField,
+  citeTableCell,
+  figure,
+  type ModelValue,
+  tagWithExplanationLocation
+} from "../engine/value.js";
 import {SCALING_GUIDE_BOM_FILE, selectMatchingBomLines} from "../model/bill.js";
 import {getModelParameterValue} from "../model/catalog-lookup.js";
 import {type Explanation, evaluateWithExplanations} from "../model/explanation.js";
 import {buildRolloutValues} from "../rollout/rollout.js";
-import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../scenario/fields.js";
 import {unescapePathSegment} from "../text/format.js";
 import {buildPlanValues, type Plan, type PlanValues, plan} from "./plan.js";
 
@@ -89,7 +95,7 @@ function sumOver(
 ): Explanation {
   const terms = lines.flatMap((line) => {
     const value = keys.reduce<unknown>(lookUpKey, line);
-    return isExplanation(value) ? [evaluateWithExplanations(() => withLocation(line.id, value))] : [];
+    return isExplanation(value) ? [evaluateWithExplanations(() => tagWithExplanationLocation(line.id, value))] : [];
   });
   const [first] = terms;
   if (!first) throw new Error(missing);
@@ -109,7 +115,7 @@ function explainWithChangedField(
   path: string
 ): Explanation {
   const [field = "", choice = ""] = (keys[0] ?? "").slice("with:".length).split("=");
-  const known = Object.hasOwn(fields, field) ? fields[field as FieldKey] : undefined;
+  const known = Object.hasOwn(scenarioFields, field) ? scenarioFields[field as FieldKey] : undefined;
   if (known?.type !== "choice" || !(known.options as readonly string[]).includes(choice))
     throw new Error(
       `${path}: ${JSON.stringify(keys[0])} is not a valid setting and option; use a prefix such as with:basis=guide`
@@ -121,7 +127,7 @@ function explainInput(scenario: Plan["scenario"], keys: readonly string[], path:
   const value = getPlanValueAtPath(scenario, keys, path);
   if (typeof value !== "number")
     throw new Error(`${path}: is not a numeric setting; try a path such as scenario.clusters`);
-  return evaluateWithExplanations(() => fromScenario(keys[0] ?? "", keys.join("."), "", value));
+  return evaluateWithExplanations(() => citeScenarioField(keys[0] ?? "", keys.join("."), "", value));
 }
 
 function requireExplanation(target: unknown, path: string): Explanation {
@@ -167,10 +173,14 @@ export function explainScalingGuideTotal(catalog: Catalog, id: string, bound: st
   });
 }
 
-function computeRowTotal(row: ScalingGuideBomRow, {quantity}: ScalingGuideTotalRow, end: "Low" | "High"): Value {
-  const size = fromTable(SCALING_GUIDE_BOM_FILE, row, `${quantity}${end}`) as Explanation;
+function computeRowTotal(row: ScalingGuideBomRow, {quantity}: ScalingGuideTotalRow, end: "Low" | "High"): ModelValue {
+  const size = citeTableCell(SCALING_GUIDE_BOM_FILE, row, `${quantity}${end}`) as Explanation;
   if (quantity === "nodes") return size;
-  const count = fromTable(SCALING_GUIDE_BOM_FILE, row, `${row.instancesLow === null ? "nodes" : "instances"}${end}`);
+  const count = citeTableCell(
+    SCALING_GUIDE_BOM_FILE,
+    row,
+    `${row.instancesLow === null ? "nodes" : "instances"}${end}`
+  );
   return figure(`${row.component}: total`, size.unit, productFormula, count, size);
 }
 

@@ -3,7 +3,7 @@
 import {sum} from "d3-array";
 import {toConcreteNumber} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {getLayoutConstant} from "../model/catalog-lookup.js";
+import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
 import {isXlOrExtremeScaleTier} from "../sizing/base/guide.js";
@@ -14,7 +14,7 @@ import {
   listManagedRegions,
   type ManagedRegion,
   type ManagementPlacement,
-  needsSecondManagementCluster,
+  needsRedundantManagementClusters,
   usesHostedControlPlanes
 } from "../sizing/placement/placement.js";
 
@@ -25,7 +25,7 @@ type Check = (plan: PlanLayout, sizing: FleetSizing) => Notice | false | undefin
  * Builds the messages that explain how many management clusters run in which regions, and warn if that placement
  * violates a requirement such as data residency.
  */
-export const buildLayoutNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
+export const buildClusterPlacementNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
   checks.flatMap((check) => check(plan, sizing) || []);
 
 const checks: readonly Check[] = [
@@ -121,7 +121,8 @@ function explainMultipleClusters(
  */
 function checkSecondCluster(_: PlanLayout, {subfleets, context: {catalog}}: FleetSizing) {
   const singleClusterSubfleet = subfleets.find(
-    ({sized, context}) => sized.length === 1 && context.scenario.clusters > 1 && needsSecondManagementCluster(context)
+    ({sized, context}) =>
+      sized.length === 1 && context.scenario.clusters > 1 && needsRedundantManagementClusters(context)
   );
   if (!singleClusterSubfleet) return undefined;
 
@@ -155,7 +156,7 @@ function checkEnvironmentSizes(
 export const shouldUsePullBasedGitOps = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   scenario.connection === "unsteady" &&
   !usesHostedControlPlanes(scenario) &&
-  scenario.clusters >= toConcreteNumber(getLayoutConstant("pulling-sites", catalog).likely);
+  scenario.clusters >= toConcreteNumber(getManagementLayoutParameter("pulling-sites", catalog).likely);
 
 function checkUnreliableConnections({scenario}: PlanLayout, {context}: FleetSizing) {
   if (scenario.connection === "steady") return undefined;

@@ -1,23 +1,23 @@
 // Collects all notices of a plan, and builds those about the NKP scaling guide, NKP editions and upgrades.
 
 import type {Catalog} from "../catalog/tables.js";
-import {getProviderFacts} from "../catalog/vocabulary.js";
-import {type Evaluated, evaluateAsNumbers, toConcreteNumber, toRepresentativeNumbers} from "../engine/value.js";
+import {getProviderMetadata} from "../catalog/vocabulary.js";
+import {evaluateAsNumbers, toConcreteNumber, toRepresentativeNumbers, type WithPlainNumbers} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
-import {describeUpgradeOverrun, estimateUpgrade} from "../rollout/upgrade.js";
-import {fields} from "../scenario/fields.js";
+import {describeUpgradeOverrun, estimateRollingUpgrade} from "../rollout/upgrade.js";
+import {scenarioFields} from "../scenario/fields.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
-import {createSizingContext, type FleetPartition} from "../sizing/base/context.js";
+import {createSizingContext, type ManagementClusterAssignment} from "../sizing/base/context.js";
 import {findManagementClusterContext} from "../sizing/base/environments.js";
 import {findNkpEditionRow} from "../sizing/base/guide.js";
 import {getFleetControllerKind} from "../sizing/cluster/shared-services.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {formatScaleTierName} from "../text/format.js";
 import {buildCapacityAndAssumptionNotices, buildExceededLimitNotices} from "./demand-notices.js";
-import {buildLayoutNotices} from "./layout-notices.js";
-import {buildTopologyNotices} from "./topology-notices.js";
+import {buildClusterPlacementNotices} from "./layout-notices.js";
+import {buildCompactClusterNotices} from "./topology-notices.js";
 import type {PlanValues} from "./values.js";
 
 /** The codes of the plan's messages that the growth forecast's list of recommended actions already covers. */
@@ -26,7 +26,7 @@ export const noticeCodesCoveredByForecast: readonly string[] = ["quotas", "contr
 interface NoticeInput {
   readonly plan: Omit<PlanValues, "notices">;
   readonly managementClusters: number;
-  readonly parts: readonly Evaluated<FleetPartition>[];
+  readonly parts: readonly WithPlainNumbers<ManagementClusterAssignment>[];
   readonly catalog: Catalog;
 }
 
@@ -39,8 +39,8 @@ export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing,
 
   return sortWarningsFirst([
     ...applicableChecks.flatMap((check) => check(facts) || []),
-    ...buildLayoutNotices(plan, sizing),
-    ...buildTopologyNotices(sizing),
+    ...buildClusterPlacementNotices(plan, sizing),
+    ...buildCompactClusterNotices(sizing),
     ...buildCapacityAndAssumptionNotices(plan, sizing, skipComparison)
   ]);
 }
@@ -50,7 +50,7 @@ export function buildInfeasibilityNotices(plan: NoticeInput["plan"], sizing: Fle
   const {catalog} = sizing.context;
   return [
     checkProviderSharding({plan, catalog}) ?? [],
-    buildLayoutNotices(plan, sizing),
+    buildClusterPlacementNotices(plan, sizing),
     buildExceededLimitNotices(plan, catalog)
   ].flat();
 }
@@ -87,7 +87,7 @@ function checkTierConflict({plan: {tier, scenario}, catalog}: NoticeInput) {
 function checkGuideRange({parts, catalog, plan: {management}}: NoticeInput) {
   const {value: maxClusters, source} = getModelParameterRow(catalog, "xl-clusters-per-management-cluster");
   const {value: maxMachines} = getModelParameterRow(catalog, "xl-machines-per-management-cluster");
-  const load = (fleetShare: Evaluated<FleetPartition>) =>
+  const load = (fleetShare: WithPlainNumbers<ManagementClusterAssignment>) =>
     Math.max(fleetShare.clusters / maxClusters, fleetShare.machines / maxMachines);
   const beyond = parts.filter((fleetShare) => load(fleetShare) > 1).sort((a, b) => load(b) - load(a));
   const [worst] = beyond;
@@ -108,7 +108,7 @@ function checkMachineDensity({plan: {scenario}, catalog}: NoticeInput) {
 }
 
 function checkProviderSharding({plan: {management, scenario}, catalog}: Pick<NoticeInput, "plan" | "catalog">) {
-  const {name, manager = "", cannotShard} = getProviderFacts(scenario.provider);
+  const {name, manager = "", cannotShard} = getProviderMetadata(scenario.provider);
   if (management.layout !== "sharded" || !cannotShard) return undefined;
   return createNotice(catalog, "sharding-capx", {name, manager: manager.toUpperCase()}, {source: manager});
 }
@@ -183,7 +183,7 @@ function checkUpgrades({plan: {scenario, ladder, management}, parts, catalog}: N
   if (!largest) return [];
 
   const upgrade = evaluateAsNumbers(() =>
-    estimateUpgrade(
+    estimateRollingUpgrade(
       largest,
       findManagementClusterContext(largest.id, management, createSizingContext(scenario, catalog))
     )
@@ -196,7 +196,7 @@ function checkUpgrades({plan: {scenario, ladder, management}, parts, catalog}: N
   };
 
   const surgeParams = {managementCluster: largest.id, machines: surgeOfAll.likely};
-  const isAssumed = windowHours === fields.upgradeWindowHours.default;
+  const isAssumed = windowHours === scenarioFields.upgradeWindowHours.default;
   return [
     ...(scenario.priceBook === "onprem" && scenario.hosts === "existing"
       ? [createNotice(catalog, "managers-upgrade", surgeParams)]

@@ -1,10 +1,10 @@
 // Turns the results of the provider quota check into a notice and a table, and validates the quota names entered.
 
 import type {Catalog} from "../catalog/tables.js";
-import {type Evaluated, toConcreteNumber, type Value} from "../engine/value.js";
+import {type ModelValue, toConcreteNumber, type WithPlainNumbers} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice, formatMessage} from "../model/messages.js";
-import {fields, type Scenario} from "../scenario/fields.js";
+import {type Scenario, scenarioFields} from "../scenario/fields.js";
 import {
   formatQuotaShortfalls,
   listProviderQuotaRows,
@@ -15,7 +15,7 @@ import {
 import type {Plan, PlanValues} from "./values.js";
 
 type Quotas = Pick<PlanValues, "scenario" | "quotas" | "uncheckedQuotas">;
-type QuotaUsage = Readonly<Record<"demand" | "capacity", Value>> & {readonly isEntered: boolean};
+type QuotaUsage = Readonly<Record<"demand" | "capacity", ModelValue>> & {readonly isEntered: boolean};
 
 /**
  * Returns the number of workload clusters that already run: the count that the user entered, else the whole fleet if
@@ -112,7 +112,7 @@ export function findUnknownQuotaName(
  * A row of the provider quota table. Its status is "unchecked" if the quota or its usage is unknown, and "raised" if
  * the running fleet already exceeds the default quota, which must therefore have been increased.
  */
-export interface QuotaTableRow extends Evaluated<UncheckedQuotaValues> {
+export interface QuotaTableRow extends WithPlainNumbers<UncheckedQuotaValues> {
   readonly capacity?: number;
   readonly isEntered?: boolean;
   readonly status: Plan["quotas"][number]["status"] | "unchecked" | "raised";
@@ -123,7 +123,7 @@ export function buildQuotaTableRows({quotas, uncheckedQuotas, scenario}: Plan, c
   const checked = quotas.map((quota): QuotaTableRow => {
     if (isQuotaAlreadyRaised(quota, scenario))
       return {...quota, status: "raised", toDo: formatMessage(catalog, "quota/raised")};
-    const endsAt = quota.endsAt <= fields.clusters.max && quota.endsAt;
+    const endsAt = quota.endsAt <= scenarioFields.clusters.max && quota.endsAt;
     const toDo =
       quota.status === "over"
         ? formatQuotaShortfalls([quota], scenario, catalog)
@@ -131,7 +131,7 @@ export function buildQuotaTableRows({quotas, uncheckedQuotas, scenario}: Plan, c
     return {...quota, toDo};
   });
 
-  const toDo = ({demand}: Evaluated<UncheckedQuotaValues>) =>
+  const toDo = ({demand}: WithPlainNumbers<UncheckedQuotaValues>) =>
     formatMessage(catalog, demand === null ? "quota/not-counted" : "quota/no-default");
   return [...checked, ...uncheckedQuotas.map((quota) => ({...quota, status: "unchecked" as const, toDo: toDo(quota)}))];
 }

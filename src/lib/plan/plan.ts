@@ -1,21 +1,25 @@
 // Builds a plan from a scenario by sizing the fleet and attaching quotas, cost and notices as lazy properties.
 
 import type {Catalog} from "../catalog/tables.js";
-import {isCloudManagedRole} from "../cost/cloud.js";
+import {isReplaceableByManagedControlPlane} from "../cost/cloud.js";
 import {computeCost} from "../cost/cost.js";
 import {buildPriceWarningsAndNotes} from "../cost/notices.js";
 import {createPricingContext} from "../cost/pricing.js";
 import {summarizeProvisionedHardware} from "../cost/purchase-summary.js";
-import type {Range} from "../engine/estimates.js";
+import type {LowPlanHigh} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy, toConcreteNumber} from "../engine/value.js";
-import type {BomLineValues, Notice} from "../model/bill.js";
+import type {ModelBomLine, Notice} from "../model/bill.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
-import {interpolateReferenceControlPlaneSizes, mapSizeDimensions, type SizeDimension} from "../sizing/base/guide.js";
+import type {ManagementClusterAssignment, SizingContext} from "../sizing/base/context.js";
+import {
+  interpolateReferenceControlPlaneSizes,
+  mapNodeGroupDimensions,
+  type NodeGroupDimension
+} from "../sizing/base/guide.js";
 import type {ManagementClusterDemand} from "../sizing/demand/demand.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../sizing/fleet/quotas.js";
 import {findLargestManagementCluster, sizeFleet} from "../sizing/fleet/size-fleet.js";
@@ -154,7 +158,10 @@ function addBenchmarkLimitNotices(notices: readonly Notice[], current: PlanValue
   });
 }
 
-function buildLadder(largest: FleetPartition | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
+function buildLadder(
+  largest: ManagementClusterAssignment | undefined,
+  {input, catalog}: SizingContext
+): PlanValues["ladder"] {
   const fleet = interpolateReferenceControlPlaneSizes(input("clusters"), input("machines"), catalog);
   return {
     fleet,
@@ -164,11 +171,11 @@ function buildLadder(largest: FleetPartition | undefined, {input, catalog}: Sizi
 }
 
 /** The total nodes, vCPU, memory and disk of a plan. */
-export interface PlannedHardware extends Readonly<Record<SizeDimension, Range>> {
+export interface PlannedHardware extends Readonly<Record<NodeGroupDimension, LowPlanHigh>> {
   /** For each total, the dotted path to pass to `explain()`, such as `totals.vcpu`. */
-  readonly paths: Readonly<Record<SizeDimension, string>>;
+  readonly paths: Readonly<Record<NodeGroupDimension, string>>;
   /** The number of physical servers, if the plan buys any. */
-  readonly hosts?: Range;
+  readonly hosts?: LowPlanHigh;
 }
 
 /**
@@ -187,31 +194,38 @@ export function getPlannedHardware({bought, totals}: Pick<Plan, "bought" | "tota
 }
 
 /** Returns the number of physical servers that a plan buys, or `undefined` if it buys none. */
-export function getPurchasedServerCount(bought: Plan["bought"]): Range | undefined {
+export function getPurchasedServerCount(bought: Plan["bought"]): LowPlanHigh | undefined {
   return bought?.orders.find(({id}) => id === "host")?.count;
 }
 
 function buildTotalPaths(prefix: string, nodes: string): PlannedHardware["paths"] {
-  return mapSizeDimensions((column) => `${prefix}.${column === "nodes" ? nodes : column}`);
+  return mapNodeGroupDimensions((column) => `${prefix}.${column === "nodes" ? nodes : column}`);
 }
 
 /** Returns whether a managed Kubernetes service provides a BOM line, so that no machines are purchased for it. */
 export function isProvidedByManagedService(
-  line: Pick<BomLineValues, "role">,
+  line: Pick<ModelBomLine, "role">,
   {scenario, cost}: Pick<PlanValues, "scenario" | "cost">
 ): boolean {
-  return scenario.managedControlPlane && cost !== undefined && cost.priceBook !== "onprem" && isCloudManagedRole(line);
+  return (
+    scenario.managedControlPlane &&
+    cost !== undefined &&
+    cost.priceBook !== "onprem" &&
+    isReplaceableByManagedControlPlane(line)
+  );
 }
 
 /**
  * Returns the estimated load on the largest management cluster, or on the one selected with `withConfigSizedForCluster()`.
  */
-export function findLargestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): ManagementClusterDemand | undefined {
-  return listAllClusterDemands(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
+export function findLargestManagementClusterDemand(
+  plan: Pick<Plan, "demand" | "ladder">
+): ManagementClusterDemand | undefined {
+  return listManagementClusterDemands(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
 }
 
 /** Returns the estimated load on each management cluster, with the canary management cluster last. */
-export const listAllClusterDemands = ({demand}: Pick<Plan, "demand">): ManagementClusterDemand[] =>
+export const listManagementClusterDemands = ({demand}: Pick<Plan, "demand">): ManagementClusterDemand[] =>
   demand.managementClusters.concat(demand.canary ?? []);
 
 /**
@@ -226,5 +240,5 @@ export const withConfigSizedForCluster = (plan: Plan, id: string): Plan => ({
  * Returns whether the metrics in a PromQL query exist on the plan's management clusters. Managed control planes do not
  * expose etcd or scheduler metrics.
  */
-export const isMetricAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}): boolean =>
+export const arePromqlMetricsAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}): boolean =>
   !plan.scenario.managedControlPlane || !/\b(?:etcd|scheduler)_|"kube-scheduler"/.test(expr);

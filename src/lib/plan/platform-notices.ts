@@ -15,7 +15,7 @@ import {
   getConfiguredPlatform,
   type PlatformComponent
 } from "../sizing/demand/platform.js";
-import {platformHasSeparateBackup} from "../sizing/placement/recovery-time.js";
+import {needsSeparatePlatformRestore} from "../sizing/placement/recovery-time.js";
 import {formatQuantity, formatRoundedNumber} from "../text/format.js";
 
 /**
@@ -51,7 +51,7 @@ export function buildPlatformNotices(sized: readonly SizedManagementCluster[], c
     isGrowthUnknown &&
       clusters > getModelParameterRow(catalog, "platform-growth-unknown").value &&
       createNotice(catalog, "platform-growth-unknown", {platform, clusters}, {source}),
-    platformHasSeparateBackup(context) && createNotice(catalog, "restore-stalls", {platform}),
+    needsSeparatePlatformRestore(context) && createNotice(catalog, "restore-stalls", {platform}),
     ...components.map(
       (component) =>
         component.row.warnsFromGiB !== null &&

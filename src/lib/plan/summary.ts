@@ -56,7 +56,7 @@ export function describeTightestLimit({scenario, management, needed, limits, bin
  * Describes what the other sizing method would require: the NKP scaling guide if the plan uses calculated sizing, and
  * vice versa.
  */
-export function describeAlternativeSizingMethod(planned: Plan, catalog: Catalog): string {
+export function describeUnselectedSizingMethod(planned: Plan, catalog: Catalog): string {
   const isGuide = planned.scenario.basis === "guide";
   const other = plan({...planned.scenario, basis: isGuide ? "demand" : "guide"}, catalog);
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label ?? upperFirst(planned.tier.id);

@@ -2,16 +2,16 @@
 
 import {min} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
+import {evaluateAsNumbers, type WithPlainNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext} from "../sizing/base/context.js";
-import {estimateClusterDemand} from "../sizing/demand/demand.js";
+import {estimateManagementClusterDemand} from "../sizing/demand/demand.js";
 import {decideDedicatedNodes} from "../sizing/nodes/dedicated-nodes.js";
 import {getAssumedManagementNodeCount} from "../sizing/nodes/node-groups.js";
 import {formatPercent} from "../text/format.js";
-import type {GlobalTierDecisionInput, ThresholdCheck} from "../tiers/definition.js";
+import type {GlobalTierDecisionInput, LoadAndThreshold} from "../tiers/definition.js";
 import {
   type BomTier,
   type BomTierScenarioFieldKey,
@@ -20,7 +20,7 @@ import {
   getGlobalTierSwitch,
   includesBomTier
 } from "../tiers/registry.js";
-import {findLargestClusterDemand, isProvidedByManagedService, type Plan} from "./plan.js";
+import {findLargestManagementClusterDemand, isProvidedByManagedService, type Plan} from "./plan.js";
 
 /** Why a BOM tier is on or off, and how to enable it. */
 export interface BomTierStatus {
@@ -92,7 +92,7 @@ function explainDedicatedNodes(
   const check = checks.find((candidate) => candidate.reason === reason) ?? checks[0];
   if (!check) return createStatus(reason, input, catalog);
 
-  const clusters = findLargestClusterDemand(planned)?.clusters ?? 0;
+  const clusters = findLargestManagementClusterDemand(planned)?.clusters ?? 0;
   const doubled = decideAtScale(2, tier, planned, catalog).checks;
   const scale = min(checks, (current, index) => findScaleAtThreshold(current, doubled[index] ?? current));
   const thresholdClusters = scale === undefined ? null : clusters * scale;
@@ -113,7 +113,7 @@ function explainDedicatedNodes(
   return {why: formatMessage(catalog, `tier/${isOn ? check.reason : "shared"}`, params), input, thresholdClusters};
 }
 
-type Check = Evaluated<ThresholdCheck>;
+type Check = WithPlainNumbers<LoadAndThreshold>;
 
 /**
  * Decides whether a BOM tier would get dedicated nodes if the largest management cluster had `scale` times its current
@@ -125,11 +125,15 @@ function decideAtScale(
   planned: Plan,
   catalog: Catalog
 ): {readonly reason: string; readonly checks: readonly Check[]} {
-  const {id = "", region = "", clusters = 1, machines = 1} = findLargestClusterDemand(planned) ?? {};
+  const {id = "", region = "", clusters = 1, machines = 1} = findLargestManagementClusterDemand(planned) ?? {};
   return evaluateAsNumbers(() => {
     const context = createSizingContext(planned.scenario, catalog);
     const fleetShare = {id, region, clusters: scale * clusters, machines: scale * machines};
-    const demand = estimateClusterDemand(fleetShare as never, getAssumedManagementNodeCount(context), context);
+    const demand = estimateManagementClusterDemand(
+      fleetShare as never,
+      getAssumedManagementNodeCount(context),
+      context
+    );
     const {reason, listChecks} = decideDedicatedNodes(tier, demand, context);
     return {reason, checks: listChecks()};
   });

@@ -2,7 +2,7 @@
 
 import {greatest, min} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {findProviderFacts} from "../catalog/vocabulary.js";
+import {findProviderMetadata} from "../catalog/vocabulary.js";
 import {roundToCents} from "../engine/formula-compiler.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -17,7 +17,7 @@ import {
 import {getPlannedHardware, type Plan, plan} from "./plan.js";
 import {type BomSubtotal, sumBomForTier} from "./roll-up.js";
 import {type BomTierStatus, explainBomTierStatus} from "./tier-status.js";
-import {COMPACT_UNAVAILABLE_NOTICE_CODE} from "./topology-notices.js";
+import {WORKER_NODES_REQUIRED_NOTICE_CODE} from "./topology-notices.js";
 
 /** The change in hardware and cost from one plan to another. Negative numbers are savings. */
 export interface PlanDifference {
@@ -45,7 +45,7 @@ export interface BomTierRow extends BomSubtotal, BomTierStatus {
 }
 
 /** A disabled BOM tier that the user can enable. */
-export interface AvailableBomTier extends BomTierRow {
+export interface BomTierAvailableToEnable extends BomTierRow {
   readonly input: ScenarioInput;
   readonly added: PlanDifference;
 }
@@ -107,7 +107,7 @@ function estimateCostOfEnablingTier(
 }
 
 /** Returns the disabled BOM tiers that the user can enable, each with the hardware and cost that it would add. */
-export const listBomTiersAvailableToEnable = (planned: Plan, catalog: Catalog): AvailableBomTier[] =>
+export const listBomTiersAvailableToEnable = (planned: Plan, catalog: Catalog): BomTierAvailableToEnable[] =>
   buildBomTierRows(planned, catalog).flatMap(({added, input, ...row}) =>
     added && input ? [{...row, added, input}] : []
   );
@@ -130,7 +130,7 @@ export function estimateManagedControlPlaneCost(
   catalog: Catalog
 ): ManagedControlPlaneCostEstimate | undefined {
   const {scenario, cost} = planned;
-  const name = cost && findProviderFacts(cost.priceBook)?.managedService;
+  const name = cost && findProviderMetadata(cost.priceBook)?.managedService;
   if (!name || scenario.managedControlPlane) return undefined;
 
   const input = {managedControlPlane: true} satisfies ScenarioInput;
@@ -139,7 +139,7 @@ export function estimateManagedControlPlaneCost(
 }
 
 /** The cost saved by making the management clusters compact, with all pods on control plane nodes and no workers. */
-export interface CompactTopologyCostEstimate extends Pick<PlanDifference, "price"> {
+export interface CompactClusterSavings extends Pick<PlanDifference, "price"> {
   readonly input: {readonly managementTopology: "compact"};
   /** The change in amortized monthly cost in USD, which is always negative. */
   readonly month: number;
@@ -151,14 +151,14 @@ export interface CompactTopologyCostEstimate extends Pick<PlanDifference, "price
  * Estimates the cost saved by making the management clusters compact (no worker nodes). Returns `undefined` if the
  * scenario already requests that, any management cluster needs workers, nothing is saved, or the plan has no prices.
  */
-export function estimateCompactTopologyCost(planned: Plan, catalog: Catalog): CompactTopologyCostEstimate | undefined {
+export function estimateCompactClusterSavings(planned: Plan, catalog: Catalog): CompactClusterSavings | undefined {
   const {scenario, cost} = planned;
   if (!cost || scenario.managementTopology === "compact") return undefined;
 
   const input = {managementTopology: "compact"} as const satisfies ScenarioInput;
   const compact = plan({...scenario, ...input}, catalog);
   const {month = 0, price} = diffPlans(planned, compact, catalog);
-  if (month >= 0 || compact.notices.some(({code}) => code === COMPACT_UNAVAILABLE_NOTICE_CODE)) return undefined;
+  if (month >= 0 || compact.notices.some(({code}) => code === WORKER_NODES_REQUIRED_NOTICE_CODE)) return undefined;
 
   const nodes = compact.bill.find(({role}) => role === "control-plane")?.nodes.plan;
   return {input, month, price, text: formatMessage(catalog, "compact-offer", {nodes, price})};

@@ -6,24 +6,24 @@ import {createNotice} from "../model/messages.js";
 import {getConfiguredPlatform} from "../sizing/demand/platform.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {getEtcdMemberCount} from "../sizing/nodes/node-sizes.js";
-import {findCompactObstacle} from "../sizing/nodes/topology.js";
+import {findSettingRequiringWorkerNodes} from "../sizing/nodes/topology.js";
 
 /** The code of the message that reports a compact (no worker nodes) management cluster other than the canary. */
-export const COMPACT_NOTICE_CODE = "compact-topology";
+export const COMPACT_CLUSTER_NOTICE_CODE = "compact-topology";
 
 /** The code of the message that explains why a management cluster needs workers although the user requested none. */
-export const COMPACT_UNAVAILABLE_NOTICE_CODE = "compact-unavailable";
+export const WORKER_NODES_REQUIRED_NOTICE_CODE = "compact-unavailable";
 
 /**
  * Builds the messages that say which management clusters are compact (no worker nodes) and why the rest cannot be.
  * Returns an empty list unless the scenario requests compact management clusters.
  */
-export function buildTopologyNotices({sized, context}: FleetSizing): Notice[] {
+export function buildCompactClusterNotices({sized, context}: FleetSizing): Notice[] {
   const {scenario, catalog} = context;
   if (scenario.managementTopology !== "compact") return [];
 
   const outcomes = sized.map((cluster) => {
-    const obstacle = findCompactObstacle(cluster.sharedDemand(), cluster.context);
+    const obstacle = findSettingRequiringWorkerNodes(cluster.sharedDemand(), cluster.context);
     return obstacle ?? (cluster.rows().length > 1 ? "load" : "compact");
   });
   const platform = getConfiguredPlatform(context).row.label;
@@ -32,7 +32,7 @@ export function buildTopologyNotices({sized, context}: FleetSizing): Notice[] {
   return [...new Set(outcomes)].map((outcome) => {
     const count = outcomes.filter((other) => other === outcome).length;
     const share = count < outcomes.length && `${count} of ${outcomes.length}`;
-    const id = outcome === "compact" ? COMPACT_NOTICE_CODE : `compact-unavailable/${outcome}`;
+    const id = outcome === "compact" ? COMPACT_CLUSTER_NOTICE_CODE : `compact-unavailable/${outcome}`;
     return createNotice(catalog, id, {nodes, platform, share});
   });
 }

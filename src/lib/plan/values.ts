@@ -2,7 +2,7 @@
 
 import type {CostValues} from "../cost/cost.js";
 import type {ProvisionedHardwareValues} from "../cost/purchase-summary.js";
-import type {Evaluated} from "../engine/value.js";
+import type {WithPlainNumbers} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import type {ReferenceControlPlaneSizes} from "../sizing/base/guide.js";
 import type {QuotaValues, UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
@@ -34,4 +34,4 @@ export interface PlanValues extends FleetSizingResultValues {
 }
 
 /** A complete plan with plain numbers, as `plan()` returns it. */
-export type Plan = Evaluated<PlanValues>;
+export type Plan = WithPlainNumbers<PlanValues>;

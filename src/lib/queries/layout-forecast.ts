@@ -6,22 +6,23 @@ import {formatTcoLabel} from "../cost/cost.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {analyzeSingleFailure} from "../failure/failure.js";
 import {computeBlastRadii, type FailureScope} from "../failure/losses.js";
-import {type FailureRow, findLargestBlastRadius} from "../failure/messages.js";
+import {type FailureAnalysisRow, findLargestBlastRadius} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast, planForecastMonth} from "../growth/forecast.js";
 import {getLayoutLabel} from "../layout/compare.js";
-import {describeLayoutRejection, type LayoutOption, planAllLayouts} from "../layout/layouts.js";
+import {type ComparedManagementLayout, explainWhyLayoutIsRuledOut, planAllLayouts} from "../layout/layouts.js";
 import {formatMessage} from "../model/messages.js";
 import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {type Currency, formatMoney, getDisplayCurrency} from "../text/currency.js";
+import {type Currency, formatUsdInCurrency, getDisplayCurrency} from "../text/currency.js";
 import {formatList, formatPercent} from "../text/format.js";
 
 /** The cost and blast radius of one layout, as a column of the comparison table. */
-export interface LayoutComparisonColumn extends Pick<LayoutOption, "id" | "isCurrent" | "hypothetical"> {
+export interface ClusterLayoutComparisonColumn
+  extends Pick<ComparedManagementLayout, "id" | "isCurrent" | "hypothetical"> {
   readonly name: string;
   /** A short description of the layout's management clusters. */
   readonly what: string;
@@ -37,21 +38,21 @@ export interface LayoutComparisonColumn extends Pick<LayoutOption, "id" | "isCur
   readonly usd: number | undefined;
   /** The recurring monthly payment in USD, or `undefined` without prices. */
   readonly monthlyUsd: number | undefined;
-  readonly clusterFailure: FailureSummary;
-  readonly regionFailure: FailureSummary;
+  readonly clusterFailure: BlastRadiusAndRecoveryTime;
+  readonly regionFailure: BlastRadiusAndRecoveryTime;
   /** The fraction of workload clusters that the worst region failure affects. */
   readonly regionShare: number;
 }
 
 /** The comparison of a fleet's layouts up to the planning horizon. */
-export interface LayoutForecasts {
+export interface ClusterLayoutComparison {
   /** The current layout, followed by the other viable layouts. */
-  readonly columns: readonly LayoutComparisonColumn[];
+  readonly columns: readonly ClusterLayoutComparisonColumn[];
   /**
    * The comparison column for the sizing method that the plan does not use: the NKP scaling guide if the plan uses
    * calculated sizing, and vice versa.
    */
-  readonly otherSizing: LayoutComparisonColumn;
+  readonly otherSizing: ClusterLayoutComparisonColumn;
   readonly clusters: number;
   readonly months: number;
   /** The planning horizon, formatted for display. */
@@ -64,15 +65,19 @@ export interface LayoutForecasts {
 }
 
 /** A layout considered for the comparison table. `column` is set only for a viable layout or the current one. */
-interface LayoutCandidate extends Pick<LayoutComparisonColumn, "name" | "fault"> {
-  readonly column?: LayoutComparisonColumn;
+interface LayoutCandidate extends Pick<ClusterLayoutComparisonColumn, "name" | "fault"> {
+  readonly column?: ClusterLayoutComparisonColumn;
 }
 
 /**
  * Compares the current layout's cost and blast radius with those of every layout that stays viable through the
  * forecast.
  */
-export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: string): LayoutForecasts {
+export function compareClusterLayoutsOverForecast(
+  input: ScenarioInput,
+  catalog: Catalog,
+  today: string
+): ClusterLayoutComparison {
   // If the layout is on Auto, it may change during this forecast.
   const currentForecast = forecastGrowth(input, catalog, today);
   const {clusters, date} = getLastMonth(currentForecast).fleet;
@@ -125,15 +130,15 @@ export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: s
 }
 
 /** Returns why a layout is not viable, either now or at the planning horizon, or "" if it is viable. */
-function findLayoutFault({input, plan}: LayoutOption, catalog: Catalog, today: string): string {
+function findLayoutFault({input, plan}: ComparedManagementLayout, catalog: Catalog, today: string): string {
   const growth = resolveForecastInputs(completeScenario(input, catalog), today);
   return (
-    describeLayoutRejection(plan) ||
-    describeLayoutRejection(planForecastMonth(growth.settings.horizon, growth, catalog))
+    explainWhyLayoutIsRuledOut(plan) ||
+    explainWhyLayoutIsRuledOut(planForecastMonth(growth.settings.horizon, growth, catalog))
   );
 }
 
-function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutComparisonColumn {
+function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): ClusterLayoutComparisonColumn {
   const changes = {
     basis: input.basis === "guide" ? "demand" : "guide",
     layout: "auto",
@@ -158,10 +163,10 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
 const getLastMonth = ({months}: GrowthForecast) => months.reduce((_, month) => month);
 
 function buildColumn(
-  option: Pick<LayoutOption, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
+  option: Pick<ComparedManagementLayout, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
   forecast: GrowthForecast,
   catalog: Catalog
-): LayoutComparisonColumn {
+): ClusterLayoutComparisonColumn {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
   const lastMonth = getLastMonth(forecast);
   const finalCount =
@@ -187,7 +192,7 @@ function buildColumn(
     }),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    fault: describeLayoutRejection(plan) || describeLayoutRejection(lastMonth.plan),
+    fault: explainWhyLayoutIsRuledOut(plan) || explainWhyLayoutIsRuledOut(lastMonth.plan),
     buy: describePurchases(forecast, plan, catalog),
     usd: forecast.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,
@@ -198,14 +203,14 @@ function buildColumn(
 }
 
 /** The blast radius of one failure, in workload clusters. */
-export interface FailureSummary {
+export interface BlastRadiusAndRecoveryTime {
   readonly down: number;
   readonly unmanaged: number;
   /** The minutes until all running workload clusters are managed again, or 0 if none become unmanaged. */
   readonly recoveryMinutes: number;
 }
 
-function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureRow): FailureSummary {
+function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureAnalysisRow): BlastRadiusAndRecoveryTime {
   return {down: down.clusters, unmanaged: unmanaged.clusters, recoveryMinutes: recoveryMinutes.likely};
 }
 
@@ -238,7 +243,7 @@ function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalo
  * compared with the cheapest layout that has a smaller regional blast radius.
  */
 function compareWithBestAlternative(
-  [current, ...others]: readonly LayoutComparisonColumn[],
+  [current, ...others]: readonly ClusterLayoutComparisonColumn[],
   months: number,
   currency: Currency,
   catalog: Catalog
@@ -248,10 +253,10 @@ function compareWithBestAlternative(
   const cheaper = real.filter(({usd = 0}) => current.fault || usd < (current.usd ?? 0));
   const safer = real.filter(({regionShare}) => regionShare < current.regionShare);
   const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
-  const params = {label: formatTcoLabel(months), tco: formatMoney(current.usd ?? 0, currency)};
+  const params = {label: formatTcoLabel(months), tco: formatUsdInCurrency(current.usd ?? 0, currency)};
   const first = formatMessage(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, params);
   if (!other) return first;
   const share = other.regionShare !== current.regionShare && formatPercent(other.regionShare);
-  const alternative = {name: other.name, tco: formatMoney(other.usd ?? 0, currency), share};
+  const alternative = {name: other.name, tco: formatUsdInCurrency(other.usd ?? 0, currency), share};
   return `${first} ${formatMessage(catalog, "layouts/other", {...alternative, own: formatPercent(current.regionShare)})}`;
 }

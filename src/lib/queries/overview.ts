@@ -7,17 +7,21 @@ import {buildActionPlan, type GrowthAction} from "../growth/actions.js";
 import {describeEtcdQuotaAlarm} from "../growth/existing-node-check.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {buildForecastSummaryText} from "../growth/headline.js";
-import {forecastHeadroom, type HeadroomForecast, type HeadroomRow} from "../growth/headroom/table.js";
+import {forecastHeadroom, type HeadroomForecast, type ResourceHeadroomRow} from "../growth/headroom/table.js";
 import type {GrowthForecastMonth} from "../growth/inventory.js";
-import {type CostSummary, findExtraHostPurchase} from "../growth/money.js";
-import {describeInitialReservation, findLargestPlanInReservation, type InitialReservation} from "../growth/reserve.js";
+import {findExtraHostPurchase, type PaymentsAndTcoSummary} from "../growth/money.js";
+import {
+  describeInitialHardwareReservation,
+  findLargestPlanInReservation,
+  type InitialHardwareReservation
+} from "../growth/reserve.js";
 import {
   buildBomTierRows,
   type CanaryClusterCostEstimate,
-  type CompactTopologyCostEstimate,
+  type CompactClusterSavings,
   describeAssumedPlatformCost,
   estimateCanaryClusterCost,
-  estimateCompactTopologyCost,
+  estimateCompactClusterSavings,
   estimateManagedControlPlaneCost,
   type ManagedControlPlaneCostEstimate
 } from "../plan/tiers.js";
@@ -26,9 +30,9 @@ import type {Scenario} from "../scenario/fields.js";
 /** The capacity, cost and action plan that the Overview page shows. */
 export interface OverviewForecast extends Pick<HeadroomForecast, "enough" | "months" | "shortages"> {
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
-  readonly money: CostSummary | undefined;
+  readonly money: PaymentsAndTcoSummary | undefined;
   readonly addedPurchase: UpfrontGrowthPurchase | undefined;
-  readonly reserve: InitialReservation | undefined;
+  readonly reserve: InitialHardwareReservation | undefined;
   /**
    * The scenario and server model of the largest fleet that the initial reservation (`reserve`) supports. They are the
    * inputs to the "Reserve now" BOM.
@@ -51,7 +55,7 @@ export function buildOverviewForecast(forecast: GrowthForecast): OverviewForecas
     shortages,
     money,
     addedPurchase: findExtraHostPurchase(plan, money),
-    reserve: describeInitialReservation(forecast),
+    reserve: describeInitialHardwareReservation(forecast),
     reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
     actions: buildActionPlan(forecast, catalog),
     verdict: [describeEtcdQuotaAlarm(plan, catalog), buildForecastSummaryText(forecast).heading]
@@ -61,12 +65,12 @@ export function buildOverviewForecast(forecast: GrowthForecast): OverviewForecas
 }
 
 /** The secondary results of the Overview page, which are computed after the forecast. */
-export interface OverviewDetails {
-  readonly utilization: readonly HeadroomRow[];
+export interface OverviewSecondaryResults {
+  readonly utilization: readonly ResourceHeadroomRow[];
   /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
   readonly tierPrices: Readonly<Record<string, string>>;
   readonly managed: ManagedControlPlaneCostEstimate | undefined;
-  readonly compact: CompactTopologyCostEstimate | undefined;
+  readonly compact: CompactClusterSavings | undefined;
   readonly canary: CanaryClusterCostEstimate | undefined;
   /** Text that says which platform, such as NKP, the plan assumes, or `undefined` if the user chose a platform. */
   readonly platform: string | undefined;
@@ -75,7 +79,7 @@ export interface OverviewDetails {
 }
 
 /** Computes the utilization, the cost of optional BOM tiers and the failure tolerance for the Overview page. */
-export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetails {
+export function computeOverviewSecondaryResults(forecast: GrowthForecast): OverviewSecondaryResults {
   const {catalog} = forecast;
   const {plan} = forecast.months[0] as GrowthForecastMonth;
   const prices = buildBomTierRows(plan, catalog).flatMap(({id, added}) => (added ? [[id, added.price]] : []));
@@ -83,7 +87,7 @@ export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetail
     utilization: forecastHeadroom(forecast).rows,
     tierPrices: Object.fromEntries(prices),
     managed: estimateManagedControlPlaneCost(plan, catalog),
-    compact: estimateCompactTopologyCost(plan, catalog),
+    compact: estimateCompactClusterSavings(plan, catalog),
     canary: estimateCanaryClusterCost(plan, catalog),
     platform: describeAssumedPlatformCost(plan, catalog),
     resilience: describeFailureTolerance(analyzeFailures(plan, catalog), catalog)

@@ -4,23 +4,23 @@ import type {PriceBookId} from "../catalog/price-books.js";
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitsPageForecast} from "../growth/limits-forecast.js";
-import type {InitialReservation} from "../growth/reserve.js";
-import type {FleetSizeSliderKind, ManagementClusterCountRange} from "../plan/design-zones.js";
+import type {InitialHardwareReservation} from "../growth/reserve.js";
+import type {FleetSizeSliderQuantity, ManagementClusterCountRange} from "../plan/design-zones.js";
 import type {GrowthSimulationResults} from "../risk/growth-risk.js";
-import type {RiskReport} from "../risk/risk.js";
-import type {OutcomeSensitivity, SimulationOutcome} from "../risk/sensitivity.js";
+import type {MonteCarloReport} from "../risk/risk.js";
+import type {OutcomeSensitivity, SimulationOutcomeId} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
-import type {FleetInput, FleetSummary} from "../sweep/fleet-summary.js";
+import type {FleetSizeWithProfiles, ScaleMapPlanSummary} from "../sweep/fleet-summary.js";
 import type {MarginalCost} from "../whatif/marginal-cost.js";
-import type {LayoutForecasts} from "./layout-forecast.js";
-import type {OverviewDetails, OverviewForecast} from "./overview.js";
+import type {ClusterLayoutComparison} from "./layout-forecast.js";
+import type {OverviewForecast, OverviewSecondaryResults} from "./overview.js";
 
 /**
  * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web
  * Worker.
  */
-export interface PlannerQueryContext {
+export interface PlannerQueryScenarioAndPrices {
   readonly input: ScenarioInput;
   /** A URL query with the simulation settings. Any other parameters in it are ignored. */
   readonly uncertainty: string;
@@ -30,13 +30,13 @@ export interface PlannerQueryContext {
 
 /** A request to the Web Worker that runs slow planning calculations. `about` selects the calculation. */
 export type PlannerQuery =
-  | {readonly about: "fleets"; readonly fleets: readonly FleetInput[]; readonly isPriced: boolean}
+  | {readonly about: "fleets"; readonly fleets: readonly FleetSizeWithProfiles[]; readonly isPriced: boolean}
   | {readonly about: "risk"}
   | {readonly about: "marginal"}
   | ({readonly about: "cost" | "limits"} & DatedQuery)
-  | {readonly about: "outcome"; readonly outcome: SimulationOutcome}
+  | {readonly about: "outcome"; readonly outcome: SimulationOutcomeId}
   | ({readonly about: "growth"} & DatedQuery)
-  | {readonly about: "zones"; readonly kind: FleetSizeSliderKind; readonly range: SliderRange}
+  | {readonly about: "zones"; readonly kind: FleetSizeSliderQuantity; readonly range: SliderRange}
   | ({readonly about: "forecast" | "overview" | "layouts" | "money"} & DatedQuery)
   | BudgetQuery;
 
@@ -54,23 +54,25 @@ interface DatedQuery {
 }
 
 /** The name of a calculation that the planning Web Worker can run. */
-export type PlannerQueryKind = PlannerQuery["about"];
+export type PlannerQueryName = PlannerQuery["about"];
 
 /** The Monte Carlo report that the Web Worker returns. It omits the plan and parameters, which the page already has. */
-export type RiskSummary = Omit<RiskReport, "plan" | "parameters">;
+export type MonteCarloReportWithoutInputs = Omit<MonteCarloReport, "plan" | "parameters">;
 
 /** The result type of each kind of Web Worker query. */
 export interface PlannerQueryResults {
   /** The simulation results, and a message for each user-defined parameter range that was ignored as invalid. */
-  readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
+  readonly risk: {readonly risk: MonteCarloReportWithoutInputs; readonly problems: readonly string[]};
   readonly outcome: OutcomeSensitivity;
   readonly growth: GrowthSimulationResults;
   readonly zones: readonly ManagementClusterCountRange[];
-  readonly fleets: readonly FleetSummary[];
+  readonly fleets: readonly ScaleMapPlanSummary[];
   readonly forecast: OverviewForecast;
-  readonly overview: OverviewDetails;
-  readonly layouts: LayoutForecasts;
-  readonly money: Pick<GrowthForecast, "money" | "payments"> & {readonly reserve: InitialReservation | undefined};
+  readonly overview: OverviewSecondaryResults;
+  readonly layouts: ClusterLayoutComparison;
+  readonly money: Pick<GrowthForecast, "money" | "payments"> & {
+    readonly reserve: InitialHardwareReservation | undefined;
+  };
   readonly budget: number | undefined;
   readonly cost: CostForecast | undefined;
   readonly marginal: MarginalCost | undefined;
@@ -79,13 +81,13 @@ export interface PlannerQueryResults {
 
 /** The display name and unit of a simulated result, such as vCPU or monthly cost. */
 export interface SimulationOutcomeLabel {
-  readonly outcome: SimulationOutcome;
+  readonly outcome: SimulationOutcomeId;
   readonly name: string;
   readonly unit: string;
 }
 
 /** The display names and units of the plan results that a sensitivity analysis can examine. */
-export const planResultLabels = [
+export const hardwareAndCostOutcomeLabels = [
   {outcome: "month", name: "Amortized monthly", unit: "USD a month"},
   {outcome: "nodes", name: "Nodes required", unit: "nodes"},
   {outcome: "vcpu", name: "vCPU required", unit: "vCPU"},
@@ -99,8 +101,8 @@ export const planResultLabels = [
 export function listSimulationOutcomes({
   results,
   limits
-}: Pick<RiskSummary, "results" | "limits">): SimulationOutcomeLabel[] {
-  const available = planResultLabels.filter(
+}: Pick<MonteCarloReportWithoutInputs, "results" | "limits">): SimulationOutcomeLabel[] {
+  const available = hardwareAndCostOutcomeLabels.filter(
     ({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined
   );
   const limitOutcomes = limits.map(

@@ -5,12 +5,12 @@ import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import {describeInitialReservation} from "../growth/reserve.js";
+import {describeInitialHardwareReservation} from "../growth/reserve.js";
 import {findManagementClusterCountRanges} from "../plan/design-zones.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {summarizeFleets} from "../sweep/fleet-summary.js";
-import type {PlannerQuery, PlannerQueryContext, PlannerQueryKind, PlannerQueryResults} from "./protocol.js";
-import type {ScenarioSimulation} from "./simulation.js";
+import {planFleetSizesForScaleMap} from "../sweep/fleet-summary.js";
+import type {PlannerQuery, PlannerQueryName, PlannerQueryResults, PlannerQueryScenarioAndPrices} from "./protocol.js";
+import type {CompletedScenarioSimulation} from "./simulation.js";
 
 interface CatalogLoaders {
   readonly catalog: () => Promise<Catalog>;
@@ -24,8 +24,8 @@ export interface PlannerQueryService {
    *
    * @throws Error if the catalog or a price book cannot be loaded
    */
-  answer<S extends PlannerQueryKind>(
-    setting: PlannerQueryContext,
+  answer<S extends PlannerQueryName>(
+    setting: PlannerQueryScenarioAndPrices,
     query: PlannerQuery & {readonly about: S}
   ): Promise<PlannerQueryResults[S]>;
 }
@@ -34,9 +34,9 @@ export interface PlannerQueryService {
 export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryService {
   const catalogFor = createCatalogCache(tables);
   let simulationKey: string | undefined;
-  let simulation: ScenarioSimulation | undefined;
+  let simulation: CompletedScenarioSimulation | undefined;
 
-  async function getSimulation(setting: PlannerQueryContext): Promise<ScenarioSimulation> {
+  async function getSimulation(setting: PlannerQueryScenarioAndPrices): Promise<CompletedScenarioSimulation> {
     const key = JSON.stringify(setting);
     if (key !== simulationKey || !simulation) {
       simulation = (await import("./simulation.js")).simulateScenario(setting, await catalogFor(setting));
@@ -46,19 +46,19 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   }
 
   async function answer(
-    setting: PlannerQueryContext,
+    setting: PlannerQueryScenarioAndPrices,
     query: PlannerQuery
-  ): Promise<PlannerQueryResults[PlannerQueryKind]> {
+  ): Promise<PlannerQueryResults[PlannerQueryName]> {
     if (query.about === "risk" || query.about === "outcome" || query.about === "growth")
       return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
 
     const {input, uncertainty} = setting;
     const catalog = await catalogFor(setting);
     if (query.about === "layouts")
-      return (await import("./layout-forecast.js")).forecastLayouts(input, catalog, query.today);
+      return (await import("./layout-forecast.js")).compareClusterLayoutsOverForecast(input, catalog, query.today);
     if (query.about === "zones")
       return findManagementClusterCountRanges(completeScenario(input, catalog), query.kind, query.range, catalog);
-    if (query.about === "fleets") return summarizeFleets(input, query.fleets, catalog, query.isPriced);
+    if (query.about === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
     if (query.about === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeMarginalCost(input, catalog);
     if (query.about === "budget") {
@@ -72,8 +72,8 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.about === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitsPageForecast(forecast);
     if (query.about === "forecast") return (await import("./overview.js")).buildOverviewForecast(forecast);
-    if (query.about === "overview") return (await import("./overview.js")).computeOverviewDetails(forecast);
-    return {money: forecast.money, payments: forecast.payments, reserve: describeInitialReservation(forecast)};
+    if (query.about === "overview") return (await import("./overview.js")).computeOverviewSecondaryResults(forecast);
+    return {money: forecast.money, payments: forecast.payments, reserve: describeInitialHardwareReservation(forecast)};
   }
 
   return {answer: answer as PlannerQueryService["answer"]};
@@ -81,14 +81,18 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
 
 /** Runs `forecastGrowth` and caches the latest result, because a page sends several queries about the same scenario. */
 const forecastCached = memoize(
-  (input: PlannerQueryContext["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
+  (input: PlannerQueryScenarioAndPrices["input"], catalog: Catalog, today: string) =>
+    forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],
   1
 );
 
-function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQueryContext) => Promise<Catalog> {
+function createCatalogCache({
+  catalog,
+  book
+}: CatalogLoaders): (setting: PlannerQueryScenarioAndPrices) => Promise<Catalog> {
   const cache = new Map<string, Promise<Catalog>>();
-  const load = async ({book: requested}: PlannerQueryContext): Promise<Catalog> => {
+  const load = async ({book: requested}: PlannerQueryScenarioAndPrices): Promise<Catalog> => {
     if (!requested) return catalog();
     const [tables, shipped] = await Promise.all([catalog(), book(requested.id)]);
     if (!requested.own) return {...tables, prices: shipped};

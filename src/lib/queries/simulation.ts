@@ -9,18 +9,18 @@ import {simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {keepValidDistributions} from "../risk/overrides.js";
 import {type DistributionOverrides, listSimulationParameters} from "../risk/parameters.js";
-import {type RiskSimulation, simulatePlanRisk} from "../risk/risk.js";
-import {analyzeSensitivity, type ParameterExtremePlans, planAtParameterExtremes} from "../risk/sensitivity.js";
-import type {PlannerQuery, PlannerQueryContext, PlannerQueryKind, PlannerQueryResults} from "./protocol.js";
+import {type MonteCarloRun, simulatePlanRisk} from "../risk/risk.js";
+import {analyzeSensitivity, planAtParameterExtremes, type TornadoChartPlans} from "../risk/sensitivity.js";
+import type {PlannerQuery, PlannerQueryName, PlannerQueryResults, PlannerQueryScenarioAndPrices} from "./protocol.js";
 
 /** A completed simulation of one scenario, from which several queries can be answered. */
-export interface ScenarioSimulation {
+export interface CompletedScenarioSimulation {
   readonly catalog: Catalog;
-  readonly run: RiskSimulation;
+  readonly run: MonteCarloRun;
   /**
    * Returns the plans at each parameter's low and high value, for the tornado chart. They are computed on first use.
    */
-  readonly ends: () => ParameterExtremePlans;
+  readonly ends: () => TornadoChartPlans;
   /** The parameter distributions that the user entered and that are valid for the plan. */
   readonly marks: DistributionOverrides;
   /** A message for each of the user's distributions that was ignored. */
@@ -30,7 +30,10 @@ export interface ScenarioSimulation {
 type GrowthQuery = PlannerQuery & {readonly about: "growth"};
 
 /** Runs the Monte Carlo simulation of a scenario, with the simulation settings from the context's URL query. */
-export function simulateScenario({input, uncertainty}: PlannerQueryContext, catalog: Catalog): ScenarioSimulation {
+export function simulateScenario(
+  {input, uncertainty}: PlannerQueryScenarioAndPrices,
+  catalog: Catalog
+): CompletedScenarioSimulation {
   const {uncertainty: requested} = parseSimulationUrlQuery(uncertainty);
   const planned = plan(input, catalog);
   const {marks, problems} = keepValidDistributions(requested.marks, listSimulationParameters(planned, catalog, {}));
@@ -46,9 +49,9 @@ export function simulateScenario({input, uncertainty}: PlannerQueryContext, cata
 
 /** Answers a risk, sensitivity or growth query from a completed simulation. */
 export function answerSimulationQuery(
-  simulation: ScenarioSimulation,
+  simulation: CompletedScenarioSimulation,
   query: Extract<PlannerQuery, {about: "risk" | "outcome" | "growth"}>
-): PlannerQueryResults[PlannerQueryKind] {
+): PlannerQueryResults[PlannerQueryName] {
   const {run, problems} = simulation;
   if (query.about === "outcome") return analyzeSensitivity(query.outcome, run, simulation.ends());
   if (query.about === "growth") return answerGrowthQuery(query, simulation);
@@ -62,7 +65,10 @@ export function answerSimulationQuery(
  */
 const MAX_GROWTH_SIMULATIONS = 500;
 
-function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: ScenarioSimulation): GrowthSimulationResults {
+function answerGrowthQuery(
+  {today}: GrowthQuery,
+  {catalog, run, marks}: CompletedScenarioSimulation
+): GrowthSimulationResults {
   const growth = resolveForecastInputs(run.risk.plan.scenario, today);
   const {draws, seed} = run.risk;
   return simulateGrowthRisk(growth, catalog, {marks, seed, draws: Math.min(draws, MAX_GROWTH_SIMULATIONS)});

@@ -5,13 +5,13 @@ import {maxFormula, minFormula, productFormula} from "../engine/common-formulas.
 import type {Formula} from "../engine/formula.js";
 import {evaluateFormulaOnSamples, type OperandSamples} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
-import {type Evaluator, numberEvaluator, type SampleColumn, type SourcedRow} from "../engine/value.js";
-import {fields, type Scenario} from "../scenario/fields.js";
+import {type Evaluator, type MonteCarloSamples, numberEvaluator, type SourcedRow} from "../engine/value.js";
+import {type Scenario, scenarioFields} from "../scenario/fields.js";
 import {linearInterpolationFormula, roundedInterpolationFormula} from "../sizing/base/guide.js";
-import type {SimulationParameter, UncertainField} from "./parameters.js";
+import type {SimulationParameter, UncertainScenarioField} from "./parameters.js";
 
 /** A model value across simulations: one number if it is the same in all of them, or else one value per simulation. */
-export type SampledValue = number | SampleColumn;
+export type ValueAcrossSimulations = number | MonteCarloSamples;
 
 /**
  * The most operands for which a conditional branch in the model is evaluated without a cache. Branches with more
@@ -24,7 +24,7 @@ const MAX_UNCACHED_OPERANDS = 6;
  * conditional branches, the largest group continues and the rest are deferred to later runs.
  */
 export interface VectorizedModelRun {
-  readonly evaluator: Evaluator<SampledValue>;
+  readonly evaluator: Evaluator<ValueAcrossSimulations>;
   /**
    * Returns the batch indexes of the simulations that have not been deferred, because they followed the majority at
    * every conditional branch.
@@ -45,13 +45,13 @@ export interface VectorizedModelRun {
 export function startVectorizedModelRun(
   leaves: (apply: ApplyFormula) => ModelInputs,
   draws: number,
-  nextColumn: () => SampleColumn
+  nextColumn: () => MonteCarloSamples
 ): VectorizedModelRun {
   let active: Int32Array = Int32Array.from({length: draws}, (_, index) => index);
   const deferred: Int32Array[] = [];
 
-  const first = ({values}: SampleColumn) => values[active[0] ?? 0] ?? 0;
-  const compute = (formula: Formula, operands: readonly SampledValue[]): SampledValue => {
+  const first = ({values}: MonteCarloSamples) => values[active[0] ?? 0] ?? 0;
+  const compute = (formula: Formula, operands: readonly ValueAcrossSimulations[]): ValueAcrossSimulations => {
     const column = nextColumn();
     fillColumn(column.values, formula, operands, active);
     return isConstant(column.values, active) ? first(column) : column;
@@ -80,7 +80,7 @@ export function startVectorizedModelRun(
     return choice;
   };
 
-  const evaluator: Evaluator<SampledValue> = {
+  const evaluator: Evaluator<ValueAcrossSimulations> = {
     ...leaves(apply),
     apply,
     branch: (pick, operands) =>
@@ -96,9 +96,9 @@ export function startVectorizedModelRun(
   return {evaluator, active: () => active, deferred: () => deferred};
 }
 
-const isNumber = (value: SampledValue) => typeof value === "number";
+const isNumber = (value: ValueAcrossSimulations) => typeof value === "number";
 
-const toCacheKey = (value: SampledValue) => (isNumber(value) ? value : `#${value.id}`);
+const toCacheKey = (value: ValueAcrossSimulations) => (isNumber(value) ? value : `#${value.id}`);
 
 function isConstant(values: Float64Array, active: Int32Array): boolean {
   const first = values[active[0] ?? 0];
@@ -106,14 +106,14 @@ function isConstant(values: Float64Array, active: Int32Array): boolean {
   return true;
 }
 
-function toSeries(operand: SampledValue): OperandSamples {
+function toSeries(operand: ValueAcrossSimulations): OperandSamples {
   return isNumber(operand) ? {values: Float64Array.of(operand), step: 0} : {values: operand.values, step: 1};
 }
 
 function fillColumn(
   out: Float64Array,
   {apply, calculation}: Formula,
-  operands: readonly SampledValue[],
+  operands: readonly ValueAcrossSimulations[],
   active: Int32Array
 ): void {
   const numbers = createOperandReader(operands);
@@ -124,7 +124,7 @@ function fillColumn(
 /**
  * Returns a function that gives a simulation's operand values. To avoid allocations, every call returns the same array.
  */
-function createOperandReader(operands: readonly SampledValue[]): (draw: number) => number[] {
+function createOperandReader(operands: readonly ValueAcrossSimulations[]): (draw: number) => number[] {
   const numbers = operands.map((operand) => (isNumber(operand) ? operand : 0));
   const columns = operands.flatMap((operand, position) =>
     isNumber(operand) ? [] : [{place: position, values: operand.values}]
@@ -137,7 +137,7 @@ function createOperandReader(operands: readonly SampledValue[]): (draw: number) 
 
 function createChoiceReader<T>(
   pick: (...numbers: number[]) => T,
-  operands: readonly SampledValue[],
+  operands: readonly ValueAcrossSimulations[],
   active: Int32Array
 ): (draw: number) => T {
   const numbers = createOperandReader(operands);
@@ -156,9 +156,9 @@ function hasRepeats(values: Float64Array, active: Int32Array): boolean {
   return new Set(Array.from(sample, (draw) => values[draw])).size < sample.length;
 }
 
-type ApplyFormula = (formula: Formula, operands: readonly SampledValue[]) => SampledValue;
+type ApplyFormula = (formula: Formula, operands: readonly ValueAcrossSimulations[]) => ValueAcrossSimulations;
 
-type ModelInputs = Pick<Evaluator<SampledValue>, "fromScenario" | "fromTable">;
+type ModelInputs = Pick<Evaluator<ValueAcrossSimulations>, "fromScenario" | "fromTable">;
 
 const levels: readonly string[] = ["low", "likely", "high"];
 const rangeColumn = /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)(Low|High)$/;
@@ -174,20 +174,25 @@ export function createSampledInputReaders(
   scenario: Scenario,
   density: number | undefined,
   parameters: readonly SimulationParameter[],
-  value: (parameter: number) => SampledValue,
+  value: (parameter: number) => ValueAcrossSimulations,
   apply: ApplyFormula
 ): ModelInputs {
   const {rows, drawn: sampledFields, factor} = indexParameters(parameters);
-  const readField = (field: UncertainField): SampledValue => {
+  const readField = (field: UncertainScenarioField): ValueAcrossSimulations => {
     const parameter = sampledFields.get(field);
     return parameter === undefined ? Number(scenario[field]) : value(parameter);
   };
-  const machines = (): SampledValue => {
+  const machines = (): ValueAcrossSimulations => {
     if (density === undefined || sampledFields.has("machines"))
       return apply(maxFormula, [readField("clusters"), readField("machines")]);
-    return apply(minFormula, [apply(productFormula, [readField("clusters"), density]), fields.machines.max]);
+    return apply(minFormula, [apply(productFormula, [readField("clusters"), density]), scenarioFields.machines.max]);
   };
-  const inRange = (parameter: number, file: string, row: SourcedRow, column: string): SampledValue | undefined => {
+  const inRange = (
+    parameter: number,
+    file: string,
+    row: SourcedRow,
+    column: string
+  ): ValueAcrossSimulations | undefined => {
     const [, stem] = rangeColumn.exec(column) ?? [];
     if (stem === undefined) return undefined;
     const end = (name: "Low" | "High") => numberEvaluator.fromTable(file, row, `${stem}${name}` as never);
@@ -197,9 +202,9 @@ export function createSampledInputReaders(
 
   return {
     fromScenario: (field, _label, _unit, baseValue) => {
-      if (baseValue !== scenario[field as UncertainField]) return baseValue;
+      if (baseValue !== scenario[field as UncertainScenarioField]) return baseValue;
       if (field === "machines" && (sampledFields.has("clusters") || sampledFields.has("machines"))) return machines();
-      return sampledFields.has(field) ? readField(field as UncertainField) : baseValue;
+      return sampledFields.has(field) ? readField(field as UncertainScenarioField) : baseValue;
     },
     fromTable: (file, row, column) => {
       const baseValue = numberEvaluator.fromTable(file, row, column);

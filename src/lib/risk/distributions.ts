@@ -3,7 +3,7 @@
 import type {Estimate} from "../engine/estimates.js";
 
 /** The uncertainty of a parameter, as a PERT distribution or as three known percentiles. */
-export type Distribution = PertDistribution | PercentileDistribution;
+export type ParameterDistribution = PertDistribution | PercentileDistribution;
 
 /** A PERT distribution, defined by its lowest, most likely and highest value. */
 export type PertDistribution = {readonly kind: "pert"} & Estimate;
@@ -23,25 +23,25 @@ const DENSITY_INTERVALS = 400;
 const LOGIT_OF_P90 = Math.log(9);
 
 /** Returns the central value of a distribution: the mode for PERT, or else the median. */
-export const getCentralValue = (distribution: Distribution): number => getDistributionPoints(distribution)[1];
+export const getCentralValue = (distribution: ParameterDistribution): number => getThreePointEstimate(distribution)[1];
 
 /** Returns whether a distribution has only one possible value. */
-export function isSingleValued(distribution: Distribution): boolean {
-  const [from, , to] = getDistributionPoints(distribution);
+export function isSingleValued(distribution: ParameterDistribution): boolean {
+  const [from, , to] = getThreePointEstimate(distribution);
   return from === to;
 }
 
 /** Returns the three values that define a distribution, in ascending order. */
-export function getDistributionPoints(distribution: Distribution): [number, number, number] {
+export function getThreePointEstimate(distribution: ParameterDistribution): [number, number, number] {
   return distribution.kind === "pert"
     ? [distribution.low, distribution.likely, distribution.high]
     : [distribution.p10, distribution.p50, distribution.p90];
 }
 
 /** Returns an error message if a distribution's three values are incomplete or not ascending, or else `undefined`. */
-export function findDistributionProblem(distribution: Distribution): string | undefined {
+export function findDistributionProblem(distribution: ParameterDistribution): string | undefined {
   const names = distribution.kind === "pert" ? ["low", "likely", "high"] : ["P10", "P50", "P90"];
-  const points = getDistributionPoints(distribution);
+  const points = getThreePointEstimate(distribution);
   const missing = points.findIndex((point) => !Number.isFinite(point));
   if (missing >= 0) return `must have a number for ${names[missing]}, got ${points[missing]}`;
   const unordered = points.findIndex((point, index) => index > 0 && point < (points[index - 1] ?? point));
@@ -58,7 +58,7 @@ export function findDistributionProblem(distribution: Distribution): string | un
  *
  * @param probabilities probabilities between 0 and 1, in ascending order
  */
-export function computeQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
+export function computeQuantiles(distribution: ParameterDistribution, probabilities: Float64Array): Float64Array {
   if (isSingleValued(distribution)) return new Float64Array(probabilities.length).fill(getCentralValue(distribution));
   return distribution.kind === "pert"
     ? pertQuantiles(distribution, probabilities)
@@ -69,7 +69,10 @@ export function computeQuantiles(distribution: Distribution, probabilities: Floa
  * Returns the quantiles of a model constant. A range that spans orders of magnitude is sampled on a logarithmic scale,
  * so that its high estimate, often a single old measurement, does not outweigh the likely estimate.
  */
-export function computeModelConstantQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
+export function computeModelConstantQuantiles(
+  distribution: ParameterDistribution,
+  probabilities: Float64Array
+): Float64Array {
   if (
     distribution.kind === "quantiles" ||
     distribution.low <= 0 ||
@@ -87,7 +90,7 @@ export function computeModelConstantQuantiles(distribution: Distribution, probab
  * Returns the quantiles of a price, adjusted so that the likely estimate is the median. Most buyers pay the likely
  * price, so half of the simulations should fall below it even though prices can rise further than they can fall.
  */
-export function computePriceQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
+export function computePriceQuantiles(distribution: ParameterDistribution, probabilities: Float64Array): Float64Array {
   if (distribution.kind === "quantiles" || isSingleValued(distribution))
     return computeQuantiles(distribution, probabilities);
   const below = probabilityBelowMode(distribution);

@@ -3,7 +3,7 @@
 import {range, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type GrowthForecastInputs, projectFleetAtMonth, withFleetSize} from "../growth/fleet.js";
-import type {ForecastPercentileBands, PercentileBand} from "../growth/limit-timelines.js";
+import type {ForecastPercentileBands, MonthlyPercentiles} from "../growth/limit-timelines.js";
 import {plan} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
 import {fieldsByGrowthMode} from "../scenario/growth-fields.js";
@@ -17,14 +17,14 @@ import {
   selectParametersToSample
 } from "./parameters.js";
 import {
-  type ParameterSample,
+  type ParameterValuesPerSimulation,
+  type SeededParameterSamples,
   type SimulatedPlans,
-  type SimulationInputs,
   sampleParameters,
   simulatePlans
 } from "./simulate.js";
 import type {LimitBreachProbability} from "./summary.js";
-import {computeProbability, summarizeSamples} from "./summary.js";
+import {computeFractionOfSimulations, summarizeSamples} from "./summary.js";
 
 /**
  * The most forecast months to simulate. Longer forecasts skip months, because neighboring months have similar results.
@@ -40,7 +40,7 @@ export function simulateForecastMonths<Results>(
   growth: GrowthForecastInputs,
   catalog: Catalog,
   {marks, draws, seed}: SimulationSettings,
-  simulate: (scenario: Scenario, catalog: Catalog, draws: SimulationInputs) => Results
+  simulate: (scenario: Scenario, catalog: Catalog, draws: ParameterValuesPerSimulation) => Results
 ): Results[] {
   const fleets = createFleetSampler(growth, catalog, {marks, draws, seed});
   return months.map((month) => {
@@ -81,7 +81,7 @@ export function simulateGrowthRisk(
     months,
     bands: computeBands(months, plans),
     over: sort(computeLimitChances(months, plans, catalog), ({by}) => -(by.at(-1)?.chance ?? 0)),
-    otherTier: tierChanges ? computeProbability(tierChanges, Boolean) : 0
+    otherTier: tierChanges ? computeFractionOfSimulations(tierChanges, Boolean) : 0
   };
 }
 
@@ -157,10 +157,10 @@ function createFleetSampler(
 }
 
 function withFleet(
-  sample: ParameterSample,
+  sample: SeededParameterSamples,
   allParameters: readonly SimulationParameter[],
   fleet: SampledFleet
-): SimulationInputs {
+): ParameterValuesPerSimulation {
   const inputs = allParameters.filter(isFleetSize);
   const {length} = sample.parameters;
   return {
@@ -174,7 +174,7 @@ function withFleet(
 }
 
 function computeBands(months: readonly number[], plans: readonly SimulatedPlans[]): ForecastPercentileBands {
-  const band = (values: (plans: SimulatedPlans) => Float64Array | undefined): PercentileBand[] =>
+  const band = (values: (plans: SimulatedPlans) => Float64Array | undefined): MonthlyPercentiles[] =>
     plans.flatMap((monthPlans, index) => {
       const summary = summarizeSamples(values(monthPlans) ?? new Float64Array(0));
       return summary ? {month: months[index] as number, p10: summary.p10, p50: summary.p50, p90: summary.p90} : [];
@@ -222,7 +222,7 @@ function computeLimitChances(
     const hasExceeded = new Float64Array(count);
     const by = plans.map(({utilisation}, index) => {
       for (const [draw, used] of utilisation.get(id)?.entries() ?? []) if (used > 1) hasExceeded[draw] = 1;
-      return {month: months[index] as number, chance: computeProbability(hasExceeded, Boolean)};
+      return {month: months[index] as number, chance: computeFractionOfSimulations(hasExceeded, Boolean)};
     });
     return by.at(-1)?.chance ? [{id, label, by}] : [];
   });

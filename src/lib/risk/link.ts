@@ -1,7 +1,7 @@
 // Parses the simulation settings in a URL query: the number of simulations, the seed and the user's parameter ranges.
 
 import {type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
-import type {Distribution} from "./distributions.js";
+import type {ParameterDistribution} from "./distributions.js";
 import {parseDistribution} from "./overrides.js";
 import {defaultSimulationSettings, type SimulationSettings} from "./parameters.js";
 
@@ -17,7 +17,7 @@ export interface ParsedSimulationSettings {
 
 /** Parses the simulation settings in a URL query, which are the parameters that start with `u.`. It never throws. */
 export function parseSimulationUrlQuery(query: string): ParsedSimulationSettings {
-  const overrides: Record<string, Distribution> = {};
+  const overrides: Record<string, ParameterDistribution> = {};
   const numbers = {draws: defaultSimulationSettings.draws, seed: defaultSimulationSettings.seed};
   const problems: string[] = [];
 

@@ -1,22 +1,22 @@
 // Parses and validates the distributions that a user gives for uncertain parameters, overriding the catalog's ranges.
 
-import {fields} from "../scenario/fields.js";
+import {scenarioFields} from "../scenario/fields.js";
 import {type NumberParseOptions, type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
 import {quoteForMessage} from "../text/parse.js";
-import {type Distribution, findDistributionProblem, getDistributionPoints} from "./distributions.js";
+import {findDistributionProblem, getThreePointEstimate, type ParameterDistribution} from "./distributions.js";
 import {
   type DistributionOverrides,
   getParameterBounds,
   growthRateFields,
   isFractionParameter,
-  type ParameterTarget,
+  type SampledParameterBinding,
   type SimulationParameter,
   simulationParameterKinds,
-  uncertainFields
+  uncertainScenarioFields
 } from "./parameters.js";
 
 /** A parsed distribution, or an error message that is meant to follow the parameter's name. */
-type ParsedDistribution = {readonly spread: Distribution} | {readonly problem: string};
+type ParsedDistribution = {readonly spread: ParameterDistribution} | {readonly problem: string};
 
 /** Parses "250~300~400" (low, likely, high), "P250~300~400" (P10, P50, P90) or "300" (a fixed value). */
 export function parseDistribution(text: string, id = ""): ParsedDistribution {
@@ -35,7 +35,7 @@ export function parseDistribution(text: string, id = ""): ParsedDistribution {
   }
 
   const [low = Number.NaN, likely = low, high = low] = numbers;
-  const distribution: Distribution = isQuantiles
+  const distribution: ParameterDistribution = isQuantiles
     ? {kind: "quantiles", p10: low, p50: likely, p90: high}
     : {kind: "pert", low, likely, high};
   const problem = findDistributionProblem(distribution);
@@ -49,7 +49,7 @@ export function parseDistribution(text: string, id = ""): ParsedDistribution {
 function parseParameterValue(text: string, id: string, options: NumberParseOptions): NumberParseResult {
   if (isFractionParameter(id)) return parseLocalizedNumber(text, {...options, percent: true, min: 0, max: 1});
   const {enters} = resolveFieldParameter(id) ?? {};
-  const field = enters && fields[enters.field];
+  const field = enters && scenarioFields[enters.field];
   const count =
     enters?.way === "input" && field?.whole ? parseLocalizedNumber(text, {...options, whole: true}) : undefined;
   return count && "value" in count ? count : parseLocalizedNumber(text, {...options, unit: field?.unit ?? ""});
@@ -58,7 +58,7 @@ function parseParameterValue(text: string, id: string, options: NumberParseOptio
 /** Returns an error message if a parameter is unknown or its distribution is out of bounds, or else `undefined`. */
 export function findDistributionOverrideProblem(
   id: string,
-  distribution: Distribution,
+  distribution: ParameterDistribution,
   parameters: readonly SimulationParameter[]
 ): string | undefined {
   const parameter = parameters.find((other) => other.id === id) ?? resolveFieldParameter(id);
@@ -66,7 +66,7 @@ export function findDistributionOverrideProblem(
     return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${simulationParameterKinds.join(", ")}`;
 
   const {min, max} = getParameterBounds(parameter);
-  const [lowest, , highest] = getDistributionPoints(distribution);
+  const [lowest, , highest] = getThreePointEstimate(distribution);
   const outside = [lowest, highest].find((value) => value < min || value > max);
   if (outside === undefined) return undefined;
   return Number.isFinite(max)
@@ -78,9 +78,11 @@ export function findDistributionOverrideProblem(
  * Returns the scenario field that a parameter ID such as "input/clusters" or "growth/clustersPercent" refers to. It
  * also finds fields that are not listed as parameters until the user gives them a range.
  */
-function resolveFieldParameter(id: string): {readonly enters: Extract<ParameterTarget, {field: string}>} | undefined {
+function resolveFieldParameter(
+  id: string
+): {readonly enters: Extract<SampledParameterBinding, {field: string}>} | undefined {
   const rate = growthRateFields.find((field) => id === `growth/${field}`);
-  const input = uncertainFields.find((field) => id === `input/${field}`);
+  const input = uncertainScenarioFields.find((field) => id === `input/${field}`);
   if (rate) return {enters: {way: "growth", field: rate}};
   return input && {enters: {way: "input", field: input}};
 }

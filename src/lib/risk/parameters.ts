@@ -8,7 +8,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
 import {evaluateAsNumbers, type SourcedRow} from "../engine/value.js";
 import {getRowById} from "../model/catalog-lookup.js";
-import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../scenario/fields.js";
 import {createSizingContext} from "../sizing/base/context.js";
 import {
   computeFractionOfScaleTierRange,
@@ -17,7 +17,7 @@ import {
   selectScalingGuideTable
 } from "../sizing/base/guide.js";
 import type {FleetSizingResults} from "../sizing/fleet/size-fleet.js";
-import {type Distribution, isSingleValued} from "./distributions.js";
+import {isSingleValued, type ParameterDistribution} from "./distributions.js";
 
 /** The kinds of parameter that a simulation can vary. The kind prefixes a parameter's ID, as in "input/clusters". */
 export const simulationParameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
@@ -30,10 +30,10 @@ type ParameterKind = (typeof simulationParameterKinds)[number];
  * - "factor" multiplies all prices in the price book.
  * - "input" and "growth" replace a scenario input or a growth rate.
  */
-export type ParameterTarget =
+export type SampledParameterBinding =
   | {readonly way: "value" | "share"; readonly row: SourcedRow}
   | {readonly way: "factor"}
-  | {readonly way: "input"; readonly field: UncertainField}
+  | {readonly way: "input"; readonly field: UncertainScenarioField}
   | {readonly way: "growth"; readonly field: GrowthRateField};
 
 /** A number in the model that a simulation can vary, with its distribution and source. */
@@ -42,17 +42,17 @@ export interface SimulationParameter {
   readonly kind: ParameterKind;
   readonly label: string;
   readonly unit: string;
-  readonly spread: Distribution;
+  readonly spread: ParameterDistribution;
   /** The ID of the distribution's source in data/, or "scenario" if the user supplied it. */
   readonly source: string;
   readonly section: string;
   readonly why: string;
   readonly whole: boolean;
-  readonly enters: ParameterTarget;
+  readonly enters: SampledParameterBinding;
 }
 
 /** The distributions that the user has set, by parameter ID. */
-export type DistributionOverrides = Readonly<Record<string, Distribution>>;
+export type DistributionOverrides = Readonly<Record<string, ParameterDistribution>>;
 
 /** The settings of a Monte Carlo simulation. */
 export interface SimulationSettings {
@@ -67,7 +67,7 @@ export interface SimulationSettings {
 export const defaultSimulationSettings: SimulationSettings = {marks: {}, draws: 500, seed: 1};
 
 /** The scenario fields for which the user can give a distribution. */
-export const uncertainFields = [
+export const uncertainScenarioFields = [
   "clusters",
   "machines",
   "machineDeployments",
@@ -85,7 +85,7 @@ export const uncertainFields = [
 ] as const satisfies readonly FieldKey[];
 
 /** The name of a scenario field for which the user can give a distribution. */
-export type UncertainField = (typeof uncertainFields)[number];
+export type UncertainScenarioField = (typeof uncertainScenarioFields)[number];
 
 /** The growth settings for which the user can give a distribution. */
 export const growthRateFields = ["clustersPercent", "machinesPercent", "clustersNumber", "machinesNumber"] as const;
@@ -100,7 +100,7 @@ export function getParameterBounds({enters}: Pick<SimulationParameter, "enters">
   readonly min: number;
   readonly max: number;
 } {
-  if (enters.way === "input" || enters.way === "growth") return fields[enters.field];
+  if (enters.way === "input" || enters.way === "growth") return scenarioFields[enters.field];
   const isFraction = enters.way === "share" || (enters.way === "value" && isFractionParameter(enters.row.id));
   return {min: 0, max: isFraction ? 1 : Number.POSITIVE_INFINITY};
 }
@@ -155,7 +155,7 @@ type ParameterRow = Omit<SourcedRow, "kind"> & Estimate & Pick<SimulationParamet
 
 const wholeUnits: readonly string[] = ["hosts", "copies", "cores"];
 
-function createParameter(row: ParameterRow, kind: ParameterKind, enters: ParameterTarget): SimulationParameter {
+function createParameter(row: ParameterRow, kind: ParameterKind, enters: SampledParameterBinding): SimulationParameter {
   const {id, label, unit, low, likely, high, source, section, why} = row;
   const distribution = {kind: "pert", low, likely, high} as const;
   const whole = wholeUnits.includes(unit) && [low, likely, high].every(Number.isInteger);
@@ -164,10 +164,10 @@ function createParameter(row: ParameterRow, kind: ParameterKind, enters: Paramet
 
 /** Creates the simulation parameter for a scenario input or growth rate, with its distribution fixed at `value`. */
 export function createScenarioFieldParameter(
-  enters: Extract<ParameterTarget, {readonly field: string}>,
+  enters: Extract<SampledParameterBinding, {readonly field: string}>,
   value: number
 ): SimulationParameter {
-  const {label, unit, whole} = fields[enters.field];
+  const {label, unit, whole} = scenarioFields[enters.field];
   const source = enters.way === "input" ? "scenario" : "growth";
   const row = {id: enters.field, label, unit, low: value, likely: value, high: value, source, section: "", why: ""};
   return {...createParameter(row, enters.way, enters), whole};
@@ -233,7 +233,7 @@ function priceParameters({priceBook}: Scenario, {prices: book, spreads}: Catalog
 
 /** Lists the scenario inputs as parameters. An input set to "auto" is included only if the user gave it a range. */
 function inputParameters(scenario: Scenario, overrides: DistributionOverrides): SimulationParameter[] {
-  const fieldsWithValue = uncertainFields.filter(
+  const fieldsWithValue = uncertainScenarioFields.filter(
     (field) => scenario[field] !== "auto" || Object.hasOwn(overrides, `input/${field}`)
   );
   return fieldsWithValue.map((field) => createScenarioFieldParameter({way: "input", field}, Number(scenario[field])));

@@ -2,7 +2,12 @@
 
 import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses, type ScalingGuideTierId, scalingGuideTierIds} from "../catalog/vocabulary.js";
+import {
+  type LimitSeverity,
+  limitSeverities,
+  type ScalingGuideTierId,
+  scalingGuideTierIds
+} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";
@@ -16,7 +21,7 @@ import {
   selectParametersToSample
 } from "./parameters.js";
 import {
-  type ParameterSample,
+  type SeededParameterSamples,
   type SimulatedPlans,
   sampleParameters,
   simulateCosts,
@@ -25,9 +30,9 @@ import {
 } from "./simulate.js";
 import {
   type Chance,
-  computeProbability,
+  computeFractionOfSimulations,
   computeValueProbabilities,
-  type PercentileRange,
+  type P10P50P90,
   type Summary,
   summarizeSamples
 } from "./summary.js";
@@ -38,7 +43,7 @@ const summarizedKeys = [...simulatedHardwareKeys, "month"] as const;
 export interface LimitRisk {
   readonly id: string;
   readonly label: string;
-  readonly class: LimitClass;
+  readonly class: LimitSeverity;
   /** The utilization in the plan without simulation, as a ratio. */
   readonly plan: number;
   readonly utilisation: Summary;
@@ -49,7 +54,7 @@ export interface LimitRisk {
 }
 
 /** The distribution of a plan's results across simulations. */
-export interface RiskReport {
+export interface MonteCarloReport {
   readonly schema: "headroom.risk/1";
   readonly dataVersion: string;
   readonly draws: number;
@@ -70,16 +75,16 @@ export interface RiskReport {
    * Maps each class of limit, such as "hard", to the probability that staying within limits of that class requires more
    * management clusters than planned.
    */
-  readonly needMore: Readonly<Record<LimitClass, number>>;
+  readonly needMore: Readonly<Record<LimitSeverity, number>>;
   /** The fraction of simulations whose cost omits an item that has no price. */
   readonly incomplete: number;
 }
 
 /** A completed simulation: its summary, the individual results and the sampled parameters. */
-export interface RiskSimulation {
-  readonly risk: RiskReport;
+export interface MonteCarloRun {
+  readonly risk: MonteCarloReport;
   readonly plans: SimulatedPlans;
-  readonly sample: ParameterSample;
+  readonly sample: SeededParameterSamples;
 }
 
 /**
@@ -90,7 +95,7 @@ export function simulatePlanRisk(
   input: ScenarioInput,
   catalog: Catalog,
   uncertainty: SimulationSettings = defaultSimulationSettings
-): RiskSimulation {
+): MonteCarloRun {
   const planned = plan(input, catalog);
   const {marks} = uncertainty;
   const parameters = selectParametersToSample(listSimulationParameters(planned, catalog, marks), marks);
@@ -102,9 +107,9 @@ export function simulatePlanRisk(
 function summarizeRisk(
   planned: Plan,
   plans: SimulatedPlans,
-  {parameters, seed}: ParameterSample,
+  {parameters, seed}: SeededParameterSamples,
   catalog: Catalog
-): RiskReport {
+): MonteCarloReport {
   const {needed, count} = plans;
   const tiers = computeValueProbabilities(plans.results.tier).map(({value, chance}) => ({
     value: scalingGuideTierIds[value] as ScalingGuideTierId,
@@ -112,14 +117,14 @@ function summarizeRisk(
   }));
   const managementClusters: readonly Chance<number>[] = computeValueProbabilities(plans.results.managementClusters);
 
-  const results: RiskReport["results"] = {};
+  const results: MonteCarloReport["results"] = {};
   for (const key of summarizedKeys) {
     const summary = summarizeSamples(plans.results[key]);
     if (summary) results[key] = summary;
   }
 
-  const chanceOfMoreClusters = (name: LimitClass) =>
-    computeProbability(needed[name], (value) => value > planned.management.clusters);
+  const chanceOfMoreClusters = (name: LimitSeverity) =>
+    computeFractionOfSimulations(needed[name], (value) => value > planned.management.clusters);
   return {
     schema: "headroom.risk/1",
     dataVersion: catalog.version,
@@ -134,8 +139,8 @@ function summarizeRisk(
     otherTier: 1 - (tiers.find(({value}) => value === planned.tier.id)?.chance ?? 0),
     otherManagementClusters:
       1 - (managementClusters.find(({value}) => value === planned.management.clusters)?.chance ?? 0),
-    needMore: Object.fromEntries(limitClasses.map((name) => [name, chanceOfMoreClusters(name)])) as Record<
-      LimitClass,
+    needMore: Object.fromEntries(limitSeverities.map((name) => [name, chanceOfMoreClusters(name)])) as Record<
+      LimitSeverity,
       number
     >,
     incomplete: plans.incomplete / count
@@ -158,7 +163,7 @@ function summarizeLimits({limits, scenario}: Plan, plans: SimulatedPlans, catalo
       class: row.class,
       plan: limits.find((limit) => limit.id === id)?.utilisation ?? Number.NaN,
       utilisation,
-      over: computeProbability(values, (value) => value > 1),
+      over: computeFractionOfSimulations(values, (value) => value > 1),
       binding: bindings.find(({value}) => value === limitIndex)?.chance ?? 0
     };
   });
@@ -169,7 +174,7 @@ export function simulateCostPercentiles(
   plan: Plan,
   catalog: Catalog,
   {marks: requested, draws, seed}: SimulationSettings = defaultSimulationSettings
-): PercentileRange | undefined {
+): P10P50P90 | undefined {
   if (!catalog.prices) return undefined;
   const {marks} = keepValidDistributions(requested, listSimulationParameters(plan, catalog, {}));
   const sample = sampleParameters(

@@ -5,29 +5,29 @@ import {uniformFloat64} from "pure-rand/distribution/uniformFloat64";
 import {uniformInt} from "pure-rand/distribution/uniformInt";
 import {xoroshiro128plus} from "pure-rand/generator/xoroshiro128plus";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses, scalingGuideTierIds} from "../catalog/vocabulary.js";
+import {type LimitSeverity, limitSeverities, scalingGuideTierIds} from "../catalog/vocabulary.js";
 import {computeCostTotals} from "../cost/cost.js";
 import {createPricingContext} from "../cost/pricing.js";
 import type {Formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {
   type Evaluator,
+  type ModelValue,
+  type MonteCarloSamples,
   numberEvaluator,
-  type SampleColumn,
-  type Value,
-  type WithValueType,
+  type WithModelValuesAs,
   withEvaluator
 } from "../engine/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, getDefaultMachineCount} from "../scenario/scenario.js";
 import {type FleetSizingResultValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {computeChecksum} from "../text/parse.js";
-import {createSampledInputReaders, type SampledValue, startVectorizedModelRun} from "./columns.js";
+import {createSampledInputReaders, startVectorizedModelRun, type ValueAcrossSimulations} from "./columns.js";
 import {
   computeModelConstantQuantiles,
   computePriceQuantiles,
   computeQuantiles,
-  getDistributionPoints
+  getThreePointEstimate
 } from "./distributions.js";
 import {getParameterBounds, type SimulationParameter} from "./parameters.js";
 
@@ -46,7 +46,7 @@ export const simulatedResultKeys = [
 export type SimulatedResultKey = (typeof simulatedResultKeys)[number];
 
 /** The parameter values for a set of simulations. */
-export interface SimulationInputs {
+export interface ParameterValuesPerSimulation {
   readonly count: number;
   readonly parameters: readonly SimulationParameter[];
   /** Returns one parameter's value in every simulation, given its index in `parameters`. */
@@ -61,7 +61,7 @@ export interface SimulatedPlans {
   /** The utilization of each limit by its ID. It is NaN in simulations to which the limit does not apply. */
   readonly utilisation: ReadonlyMap<string, Float64Array>;
   /** For each limit class, such as hard, the number of management clusters needed to stay within its limits. */
-  readonly needed: Readonly<Record<LimitClass, Float64Array>>;
+  readonly needed: Readonly<Record<LimitSeverity, Float64Array>>;
   /** The most utilized limit, as an index into `limitIds`. */
   readonly binding: Int16Array;
   readonly limitIds: readonly string[];
@@ -75,7 +75,11 @@ export interface SimulatedPlans {
 const MIN_BATCH_SIZE = 3;
 
 /** Plans every simulation. Each result equals what `plan()` returns for the same parameter values. */
-export function simulatePlans(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): SimulatedPlans {
+export function simulatePlans(
+  input: ScenarioInput,
+  catalog: Catalog,
+  draws: ParameterValuesPerSimulation
+): SimulatedPlans {
   const recorder = createRecorder(draws.count, catalog);
   const used = runSimulations(
     input,
@@ -94,7 +98,11 @@ export type SimulatedCosts = Pick<SimulatedPlans["results"], (typeof simulatedCo
  * Returns the costs of every simulation. It is faster than `simulatePlans`, because it skips the capacity limit checks,
  * whose branches split the simulations into many small batches.
  */
-export function simulateCosts(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): SimulatedCosts {
+export function simulateCosts(
+  input: ScenarioInput,
+  catalog: Catalog,
+  draws: ParameterValuesPerSimulation
+): SimulatedCosts {
   const empty = () => new Float64Array(draws.count);
   const costs = {month: empty(), upfront: empty(), eachMonth: empty()};
   const evaluate = (scenario: Scenario) => computePlanCosts(sizeFleet(scenario, catalog).figures, catalog);
@@ -105,7 +113,7 @@ export function simulateCosts(input: ScenarioInput, catalog: Catalog, draws: Sim
 }
 
 type RecordResults<Results> = (
-  run: WithValueType<Results, SampledValue>,
+  run: WithModelValuesAs<Results, ValueAcrossSimulations>,
   group: Int32Array,
   positions: Int32Array
 ) => void;
@@ -119,7 +127,7 @@ type RecordResults<Results> = (
 function runSimulations<Results>(
   input: ScenarioInput,
   catalog: Catalog,
-  draws: SimulationInputs,
+  draws: ParameterValuesPerSimulation,
   evaluate: (scenario: Scenario) => Results,
   record: RecordResults<Results>
 ): ReadonlySet<number> {
@@ -129,7 +137,7 @@ function runSimulations<Results>(
 
   // A run creates hundreds of columns, so later runs reuse them.
   const columnAt = memoize(
-    (id: number): SampleColumn => ({id, values: new Float64Array(draws.count)}),
+    (id: number): MonteCarloSamples => ({id, values: new Float64Array(draws.count)}),
     undefined,
     Infinity
   );
@@ -172,22 +180,27 @@ function runSimulations<Results>(
  * Evaluates the model's formulas for one simulation at a time. Each sampled value is then a plain number, so
  * `numberEvaluator` is enough.
  */
-const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<SampledValue>;
-const applyInNumbers = (formula: Formula, operands: readonly SampledValue[]) =>
+const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<ValueAcrossSimulations>;
+const applyInNumbers = (formula: Formula, operands: readonly ValueAcrossSimulations[]) =>
   formula.apply(...(operands as readonly number[]));
 
 /**
  * Copies one parameter's values for the simulations in `group` into `target`, and returns `target`. If the values are
  * all equal, it returns that single number instead.
  */
-function gatherColumn(values: Float64Array, group: Int32Array, target: SampleColumn): SampledValue {
+function gatherColumn(values: Float64Array, group: Int32Array, target: MonteCarloSamples): ValueAcrossSimulations {
   for (let position = 0; position < group.length; position++)
     target.values[position] = values[group[position] as number] as number;
   const [first = Number.NaN] = target.values;
   return target.values.subarray(0, group.length).every((value) => value === first) ? first : target;
 }
 
-function copyResults(target: Float64Array, value: SampledValue, group: Int32Array, positions: Int32Array): void {
+function copyResults(
+  target: Float64Array,
+  value: ValueAcrossSimulations,
+  group: Int32Array,
+  positions: Int32Array
+): void {
   for (const position of positions)
     target[group[position] as number] = typeof value === "number" ? value : (value.values[position] as number);
 }
@@ -198,7 +211,10 @@ function createRecorder(count: number, {limits}: Catalog) {
     SimulatedResultKey,
     Float64Array
   >;
-  const needed = Object.fromEntries(limitClasses.map((name) => [name, empty()])) as Record<LimitClass, Float64Array>;
+  const needed = Object.fromEntries(limitSeverities.map((name) => [name, empty()])) as Record<
+    LimitSeverity,
+    Float64Array
+  >;
   const limitIds = limits.map(({id}) => id);
   const utilisation = new Map<string, Float64Array>();
   const binding = new Int16Array(count).fill(-1);
@@ -206,13 +222,13 @@ function createRecorder(count: number, {limits}: Catalog) {
   let incomplete = 0;
 
   const record: RecordResults<SizingAndCost> = ({figures, incomplete: isIncomplete, ...usd}, group, positions) => {
-    const store = (target: Float64Array, value: SampledValue) => copyResults(target, value, group, positions);
+    const store = (target: Float64Array, value: ValueAcrossSimulations) => copyResults(target, value, group, positions);
     const {totals, management, tier} = figures;
     for (const key of simulatedHardwareKeys) store(results[key], totals[key].plan);
     store(results.managementClusters, management.clusters);
     store(results.tier, scalingGuideTierIds.indexOf(tier.id));
     for (const key of simulatedCostKeys) store(results[key], usd[key] ?? Number.NaN);
-    for (const name of limitClasses) store(needed[name], figures.needed[name].managementClusters);
+    for (const name of limitSeverities) store(needed[name], figures.needed[name].managementClusters);
     for (const limit of figures.limits) {
       const column = utilisation.get(limit.id) ?? empty();
       utilisation.set(limit.id, column);
@@ -221,7 +237,7 @@ function createRecorder(count: number, {limits}: Catalog) {
     if (isIncomplete) incomplete += positions.length;
 
     // If limits are equally utilized, the one in the strictest class binds.
-    for (const {id} of sort(figures.limits, (limit) => limitClasses.indexOf(limit.class))) {
+    for (const {id} of sort(figures.limits, (limit) => limitSeverities.indexOf(limit.class))) {
       const values = utilisation.get(id) as Float64Array;
       const index = limitIds.indexOf(id);
       for (const position of positions) {
@@ -239,9 +255,9 @@ function createRecorder(count: number, {limits}: Catalog) {
 /** The sizing and cost of one plan, without its text. Costs are in USD, and are `undefined` without a price book. */
 export interface SizingAndCost {
   readonly figures: Pick<FleetSizingResultValues, "tier" | "management" | "totals" | "limits" | "needed">;
-  readonly month: Value | undefined;
-  readonly upfront: Value | undefined;
-  readonly eachMonth: Value | undefined;
+  readonly month: ModelValue | undefined;
+  readonly upfront: ModelValue | undefined;
+  readonly eachMonth: ModelValue | undefined;
   /** Whether an item of the BOM has no price, so that the cost is too low. */
   readonly incomplete: boolean;
 }
@@ -266,7 +282,7 @@ function computePlanCosts(figures: FleetSizingResultValues, catalog: Catalog): O
 }
 
 /** Parameter values that were sampled at random from a seed. */
-export interface ParameterSample extends SimulationInputs {
+export interface SeededParameterSamples extends ParameterValuesPerSimulation {
   readonly seed: number;
   /** Returns the rank of one parameter's value in every simulation, starting at 0, given the parameter's index. */
   readonly getRanks: (parameter: number) => Uint32Array;
@@ -277,7 +293,7 @@ export function sampleParameters(
   parameters: readonly SimulationParameter[],
   count: number,
   seed: number
-): ParameterSample {
+): SeededParameterSamples {
   const draw = (index: number) => sampleParameterCached(parameters[index] as SimulationParameter, seed, count);
   return {count, seed, parameters, getValues: (index) => draw(index).values, getRanks: (index) => draw(index).ranks};
 }
@@ -289,7 +305,7 @@ export function sampleParameters(
 const sampleParameterCached = memoize(
   (parameter: SimulationParameter, seed: number, count: number) =>
     sampleParameter(parameter, sampleLatinHypercube(parameter.id, seed, count)),
-  ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...getDistributionPoints(spread)].join("/")],
+  ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...getThreePointEstimate(spread)].join("/")],
   200
 );
 

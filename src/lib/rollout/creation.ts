@@ -1,18 +1,25 @@
 // Estimates the time to create all workload clusters under each possible bottleneck, such as client rate limits,
 // control plane CPU and the infrastructure provider.
 
-import type {CapiDefault} from "../catalog/reference-schemas.js";
+import type {CapiControllerDefaultRow} from "../catalog/reference-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {findControllerDefaultRow} from "../catalog/versions.js";
-import type {CapiComponent} from "../catalog/vocabulary.js";
+import type {CapiControllerId} from "../catalog/vocabulary.js";
 import {controllerManagerNames} from "../catalog/vocabulary.js";
 import {maxFormula, minFormula, productFormula, sumFormula, sumValuesBy} from "../engine/common-formulas.js";
 import type {Estimate} from "../engine/estimates.js";
 import {formula} from "../engine/formula.js";
-import {branchOn, figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
-import type {BomLineValues} from "../model/bill.js";
+import {
+  branchOn,
+  citeScenarioField,
+  citeTableCell,
+  figure,
+  type ModelValue,
+  tagWithExplanationLocation
+} from "../engine/value.js";
+import type {ModelBomLine} from "../model/bill.js";
 import type {Scenario} from "../scenario/fields.js";
-import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
+import type {ManagementClusterAssignment, SizingContext} from "../sizing/base/context.js";
 import {countManagedMachines, estimateClusterCreationWork} from "../sizing/base/context.js";
 import {
   getControllerManagerComponentId,
@@ -29,15 +36,15 @@ export const rateLimitedMinutesFormula = formula("{calls} / ({calls/s} × 60)");
 /** The time to create all clusters at one client QPS limit. */
 interface CreationAtQpsLimit {
   readonly id: "default" | "tuned";
-  readonly qps: Value;
-  readonly minutes: Estimate<Value>;
+  readonly qps: ModelValue;
+  readonly minutes: Estimate<ModelValue>;
   /** The controller managers whose client QPS limit is hard-coded in the selected version. */
-  readonly fixed: readonly CapiDefault["component"][];
+  readonly fixed: readonly CapiControllerDefaultRow["component"][];
 }
 
 /** The API calls needed to create all clusters, and the time that they take at the default and tuned QPS limits. */
 export interface RateLimitedCreationTime {
-  readonly calls: Estimate<Value>;
+  readonly calls: Estimate<ModelValue>;
   readonly limits: readonly [atDefault: CreationAtQpsLimit, atTuned: CreationAtQpsLimit];
 }
 
@@ -46,7 +53,7 @@ export interface RateLimitedCreationTime {
  * the default limits, and one for the raised limits in Metal3's benchmark.
  */
 export function estimateRateLimitedCreationTime(
-  fleetShare: FleetPartition,
+  fleetShare: ManagementClusterAssignment,
   context: SizingContext
 ): RateLimitedCreationTime {
   const {scenario, catalog} = context;
@@ -60,7 +67,7 @@ export function estimateRateLimitedCreationTime(
 
   const rows = listDefaultQpsRows(scenario, catalog);
   const fixed = rows.filter((row) => !row.flag && row.value !== null);
-  const limit = (id: "default" | "tuned", rates: readonly Value[]) => {
+  const limit = (id: "default" | "tuned", rates: readonly ModelValue[]) => {
     const [only] = rates;
     const slowest = () => figure(`Lowest client QPS limit (${id})`, "calls/s", minFormula, ...rates);
     const qps = rates.length === 1 && only !== undefined ? only : slowest();
@@ -69,22 +76,22 @@ export function estimateRateLimitedCreationTime(
     return {id, qps, minutes, fixed: components};
   };
 
-  const rate = (row: CapiDefault) => fromTable("capi/flag-defaults.csv", row, "value");
+  const rate = (row: CapiControllerDefaultRow) => citeTableCell("capi/flag-defaults.csv", row, "value");
   return {
     calls,
     limits: [
       limit("default", rows.filter((row) => row.value !== null).map(rate)),
       limit("tuned", [
-        fromTable(METAL3_SCALE_OUT_FILE, getTunedMetal3BenchmarkSteps(catalog)[0], "qps"),
+        citeTableCell(METAL3_SCALE_OUT_FILE, getTunedMetal3BenchmarkSteps(catalog)[0], "qps"),
         ...fixed.map(rate)
       ])
     ] as const
   };
 }
 
-function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiDefault[] {
+function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiControllerDefaultRow[] {
   const manager = getControllerManagerComponentId("infrastructure", scenario);
-  const row = (component: CapiComponent) =>
+  const row = (component: CapiControllerId) =>
     findControllerDefaultRow(catalog, component, "qps", resolveComponentVersion(component, scenario));
   return [row("core"), manager ? row(manager) : undefined].filter((found) => found !== undefined);
 }
@@ -106,16 +113,16 @@ export const cpuBoundCreationMinutesFormula = formula(
 
 /** The control plane CPU time needed to create all clusters, and the resulting minimum duration. */
 export interface CpuBoundCreationTime {
-  readonly seconds: Estimate<Value>;
+  readonly seconds: Estimate<ModelValue>;
   /** The vCPU of one control plane node. */
-  readonly vcpu: Value;
-  readonly minutes: Estimate<Value>;
+  readonly vcpu: ModelValue;
+  readonly minutes: Estimate<ModelValue>;
 }
 
 /** Estimates the time to create all clusters when the CPU of one control plane node is the bottleneck. */
 export function estimateCpuBoundCreationTime(
-  fleetShare: FleetPartition,
-  bill: readonly BomLineValues[],
+  fleetShare: ManagementClusterAssignment,
+  bill: readonly ModelBomLine[],
   context: SizingContext
 ): CpuBoundCreationTime {
   // The benchmark used one node. Each manager also keeps a single connection, so one API server handles all of its
@@ -172,7 +179,7 @@ export function estimateCpuBoundCreationTime(
 
 interface CreationBottleneck {
   readonly id: CreationBottleneckId;
-  readonly minutes: Value;
+  readonly minutes: ModelValue;
 }
 
 /**
@@ -188,10 +195,10 @@ interface CreationBottleneck {
 export type CreationBottleneckId = "clients" | "cpu" | "controllers" | "provider" | "cluster" | "control-planes";
 
 /** The time to create all clusters, and the bottleneck that determines it. */
-export interface CreationTime {
+export interface ClusterCreationDuration {
   /** The creation time that each possible bottleneck would cause on its own. */
   readonly waits: readonly CreationBottleneck[];
-  readonly minutes: Value;
+  readonly minutes: ModelValue;
   readonly slowest: CreationBottleneckId;
 }
 
@@ -199,14 +206,14 @@ export interface CreationTime {
  * Returns the total time to create all clusters and the bottleneck responsible. The delays in `waits` overlap, so the
  * total is the longest delay. In a tie, the first one in the list is the bottleneck.
  */
-export function findCreationBottleneck(waits: readonly CreationBottleneck[]): CreationTime {
+export function findCreationBottleneck(waits: readonly CreationBottleneck[]): ClusterCreationDuration {
   const minutes = waits.map((wait) => wait.minutes);
   const slowest = branchOn((...durations) => waits[durations.indexOf(Math.max(...durations))]?.id, ...minutes);
   if (!slowest) throw new Error("nothing to wait for");
   return {waits, minutes: figure("Time to create all clusters", "min", maxFormula, ...minutes), slowest};
 }
 
-function estimateNodeJoinMinutes(context: SizingContext): Estimate<Value> {
+function estimateNodeJoinMinutes(context: SizingContext): Estimate<ModelValue> {
   return figure("Time for a machine to join as a node", "min")`
     max({minutes to join}${getRolloutConstant("node-add", context.catalog)},
     {seconds to provision}${getProvisioningPace(context).seconds} / 60)`;
@@ -216,7 +223,10 @@ function estimateNodeJoinMinutes(context: SizingContext): Estimate<Value> {
  * Estimates the minutes to create one workload cluster on an idle management cluster. With several cluster profiles, it
  * returns the time of the slowest profile.
  */
-export function estimateMinutesToCreateCluster(fleetShare: FleetPartition, context: SizingContext): Estimate<Value> {
+export function estimateMinutesToCreateCluster(
+  fleetShare: ManagementClusterAssignment,
+  context: SizingContext
+): Estimate<ModelValue> {
   const minutesPerMachine = estimateNodeJoinMinutes(context);
   const clusters = listWorkloadClusterGroups(fleetShare, context).map(({id, controlPlaneMachines, workers}) => {
     // Control plane machines are created one at a time. Workers start as soon as the first one is ready.
@@ -228,7 +238,7 @@ export function estimateMinutesToCreateCluster(fleetShare: FleetPartition, conte
       minutes: figure("Creation time per cluster", "min", productFormula, sequentialMachines, minutesPerMachine)
     };
   });
-  const minutes = clusters.map((cluster) => withLocation(cluster.id, cluster.minutes));
+  const minutes = clusters.map((cluster) => tagWithExplanationLocation(cluster.id, cluster.minutes));
   return figure("Creation time for the slowest cluster", "min", maxFormula, ...minutes);
 }
 
@@ -237,9 +247,9 @@ export function estimateMinutesToCreateCluster(fleetShare: FleetPartition, conte
  * or if the implementation creates them in parallel.
  */
 export function estimateHostedControlPlaneMinutes(
-  fleetShare: FleetPartition,
+  fleetShare: ManagementClusterAssignment,
   context: SizingContext
-): Value | undefined {
+): ModelValue | undefined {
   const {scenario, catalog} = context;
   const id = `${scenario.hostedControlPlanes}-seconds-per-cluster`;
   const clusters = countHostedControlPlanes(fleetShare, context);
@@ -258,16 +268,19 @@ export function estimateHostedControlPlaneMinutes(
  */
 export interface ProvisioningEstimate extends ProvisioningPace {
   /** The number of machines created per minute. */
-  readonly perMinute: Value;
-  readonly hours: Value;
-  readonly addresses: Value;
+  readonly perMinute: ModelValue;
+  readonly hours: ModelValue;
+  readonly addresses: ModelValue;
 }
 
 /**
  * Estimates the hours and IP addresses needed to provision all machines that one management cluster manages. Source:
  * the NKP scaling guide, checklist (IP pools).
  */
-export function estimateProvisioning({machines}: FleetPartition, context: SizingContext): ProvisioningEstimate {
+export function estimateMachineProvisioning(
+  {machines}: ManagementClusterAssignment,
+  context: SizingContext
+): ProvisioningEstimate {
   const {constant} = context;
   const {seconds, atOnce} = getProvisioningPace(context);
   const {perMinute, hours} = computeProvisioningRate(machines, seconds.likely, atOnce);
@@ -287,7 +300,12 @@ export function getCombinedProvisioningPace(
 ): ProvisioningPace {
   const {seconds, atOnce} = getProvisioningPace({scenario, catalog});
   if (managementClusters === 1) return {seconds, atOnce};
-  const count = fromScenario("layout", "Management clusters provisioning in parallel", "clusters", managementClusters);
+  const count = citeScenarioField(
+    "layout",
+    "Management clusters provisioning in parallel",
+    "clusters",
+    managementClusters
+  );
   const label = `Provisioning concurrency across ${managementClusters} management clusters`;
   return {seconds, atOnce: figure(label, "machines", productFormula, count, atOnce)};
 }
@@ -300,14 +318,18 @@ export const provisioningHoursFormula = formula("{machines} × {seconds per mach
 /** The machines per minute and total hours that result from a provisioning time and concurrency. */
 export interface ProvisioningRate {
   /** The provisioning time of one machine. */
-  readonly seconds: Value;
+  readonly seconds: ModelValue;
   /** The number of machines that are created concurrently. */
-  readonly atOnce: Value;
-  readonly perMinute: Value;
-  readonly hours: Value;
+  readonly atOnce: ModelValue;
+  readonly perMinute: ModelValue;
+  readonly hours: ModelValue;
 }
 
-export function computeProvisioningRate(machines: Value, seconds: Value, atOnce: Value): ProvisioningRate {
+export function computeProvisioningRate(
+  machines: ModelValue,
+  seconds: ModelValue,
+  atOnce: ModelValue
+): ProvisioningRate {
   return {
     seconds,
     atOnce,

@@ -4,10 +4,10 @@ import type {Catalog} from "../catalog/tables.js";
 import {differenceFormula, productFormula, sumValuesBy} from "../engine/common-formulas.js";
 import type {Estimate} from "../engine/estimates.js";
 import {formula} from "../engine/formula.js";
-import {figure, fromScenario, toConcreteNumber, type Value} from "../engine/value.js";
+import {citeScenarioField, figure, type ModelValue, toConcreteNumber} from "../engine/value.js";
 import {lookUpEstimate} from "../model/catalog-lookup.js";
 import type {ClusterProfile} from "../scenario/field-kinds.js";
-import type {FleetPartition, ManagedMachineCounts, SizingContext} from "../sizing/base/context.js";
+import type {ManagedMachineCounts, ManagementClusterAssignment, SizingContext} from "../sizing/base/context.js";
 
 /** Computes how many of a management cluster's workload clusters belong to one cluster profile. */
 export const clustersInProfileFormula = formula("{clusters} × {profile clusters} / {fleet clusters}");
@@ -16,7 +16,10 @@ export const clustersInProfileFormula = formula("{clusters} × {profile clusters
 export type WorkloadClusterGroup = Omit<ManagedMachineCounts, "region" | "machines" | "pools">;
 
 /** Returns one group per cluster profile, or a single group of average clusters if the fleet has no profiles. */
-export function listWorkloadClusterGroups(fleetShare: FleetPartition, context: SizingContext): WorkloadClusterGroup[] {
+export function listWorkloadClusterGroups(
+  fleetShare: ManagementClusterAssignment,
+  context: SizingContext
+): WorkloadClusterGroup[] {
   const {classes} = context.scenario;
   return classes.length
     ? classes.map((profile) => buildProfileGroup(profile, fleetShare, context))
@@ -27,9 +30,9 @@ export function listWorkloadClusterGroups(fleetShare: FleetPartition, context: S
  * Returns one group in which every cluster has the average size. Its machines fill the control plane first, and the
  * rest are worker nodes.
  */
-function buildAverageGroup(fleetShare: FleetPartition, {scenario}: SizingContext): WorkloadClusterGroup {
+function buildAverageGroup(fleetShare: ManagementClusterAssignment, {scenario}: SizingContext): WorkloadClusterGroup {
   const input = (key: "controlPlaneMachines" | "machineDeployments", label: string, unit: string) =>
-    fromScenario(key, label, unit, scenario[key]);
+    citeScenarioField(key, label, unit, scenario[key]);
   const machines = figure("Average machines per cluster", "machines")`
     {machines}${fleetShare.machines} / {clusters}${fleetShare.clusters}`;
   const configured = input("controlPlaneMachines", "Control plane machines per cluster", "machines");
@@ -52,13 +55,13 @@ function buildAverageGroup(fleetShare: FleetPartition, {scenario}: SizingContext
  */
 function buildProfileGroup(
   profile: ClusterProfile,
-  fleetShare: FleetPartition,
+  fleetShare: ManagementClusterAssignment,
   {scenario}: SizingContext
 ): WorkloadClusterGroup {
   const input = (label: string, unit: string, number: number) =>
-    fromScenario("classes", `${label} in profile ${profile.name}`, unit, number);
+    citeScenarioField("classes", `${label} in profile ${profile.name}`, unit, number);
   const clusters = input("Clusters", "clusters", profile.clusters);
-  const fleetClusters = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
+  const fleetClusters = citeScenarioField("clusters", "Workload clusters", "clusters", scenario.clusters);
   const managesWholeFleet = toConcreteNumber(fleetShare.clusters) === scenario.clusters;
 
   return {
@@ -79,11 +82,11 @@ function buildProfileGroup(
   };
 }
 
-export const countMachineDeployments = (groups: readonly WorkloadClusterGroup[]): Value =>
+export const countMachineDeployments = (groups: readonly WorkloadClusterGroup[]): ModelValue =>
   sumValuesBy("MachineDeployments", "MachineDeployments", groups, ({clusters, machineDeployments}) =>
     figure("MachineDeployments", "MachineDeployments", productFormula, clusters, machineDeployments)
   );
 
-export function getRolloutConstant(id: string, {rolloutConstants}: Catalog): Estimate<Value> {
+export function getRolloutConstant(id: string, {rolloutConstants}: Catalog): Estimate<ModelValue> {
   return lookUpEstimate("rollout/constants.csv", rolloutConstants, id);
 }

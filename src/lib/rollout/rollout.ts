@@ -1,13 +1,13 @@
 // Estimates how long it takes to create and to upgrade a plan's workload clusters.
 
 import type {Catalog} from "../catalog/tables.js";
-import {getProviderFacts} from "../catalog/vocabulary.js";
+import {getProviderMetadata} from "../catalog/vocabulary.js";
 import {type Estimate, estimateLevels} from "../engine/estimates.js";
-import {type Evaluated, evaluateAsNumbers, figure, fromScenario, type Value} from "../engine/value.js";
+import {citeScenarioField, evaluateAsNumbers, figure, type ModelValue, type WithPlainNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import {fields, type Scenario} from "../scenario/fields.js";
+import {type Scenario, scenarioFields} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
-import {createSizingContext, type FleetPartition} from "../sizing/base/context.js";
+import {createSizingContext, type ManagementClusterAssignment} from "../sizing/base/context.js";
 import {findManagementClusterContext} from "../sizing/base/environments.js";
 import type {ProvisioningPace} from "../sizing/demand/controllers.js";
 import type {FleetSizingResultValues} from "../sizing/fleet/size-fleet.js";
@@ -18,12 +18,12 @@ import {
 } from "../sizing/placement/placement.js";
 import {formatDuration} from "../text/format.js";
 import {
+  type ClusterCreationDuration,
   type CpuBoundCreationTime,
-  type CreationTime,
   estimateCpuBoundCreationTime,
   estimateHostedControlPlaneMinutes,
+  estimateMachineProvisioning,
   estimateMinutesToCreateCluster,
-  estimateProvisioning,
   estimateRateLimitedCreationTime,
   findCreationBottleneck,
   type ProvisioningEstimate,
@@ -36,9 +36,9 @@ import {
   planCreationBatches
 } from "./scale-out.js";
 import {
-  estimateUpgrade,
-  type FleetUpgradeTotals,
+  estimateRollingUpgrade,
   sumUpgradeConcurrencyAndSurge,
+  type UpgradeConcurrencyAndSurge,
   type UpgradeEstimate
 } from "./upgrade.js";
 
@@ -48,32 +48,32 @@ import {
  */
 export interface RolloutValues {
   readonly managementCluster: string;
-  readonly clusters: Value;
-  readonly machines: Value;
+  readonly clusters: ModelValue;
+  readonly machines: ModelValue;
   readonly scaleOut: ClusterCreationTimeCurve;
-  readonly time: CreationTime;
+  readonly time: ClusterCreationDuration;
   readonly creation: RateLimitedCreationTime;
   readonly cpu: CpuBoundCreationTime;
   readonly provisioning: ProvisioningEstimate;
   /** The minutes to create one cluster when nothing else is in progress. */
-  readonly newCluster: Estimate<Value>;
+  readonly newCluster: Estimate<ModelValue>;
   readonly upgrade: UpgradeEstimate;
-  readonly fleet: FleetUpgradeTotals;
+  readonly fleet: UpgradeConcurrencyAndSurge;
   /**
    * The number of workload clusters on a managed Kubernetes service such as EKS, and the node count of the largest one.
    */
-  readonly managedService: {readonly clusters: Value; readonly nodes: Value};
+  readonly managedService: {readonly clusters: ModelValue; readonly nodes: ModelValue};
   readonly batches: CreationBatchPlan;
 }
 
 /** The time to create and upgrade a plan's workload clusters, with plain numbers. */
-export type RolloutEstimate = Evaluated<RolloutValues>;
+export type RolloutEstimate = WithPlainNumbers<RolloutValues>;
 
 type RolloutInput = Pick<FleetSizingResultValues, "scenario" | "management" | "bill"> & {
   readonly ladder: {readonly largestManagementCluster: string};
 };
 
-export function estimateRollout(plan: Evaluated<RolloutInput>, catalog: Catalog): RolloutEstimate {
+export function estimateRollout(plan: WithPlainNumbers<RolloutInput>, catalog: Catalog): RolloutEstimate {
   return evaluateAsNumbers(() => buildRolloutValues(plan, catalog));
 }
 
@@ -88,16 +88,17 @@ export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): Rollou
   const fleetShares = splitFleetAmongManagementClusters(management);
   const canary = {id: "canary", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
   // The reference cluster is the canary when configuration files are generated for it.
-  const largest: FleetPartition = fleetShares.find(({id}) => id === ladder.largestManagementCluster) ?? canary;
+  const largest: ManagementClusterAssignment =
+    fleetShares.find(({id}) => id === ladder.largestManagementCluster) ?? canary;
 
   const curve = estimateControllerCreationTime(largest.clusters, catalog);
   const creation = estimateRateLimitedCreationTime(largest, context);
   const cpu = estimateCpuBoundCreationTime(largest, bill, context);
-  const provisioning = estimateProvisioning(largest, context);
+  const provisioning = estimateMachineProvisioning(largest, context);
   const newCluster = estimateMinutesToCreateCluster(largest, context);
   const upgrades = fleetShares.map((fleetShare) => ({
     id: fleetShare.id,
-    ...estimateUpgrade(fleetShare, findManagementClusterContext(fleetShare.id, management, fleetContext))
+    ...estimateRollingUpgrade(fleetShare, findManagementClusterContext(fleetShare.id, management, fleetContext))
   }));
   const controlPlanes = estimateHostedControlPlaneMinutes(largest, context);
 
@@ -120,7 +121,7 @@ export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): Rollou
     cpu,
     provisioning,
     newCluster,
-    upgrade: estimateUpgrade(largest, context),
+    upgrade: estimateRollingUpgrade(largest, context),
     fleet: sumUpgradeConcurrencyAndSurge(upgrades),
     /** The clusters and nodes that count toward the quotas of a managed Kubernetes service. */
     managedService: {clusters: countCloudManagedClusters(scenario), nodes: countManagedServiceNodes(scenario)},
@@ -132,18 +133,18 @@ export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): Rollou
  * Returns the node count of the largest workload cluster on a managed Kubernetes service. Without cluster profiles, it
  * returns the fleet's average cluster size.
  */
-function countManagedServiceNodes({classes, machines, clusters}: Scenario): Value {
+function countManagedServiceNodes({classes, machines, clusters}: Scenario): ModelValue {
   const workers = classes.filter(hasNoControlPlaneMachines).map((profile) => profile.workers);
   return classes.length
-    ? fromScenario(
+    ? citeScenarioField(
         "classes",
         "Workers in the largest profile with a managed control plane",
         "nodes",
         Math.max(0, ...workers)
       )
     : figure("Nodes per workload cluster", "nodes")`
-      {machines}${fromScenario("machines", "Machines", "machines", machines)}
-      / {clusters}${fromScenario("clusters", "Workload clusters", "clusters", clusters)}`;
+      {machines}${citeScenarioField("machines", "Machines", "machines", machines)}
+      / {clusters}${citeScenarioField("clusters", "Workload clusters", "clusters", clusters)}`;
 }
 
 /**
@@ -152,13 +153,13 @@ function countManagedServiceNodes({classes, machines, clusters}: Scenario): Valu
  */
 export function describeProvisioningPace(
   {provider, prismCreateSeconds}: Pick<Scenario, "provider" | "prismCreateSeconds">,
-  {seconds, atOnce}: Evaluated<ProvisioningPace>,
+  {seconds, atOnce}: WithPlainNumbers<ProvisioningPace>,
   catalog: Catalog
 ): string {
-  if (getProviderFacts(provider).isInGuide || prismCreateSeconds !== "auto") return "";
+  if (getProviderMetadata(provider).isInGuide || prismCreateSeconds !== "auto") return "";
 
   const [low, likely, high] = estimateLevels.map((level) => formatSeconds(seconds[level]));
-  const params = {machines: atOnce, likely, low, high, provider: getOptionLabel(fields.provider, provider)};
+  const params = {machines: atOnce, likely, low, high, provider: getOptionLabel(scenarioFields.provider, provider)};
   return formatMessage(catalog, "rollout-pace", params);
 }
 

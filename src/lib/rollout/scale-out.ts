@@ -1,34 +1,34 @@
 // Fits a curve to Metal3's scale-out benchmark, and uses it to plan the creation of clusters in batches.
 
-import type {ScaleOutRow} from "../catalog/reference-schemas.js";
+import type {ScaleOutMeasurementRow} from "../catalog/reference-schemas.js";
 import type {RolloutBatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {sumValues, sumValuesBy} from "../engine/common-formulas.js";
 import {type Formula, formatOperandGroups, formula} from "../engine/formula.js";
-import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
-import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
+import {citeScenarioField, citeTableCell, figure, type ModelValue, toConcreteNumber} from "../engine/value.js";
+import type {ManagementClusterAssignment, SizingContext} from "../sizing/base/context.js";
 import {getProvisioningPace} from "../sizing/demand/controllers.js";
 
 /** A phase of cluster creation in which all batches have the same size. */
 export interface CreationBatchPhase {
   readonly id: string;
   /** The number of clusters per batch. */
-  readonly size: Value;
-  readonly pauseSeconds: Value;
+  readonly size: ModelValue;
+  readonly pauseSeconds: ModelValue;
   /** The number of clusters that exist at the end of the phase. */
-  readonly clusters: Value;
-  readonly batches: Value;
-  readonly controllerMinutes: Value;
-  readonly providerMinutes: Value;
+  readonly clusters: ModelValue;
+  readonly batches: ModelValue;
+  readonly controllerMinutes: ModelValue;
+  readonly providerMinutes: ModelValue;
   /** The duration of the phase, including pauses. */
-  readonly hours: Value;
+  readonly hours: ModelValue;
 }
 
 /** A schedule for creating a management cluster's workload clusters in batches, with its total batches and hours. */
 export interface CreationBatchPlan {
   readonly phases: readonly CreationBatchPhase[];
-  readonly batches: Value;
-  readonly hours: Value;
+  readonly batches: ModelValue;
+  readonly hours: ModelValue;
   /** Whether the schedule goes beyond the cluster count that Metal3 measured. */
   readonly extrapolated: boolean;
 }
@@ -40,13 +40,13 @@ const BATCHES_FILE = "rollout/batches.csv";
  * guide's scale tests, and Metal3's benchmark with raised rate limits.
  */
 export function planCreationBatches(
-  fleetShare: FleetPartition,
+  fleetShare: ManagementClusterAssignment,
   curve: ClusterCreationTimeCurve,
   context: SizingContext
 ): CreationBatchPlan {
   const {catalog} = context;
   const phases: CreationBatchPhase[] = [];
-  let start = fromScenario("clusters", "Initial clusters", "clusters", 0);
+  let start = citeScenarioField("clusters", "Initial clusters", "clusters", 0);
   for (const row of catalog.rolloutBatches) {
     const phase = planPhase(row, start, fleetShare, curve, context);
     phases.push(phase);
@@ -67,15 +67,15 @@ export function planCreationBatches(
  */
 function planPhase(
   row: RolloutBatchRow,
-  from: Value,
-  fleetShare: FleetPartition,
+  from: ModelValue,
+  fleetShare: ManagementClusterAssignment,
   {a, b}: ClusterCreationTimeCurve,
   context: SizingContext
 ): CreationBatchPhase {
   // The controllers and the provider work in parallel. Controller time comes from Metal3's benchmark of single-machine
   // clusters.
   const {seconds, atOnce} = getProvisioningPace(context);
-  const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(BATCHES_FILE, row, column);
+  const cell = (column: "clustersTo" | "size" | "pauseSeconds") => citeTableCell(BATCHES_FILE, row, column);
   const reached = figure(`Clusters at the end of the phase (batches of ${row.size})`, "clusters");
   const clusters =
     row.clustersTo === null
@@ -111,7 +111,9 @@ export const METAL3_SCALE_OUT_FILE = "measurements/metal3-scale-out.csv";
  * Returns the measurements from Metal3's run to 1,000 clusters with raised rate limits, in order. Source: the README of
  * Metal3's scaling experiments.
  */
-export function getTunedMetal3BenchmarkSteps({metal3ScaleOut}: Catalog): [ScaleOutRow, ...ScaleOutRow[]] {
+export function getTunedMetal3BenchmarkSteps({
+  metal3ScaleOut
+}: Catalog): [ScaleOutMeasurementRow, ...ScaleOutMeasurementRow[]] {
   const [first, ...others] = metal3ScaleOut.filter(({setup}) => setup === "v3-tuned");
   if (!first) throw new Error(`${METAL3_SCALE_OUT_FILE}: v3-tuned is missing`);
   return [first, ...others];
@@ -120,22 +122,22 @@ export function getTunedMetal3BenchmarkSteps({metal3ScaleOut}: Catalog): [ScaleO
 /** The controllers' time to create n clusters, modeled as a × n + b × n² and fitted to Metal3's benchmark. */
 export interface ClusterCreationTimeCurve {
   /** The coefficient a in the creation time a × n + b × n² for n clusters, in minutes per cluster. */
-  readonly a: Value;
+  readonly a: ModelValue;
   /** The coefficient b in the creation time a × n + b × n² for n clusters, in minutes per cluster squared. */
-  readonly b: Value;
+  readonly b: ModelValue;
   /** The time to create the requested number of clusters. */
-  readonly minutes: Value;
+  readonly minutes: ModelValue;
   /** The largest cluster count in the benchmark. */
   readonly measuredTo: number;
   readonly extrapolated: boolean;
 }
 
 /** Estimates the minutes that the controllers need to create a number of clusters, from Metal3's benchmark. */
-export function estimateControllerCreationTime(clusters: Value, catalog: Catalog): ClusterCreationTimeCurve {
+export function estimateControllerCreationTime(clusters: ModelValue, catalog: Catalog): ClusterCreationTimeCurve {
   const steps = getTunedMetal3BenchmarkSteps(catalog);
-  const stepMinutes = steps.map((row) => fromTable(METAL3_SCALE_OUT_FILE, row, "minutes"));
+  const stepMinutes = steps.map((row) => citeTableCell(METAL3_SCALE_OUT_FILE, row, "minutes"));
   const points = steps.flatMap((row, index) => [
-    fromTable(METAL3_SCALE_OUT_FILE, row, "to"),
+    citeTableCell(METAL3_SCALE_OUT_FILE, row, "to"),
     sumValues(`Time to reach ${row.to} clusters`, "min", stepMinutes.slice(0, index + 1))
   ]);
 

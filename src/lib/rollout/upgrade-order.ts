@@ -3,7 +3,7 @@
 import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {getLayoutConstant} from "../model/catalog-lookup.js";
+import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {FleetSizingResults} from "../sizing/fleet/size-fleet.js";
 
@@ -52,7 +52,7 @@ export function scheduleUpgradeStages(
   return stages
     .filter(({ids}) => ids.length)
     .map(({kind, name, ids}) => {
-      const days = evaluateAsNumbers(() => getLayoutConstant(`upgrade-days-${kind}`, catalog)).likely;
+      const days = evaluateAsNumbers(() => getManagementLayoutParameter(`upgrade-days-${kind}`, catalog)).likely;
       const description = formatMessage(
         catalog,
         `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`,

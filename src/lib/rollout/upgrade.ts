@@ -5,16 +5,16 @@ import {ceilRatioFormula, maxFormula, productFormula, sumFormula, sumValuesBy} f
 import {buildEstimate, type Estimate, estimateLevels} from "../engine/estimates.js";
 import type {Formula} from "../engine/formula.js";
 import {
-  type Evaluated,
+  citeScenarioField,
   figure,
-  fromScenario,
+  type ModelValue,
+  tagWithExplanationLocation,
   toConcreteNumber,
   toEstimate,
-  type Value,
-  withLocation
+  type WithPlainNumbers
 } from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
+import type {ManagementClusterAssignment, SizingContext} from "../sizing/base/context.js";
 import {getProvisioningPace} from "../sizing/demand/controllers.js";
 import {formatDuration} from "../text/format.js";
 import {provisioningHoursFormula} from "./creation.js";
@@ -22,39 +22,42 @@ import {getRolloutConstant, listWorkloadClusterGroups, type WorkloadClusterGroup
 
 /** The duration and concurrency of replacing every machine that one management cluster manages. */
 export interface UpgradeEstimate {
-  readonly windowHours: Value;
-  readonly minutesPerMachine: Estimate<Value>;
+  readonly windowHours: ModelValue;
+  readonly minutesPerMachine: Estimate<ModelValue>;
   /** The time to upgrade the slowest cluster. */
-  readonly clusterHours: Estimate<Value>;
+  readonly clusterHours: Estimate<ModelValue>;
   /** The number of clusters that must upgrade concurrently to finish within the upgrade window. */
-  readonly clustersAtOnce: Estimate<Value>;
+  readonly clustersAtOnce: Estimate<ModelValue>;
   /** The number of extra machines that exist at the same time during the upgrade. */
-  readonly surgeMachines: Estimate<Value>;
+  readonly surgeMachines: Estimate<ModelValue>;
   /** The number of surge machines if all clusters roll out at once, as has happened after some Cluster API upgrades. */
-  readonly surgeOfAll: Estimate<Value>;
+  readonly surgeOfAll: Estimate<ModelValue>;
   /** The time that the provider needs to create all machines, regardless of how many clusters upgrade at once. */
-  readonly providerHours: Value;
+  readonly providerHours: ModelValue;
   /** The number of machines that the provider must create concurrently to finish within the upgrade window. */
-  readonly providerAtOnce: Value;
+  readonly providerAtOnce: ModelValue;
   /** The shortest possible upgrade window, set by the slowest cluster or by the provider. */
-  readonly shortestHours: Estimate<Value>;
+  readonly shortestHours: Estimate<ModelValue>;
   /** Whether the upgrade fits in the upgrade window, for each of the low, likely and high estimates of its duration. */
   readonly holds: Estimate<boolean>;
 }
 
 /** The concurrent cluster upgrades and surge machines, summed over all management clusters. */
-export type FleetUpgradeTotals = Pick<UpgradeEstimate, "clustersAtOnce" | "surgeMachines" | "surgeOfAll">;
+export type UpgradeConcurrencyAndSurge = Pick<UpgradeEstimate, "clustersAtOnce" | "surgeMachines" | "surgeOfAll">;
 
 /**
  * Estimates the duration, concurrency and surge machines of a rolling upgrade of every machine that one management
  * cluster manages. Sources: "Container Orchestration System - Scaling Considerations", node scaling; Cluster API's
  * rollout with one surge machine.
  */
-export function estimateUpgrade(fleetShare: FleetPartition, context: SizingContext): UpgradeEstimate {
+export function estimateRollingUpgrade(
+  fleetShare: ManagementClusterAssignment,
+  context: SizingContext
+): UpgradeEstimate {
   const {scenario, catalog} = context;
   const {seconds, atOnce} = getProvisioningPace(context);
   const {machines} = fleetShare;
-  const windowHours = fromScenario("upgradeWindowHours", "Upgrade window", "h", scenario.upgradeWindowHours);
+  const windowHours = citeScenarioField("upgradeWindowHours", "Upgrade window", "h", scenario.upgradeWindowHours);
   const constant = (id: string) => getRolloutConstant(id, catalog);
   const minutesPerMachine = figure("Replacement time per machine", "min")`
     max({minutes to join}${constant("node-add")}, {seconds to provision}${seconds} / 60)
@@ -67,11 +70,11 @@ export function estimateUpgrade(fleetShare: FleetPartition, context: SizingConte
     label: string,
     unit: string,
     rule: Formula,
-    getValue: (group: (typeof groups)[number]) => Estimate<Value>
+    getValue: (group: (typeof groups)[number]) => Estimate<ModelValue>
   ) => {
     const [only, ...others] = groups;
     if (only && !others.length) return getValue(only);
-    return figure(label, unit, rule, ...groups.map((group) => withLocation(group.id, getValue(group))));
+    return figure(label, unit, rule, ...groups.map((group) => tagWithExplanationLocation(group.id, getValue(group))));
   };
   const clusterHours = combineGroups("Upgrade time for the slowest cluster", "h", maxFormula, ({hours}) => hours);
   const surgeMachines = combineGroups("Surge machines", "machines", sumFormula, ({surge}) => surge);
@@ -108,7 +111,7 @@ export function estimateUpgrade(fleetShare: FleetPartition, context: SizingConte
 
 export function sumUpgradeConcurrencyAndSurge(
   upgrades: readonly (UpgradeEstimate & {readonly id: string})[]
-): FleetUpgradeTotals {
+): UpgradeConcurrencyAndSurge {
   const sumUpgrades = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
     sumValuesBy(label, unit, upgrades, (upgrade) => upgrade[key]);
   return {
@@ -124,7 +127,7 @@ export function sumUpgradeConcurrencyAndSurge(
  */
 export function classifyUpgradeWindowFit({
   holds
-}: Pick<Evaluated<UpgradeEstimate>, "holds">): "holds" | "may hold" | "does not hold" {
+}: Pick<WithPlainNumbers<UpgradeEstimate>, "holds">): "holds" | "may hold" | "does not hold" {
   const count = estimateLevels.filter((level) => holds[level]).length;
   return count === estimateLevels.length ? "holds" : count ? "may hold" : "does not hold";
 }
@@ -134,9 +137,9 @@ export function classifyUpgradeWindowFit({
  */
 function estimateGroupUpgrade(
   {id, clusters, controlPlaneMachines, workers, machineDeployments}: WorkloadClusterGroup,
-  minutesPerMachine: Estimate<Value>,
-  windowHours: Value,
-  surge: Value
+  minutesPerMachine: Estimate<ModelValue>,
+  windowHours: ModelValue,
+  surge: ModelValue
 ) {
   // The control plane is replaced first, and then all MachineDeployments in parallel.
   const sequentialMachines = figure("Machines replaced sequentially", "machines")`
@@ -175,4 +178,4 @@ export function describeUpgradeOverrun(upgrade: UpgradeWindowFit, catalog: Catal
   return formatMessage(catalog, `upgrade-misfit/${verdict}`, params);
 }
 
-type UpgradeWindowFit = Pick<Evaluated<UpgradeEstimate>, "windowHours" | "shortestHours" | "holds">;
+type UpgradeWindowFit = Pick<WithPlainNumbers<UpgradeEstimate>, "windowHours" | "shortestHours" | "holds">;

@@ -3,10 +3,10 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {getDisplayCurrency, USD} from "../text/currency.js";
-import {formatCount, formatDelta, formatExact, formatPercent} from "../text/format.js";
-import {type NamedAmounts, splitAmountsByHostType} from "./field-kinds.js";
-import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "./fields.js";
-import {getAmountLabel} from "./forms/amount-labels.js";
+import {formatCount, formatDelta, formatPercent, formatUpToTenDecimals} from "../text/format.js";
+import {type NumberMap, splitNumberMapByHostType} from "./field-kinds.js";
+import {type FieldKey, fieldKeys, type Scenario, type ScenarioInput, scenarioFields} from "./fields.js";
+import {getNumberMapEntryLabel} from "./forms/amount-labels.js";
 import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
 import {completeScenario, pickNonDefaultFields} from "./scenario.js";
 
@@ -35,7 +35,7 @@ export function describeScenarioChanges(baseline: ScenarioInput, input: Scenario
   });
   const settings = changed
     .filter((key) => !isSize(key))
-    .map((key) => `${fields[key].label}: ${describeSettingValue(key, after)}`);
+    .map((key) => `${scenarioFields[key].label}: ${describeSettingValue(key, after)}`);
   return [...sizes, ...settings];
 }
 
@@ -59,16 +59,18 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
   if (key === "regions" || key === "environments") return describeShares(scenario[key]);
   if (key === "currency") {
     const currency = getDisplayCurrency(scenario);
-    return currency === USD ? USD.code : `${currency.code} (${formatExact(currency.rate)} per USD)`;
+    return currency === USD ? USD.code : `${currency.code} (${formatUpToTenDecimals(currency.rate)} per USD)`;
   }
   if (key === "ownHosts") {
-    const hosts = sum(splitAmountsByHostType(scenario.ownHosts), (size) => size.hosts);
+    const hosts = sum(splitNumberMapByHostType(scenario.ownHosts), (size) => size.hosts);
     return hosts ? formatCount(hosts, "hosts") : "";
   }
-  if (fields[key].type !== "amounts") return "";
+  if (scenarioFields[key].type !== "amounts") return "";
 
-  const amounts = Object.entries(scenario[key] as NamedAmounts);
-  return amounts.map(([name, amount]) => `${getAmountLabel(key, name)} ${formatExact(amount)}`).join(", ");
+  const amounts = Object.entries(scenario[key] as NumberMap);
+  return amounts
+    .map(([name, amount]) => `${getNumberMapEntryLabel(key, name)} ${formatUpToTenDecimals(amount)}`)
+    .join(", ");
 }
 
 /** Lists names with their percentages of the fleet, or only the names if all percentages are equal. */

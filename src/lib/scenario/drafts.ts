@@ -4,7 +4,7 @@ import {sum} from "d3-array";
 import {formatNumber} from "../text/format.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
 import type {ClusterProfile, Region} from "./field-kinds.js";
-import {fields} from "./fields.js";
+import {scenarioFields} from "./fields.js";
 import {
   findInvalidProfileCount,
   findProfileListProblem,
@@ -52,7 +52,7 @@ export function findProfileDraftProblem(drafts: readonly ProfileDraft[]): string
       const limits = `${getProfileCountMinimum(key)} to ${formatNumber(profileCountMaximums[key])}`;
       return `${subject} must be a whole number from ${limits}, got ${draft[key].trim() || "an empty value"}.`;
     }
-    const problem = findProfileListProblem(classes.slice(0, row + 1), fields.classes.most);
+    const problem = findProfileListProblem(classes.slice(0, row + 1), scenarioFields.classes.most);
     if (problem) return `Row ${row + 1}: Cluster profiles ${problem}.`;
   }
   const problem = findScenarioProblem({classes});
@@ -81,7 +81,7 @@ export function createProfileDraft(drafts: readonly ProfileDraft[]): ProfileDraf
 }
 
 /** The unvalidated text of a form row for a region or environment, with its percentage of the fleet. */
-export interface FleetPercentDraft {
+export interface PercentOfFleetFormRow {
   readonly name: string;
   readonly percent: string;
   readonly priceRegion?: string;
@@ -91,12 +91,12 @@ export interface FleetPercentDraft {
 const TOLERANCE_PERCENT = 0.05;
 const EQUAL_SHARE_TOLERANCE = 2e-4;
 
-export function toRegionDrafts(regions: readonly Region[]): FleetPercentDraft[] {
+export function toRegionDrafts(regions: readonly Region[]): PercentOfFleetFormRow[] {
   return toPercentDrafts(regions.map(({share, ...region}) => ({...region, weight: share})));
 }
 
 /** Converts form rows to regions. Each region's `share` is omitted if all percentages are equal apart from rounding. */
-export function parseRegionDrafts(drafts: readonly FleetPercentDraft[]): RegionInput[] {
+export function parseRegionDrafts(drafts: readonly PercentOfFleetFormRow[]): RegionInput[] {
   const total = sum(drafts, parsePercent);
   const isEven = drafts.every(
     (draft) => Math.abs(parsePercent(draft) / total - 1 / drafts.length) < EQUAL_SHARE_TOLERANCE
@@ -109,7 +109,7 @@ export function parseRegionDrafts(drafts: readonly FleetPercentDraft[]): RegionI
 }
 
 /** Returns an error sentence if a percentage is missing or the total is not 100%, and otherwise `undefined`. */
-export function findFleetPercentDraftProblem(drafts: readonly FleetPercentDraft[]): string | undefined {
+export function findPercentOfFleetProblem(drafts: readonly PercentOfFleetFormRow[]): string | undefined {
   const invalid = drafts.find((draft) => !(parsePercent(draft) > 0));
   if (invalid?.percent.trim() === "") return `Enter a share for ${invalid.name || "each region"}, such as 50%.`;
   if (invalid) return `The share for ${invalid.name || "each region"} must be greater than 0%, got ${invalid.percent}.`;
@@ -119,7 +119,7 @@ export function findFleetPercentDraftProblem(drafts: readonly FleetPercentDraft[
 }
 
 /** Rescales percentages to total 100% after a row is added or removed. A row without a percentage gets 100/n. */
-export function rescaleTo100Percent(drafts: readonly FleetPercentDraft[]): FleetPercentDraft[] {
+export function rescaleTo100Percent(drafts: readonly PercentOfFleetFormRow[]): PercentOfFleetFormRow[] {
   const withShare = drafts.filter((draft) => parsePercent(draft) > 0);
   const total = sum(withShare, parsePercent) || 1;
   const equalShare = 1 / drafts.length;
@@ -134,8 +134,8 @@ export function rescaleTo100Percent(drafts: readonly FleetPercentDraft[]): Fleet
 
 /** Converts weights to percentages with two decimals. The first row absorbs rounding, so that they total 100. */
 function toPercentDrafts(
-  regions: readonly (Omit<FleetPercentDraft, "percent"> & {readonly weight: number})[]
-): FleetPercentDraft[] {
+  regions: readonly (Omit<PercentOfFleetFormRow, "percent"> & {readonly weight: number})[]
+): PercentOfFleetFormRow[] {
   const total = sum(regions, ({weight}) => weight);
   const hundredths = regions.map(({weight}) => Math.round((10_000 * weight) / total));
   const roundingError = 10_000 - sum(hundredths);
@@ -145,7 +145,7 @@ function toPercentDrafts(
   }));
 }
 
-function parsePercent(draft: FleetPercentDraft | undefined): number {
+function parsePercent(draft: PercentOfFleetFormRow | undefined): number {
   const text = draft?.percent ?? "";
   // A percentage never has a thousands separator, so 33,333 is a decimal number.
   const parsed = parseLocalizedNumber(text, {unit: "%", decimal: text.includes(",") ? "," : "."});

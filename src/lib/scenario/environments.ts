@@ -37,7 +37,7 @@ export function parseEnvironments(field: EnvironmentsField, text: string): Envir
       Object.fromEntries(Object.entries({...properties, sharesWith}).filter(([, value]) => value !== undefined))
     );
   }
-  return checkEnvironments(field, environments);
+  return validateEnvironments(field, environments);
 }
 
 /** Rounds a fraction to 12 significant digits, so that converting it to a percentage and back does not change it. */
@@ -57,7 +57,7 @@ export function formatEnvironments(environments: readonly Environment[]): string
   );
 }
 
-export function checkEnvironments({most: maxCount}: EnvironmentsField, value: unknown): EnvironmentsResult {
+export function validateEnvironments({most: maxCount}: EnvironmentsField, value: unknown): EnvironmentsResult {
   if (!Array.isArray(value) || !value.every(isEnvironment))
     return {
       problem: "must be a list of environments with the fields name, share or clusters, regions, classes and sharesWith"

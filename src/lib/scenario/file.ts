@@ -7,10 +7,10 @@ import {
   makeUniqueName,
   parseJson,
   tryParseJson,
-  valueOrThrow,
+  unwrapParseResult,
   withErrorPrefix
 } from "../text/parse.js";
-import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
+import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION, getLegacyDefaults} from "./legacy-defaults.js";
 import {interpretWithVersion3Defaults, type LoadedScenario, withAlternativeInterpretations} from "./link.js";
@@ -38,7 +38,7 @@ export function parseScenarioFile(text: string, catalog?: Catalog): LoadedScenar
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
 
-  const input = checkScenario(rest);
+  const input = validateScenario(rest);
   if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
   if (schema && version === undefined && catalog) return interpretWithVersion3Defaults(input, catalog);
   if (version === undefined) return withAlternativeInterpretations(input);
@@ -61,7 +61,7 @@ function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
 
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
-  const planned = checkScenario({...scenario, ...Object.fromEntries(autoEntries)});
+  const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)});
   const withDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
   return catalog ? withoutDerivedFields(withDefaults, catalog) : withDefaults;
 }
@@ -71,10 +71,13 @@ function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>
  *
  * @throws Error that names the first invalid or unknown field
  */
-export function checkScenario(object: Readonly<Record<string, unknown>>): ScenarioInput {
+export function validateScenario(object: Readonly<Record<string, unknown>>): ScenarioInput {
   const entries = Object.entries(object).map(([key, value]) => {
-    if (!Object.hasOwn(fields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
-    return [key, withErrorPrefix(key, () => valueOrThrow(parseFieldFromJson(fields[key as FieldKey], value)))];
+    if (!Object.hasOwn(scenarioFields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
+    return [
+      key,
+      withErrorPrefix(key, () => unwrapParseResult(parseFieldFromJson(scenarioFields[key as FieldKey], value)))
+    ];
   });
 
   const input: ScenarioInput = Object.fromEntries(entries);
@@ -111,7 +114,7 @@ export function parseGrowthFile(text: string): GrowthFile {
 
   const retired = Object.entries(getLegacyDefaults(checkVersion(version)));
   return {
-    input: checkScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
+    input: validateScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
     defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || findGrowthFieldKey(key)))
   };
 }

@@ -45,7 +45,7 @@ const standardKeywords: ReadonlyMap<string, KeywordMap> = new Map([
 ]);
 
 /** Converts a legacy flag name to the name that help shows: "own-hosts" becomes "existing-hosts". */
-export function toPreferredFlagName(flag: string): string {
+export function toDocumentedFlagName(flag: string): string {
   return standardFlags.get(flag) ?? flag;
 }
 
@@ -55,7 +55,7 @@ export function toLegacyFlagName(flag: string): string {
 }
 
 /** Replaces legacy keywords in a flag's value with the ones that help shows: "own" becomes "dedicated". */
-export function toPreferredFlagValue(flag: string, value: string): string {
+export function toDocumentedFlagValue(flag: string, value: string): string {
   return replaceWords(value, Object.entries(standardKeywords.get(flag) ?? {}));
 }
 
@@ -71,7 +71,7 @@ export function toLegacyFlagValue(flag: string, value: string): string {
 /** Formats a scenario field as the user would type it: `--etcd-nodes dedicated`. */
 export function formatFlag(key: keyof ScenarioInput, value: string): string {
   const flag = toFlagName(key);
-  return `--${toPreferredFlagName(flag)} ${toPreferredFlagValue(flag, value)}`;
+  return `--${toDocumentedFlagName(flag)} ${toDocumentedFlagValue(flag, value)}`;
 }
 
 function replaceWords(text: string, pairs: readonly (readonly [from: string, to: string])[]): string {

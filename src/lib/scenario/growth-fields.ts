@@ -1,8 +1,14 @@
 // Defines the scenario fields that describe how the fleet grows.
 
-import {choiceFieldKind, decimalFieldKind, defineField, integerFieldKind, switchFieldKind} from "./field-kinds.js";
+import {
+  booleanFieldConstraints,
+  defineChoiceConstraints,
+  defineDecimalConstraints,
+  defineField,
+  defineIntegerConstraints
+} from "./field-kinds.js";
 
-const rate = decimalFieldKind(-99, 1_000, "%");
+const rate = defineDecimalConstraints(-99, 1_000, "%");
 const modeNames = {compound: "Compound", linear: "Linear", milestones: "Milestones"};
 const formerModeNames = {compound: "by a rate", linear: "by a number", milestones: "by milestones"};
 
@@ -11,7 +17,7 @@ export const growthFields = {
   mode: defineField(
     "Growth",
     "Growth model",
-    choiceFieldKind(["compound", "linear", "milestones"], modeNames, formerModeNames),
+    defineChoiceConstraints(["compound", "linear", "milestones"], modeNames, formerModeNames),
     "compound"
   )`
     How the fleet grows: by a percentage per period (compound), by a fixed number per period (linear), or according to a table of milestones.`,
@@ -19,19 +25,24 @@ export const growthFields = {
     Percentage growth in workload clusters per month or year. Use a negative value for a shrinking fleet. Auto assumes 20%.`,
   machinesPercent: defineField("Growth", "Machine growth rate", rate, "auto")`
     Percentage growth in machines per month or year. Auto keeps the current cluster sizes.`,
-  clustersNumber: defineField("Growth", "New clusters per period", decimalFieldKind(-50_000, 50_000, "clusters"), 12)`
+  clustersNumber: defineField(
+    "Growth",
+    "New clusters per period",
+    defineDecimalConstraints(-50_000, 50_000, "clusters"),
+    12
+  )`
     Number of workload clusters added per month or year. Use a negative value for a shrinking fleet.`,
   machinesNumber: defineField(
     "Growth",
     "New machines per period",
-    decimalFieldKind(-2_000_000, 2_000_000, "machines"),
+    defineDecimalConstraints(-2_000_000, 2_000_000, "machines"),
     "auto"
   )`
     Number of machines added per month or year. Auto keeps the current cluster sizes.`,
   per: defineField(
     "Growth",
     "Growth period",
-    choiceFieldKind(["month", "year"], {month: "Month", year: "Year"}),
+    defineChoiceConstraints(["month", "year"], {month: "Month", year: "Year"}),
     "year"
   )`
     The period for compound and linear growth. It does not apply to milestones.`,
@@ -39,13 +50,13 @@ export const growthFields = {
     Each milestone has a date, a cluster count and an optional machine count. If you omit the machine count, the current average cluster size is used.`,
   start: defineField("Growth", "Start date", {type: "date"}, "auto")`
     Start date of the forecast. Auto uses the first day of next month. If the plan requires new servers, Auto uses the first day of the month after delivery.`,
-  startsOnDelivery: defineField("Growth", "Start the forecast after server delivery", switchFieldKind, true)`
+  startsOnDelivery: defineField("Growth", "Start the forecast after server delivery", booleanFieldConstraints, true)`
     Start the forecast after new servers are delivered. Ignored if you set a target cluster count or milestones.`,
-  horizon: defineField("Growth", "Planning horizon", integerFieldKind(1, 120, "months"), 36)`
+  horizon: defineField("Growth", "Planning horizon", defineIntegerConstraints(1, 120, "months"), 36)`
     Number of months to plan for if no end date is set, up to 10 years.`,
-  leadMonths: defineField("Growth", "Hardware lead time", integerFieldKind(0, 60, "months"), 3)`
+  leadMonths: defineField("Growth", "Hardware lead time", defineIntegerConstraints(0, 60, "months"), 3)`
     Calendar months from ordering hardware to using it, including racking and installation. Confirm the lead time with your vendor.`,
-  leadDays: defineField("Growth", "Lead time buffer", integerFieldKind(0, 365, "days"), 0)`
+  leadDays: defineField("Growth", "Lead time buffer", defineIntegerConstraints(0, 365, "days"), 0)`
     Calendar days to add to the hardware lead time.`
 };
 

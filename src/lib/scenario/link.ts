@@ -11,10 +11,10 @@ import {
   type FieldDefinition,
   formatFieldLabelWithUnit,
   type Milestone,
-  type NamedAmounts,
-  splitAmountsByHostType
+  type NumberMap,
+  splitNumberMapByHostType
 } from "./field-kinds.js";
-import {type FieldKey, fieldKeys, fields, findFieldKey, type ScenarioInput} from "./fields.js";
+import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
   applyLegacyDefaults,
@@ -26,8 +26,8 @@ import {
 import {formatMilestones} from "./milestones.js";
 import {
   type FieldValidationResult,
-  formatAmounts,
   formatClusterProfiles,
+  formatNameNumberPairs,
   formatRegions,
   parseFieldText
 } from "./parse.js";
@@ -71,7 +71,7 @@ export interface ParsedScenarioQuery extends LoadedScenario {
  * because early releases recognize a share link by that parameter.
  */
 export function formatScenarioQuery(input: ScenarioInput, catalog: Catalog): string {
-  const changed = {basis: fields.basis.default, ...pickNonDefaultFields(input, catalog)};
+  const changed = {basis: scenarioFields.basis.default, ...pickNonDefaultFields(input, catalog)};
   const parameters = fieldKeys.flatMap((key) =>
     changed[key] === undefined ? [] : `${key}=${encode(serializeFieldValue(key, changed))}`
   );
@@ -83,21 +83,21 @@ export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string
   if (key === "classes") return formatClusterProfiles(input.classes ?? []);
   if (key === "environments") return formatEnvironments(input.environments ?? []);
   if (key === "milestones") return formatMilestones(input.milestones ?? []);
-  const {type} = fields[key];
-  if (type === "amounts") return formatAmounts((input[key] ?? {}) as NamedAmounts);
+  const {type} = scenarioFields[key];
+  if (type === "amounts") return formatNameNumberPairs((input[key] ?? {}) as NumberMap);
   if (type === "date") return shortenIsoDate(String(input[key]));
   if (type === "names") return joinList((input[key] ?? []) as readonly string[]);
-  return key === "regions" ? formatRegions(input.regions ?? fields.regions.default) : String(input[key]);
+  return key === "regions" ? formatRegions(input.regions ?? scenarioFields.regions.default) : String(input[key]);
 }
 
 /** Formats a field's value as a user would type it, such as "4 hosts, 16 cores, 64 GiB" instead of key:number pairs. */
 export function formatFieldForInput(key: FieldKey, input: ScenarioInput): string {
-  const field: FieldDefinition = fields[key];
+  const field: FieldDefinition = scenarioFields[key];
   if (field.type !== "amounts" || !field.spoken) return serializeFieldValue(key, input);
   const units = Object.entries(field.spoken);
-  const formatSize = (size: NamedAmounts) =>
+  const formatSize = (size: NumberMap) =>
     units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
-  return splitAmountsByHostType((input[key] ?? {}) as NamedAmounts)
+  return splitNumberMapByHostType((input[key] ?? {}) as NumberMap)
     .map((size) => formatSize(size).join(", "))
     .join("; ");
 }
@@ -155,7 +155,7 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
   if (isKnownVersion) return {...resolved, input: applyLegacyDefaults(resolved.input, Number(version))};
   return {
     ...resolved,
-    ...(hasBasisParameter(query) ? interpretWithVersion3Defaults : interpretAsCurrentOrVersion1)(
+    ...(hasSizingMethodParameter(query) ? interpretWithVersion3Defaults : interpretAsCurrentOrVersion1)(
       resolved.input,
       catalog
     )
@@ -169,11 +169,11 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
 export function parseSavedScenarioQuery(query: string, catalog: Catalog): ParsedScenarioQuery {
   const link = parseScenarioQuery(query, catalog);
   const isVersion1 =
-    !hasBasisParameter(query) && !new URLSearchParams(query).has("v") && usesOnlyVersion2Fields(link.input);
+    !hasSizingMethodParameter(query) && !new URLSearchParams(query).has("v") && usesOnlyVersion2Fields(link.input);
   return isVersion1 ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
 }
 
-export function hasBasisParameter(query: string): boolean {
+export function hasSizingMethodParameter(query: string): boolean {
   return listQueryParameters(query).some(([name]) => findFieldKey(name) === "basis");
 }
 
@@ -231,15 +231,17 @@ function listLegacyAlternatives(
   const differing = highImpactFields.filter((key) => current[key] !== legacy[key]);
   if (!differing.length || !usesOnlyVersion2Fields(original)) return [];
 
-  const differences = differing.map((key) => `${fields[key].label}: ${formatFieldForDisplay(key, legacy)}`).join(", ");
+  const differences = differing
+    .map((key) => `${scenarioFields[key].label}: ${formatFieldForDisplay(key, legacy)}`)
+    .join(", ");
   const note = `If this plan was created before ${legacyVersionEndDates[version]}, it used different defaults (${differences})`;
   return [{input, note, buttonLabel: "Use the older defaults", fileProperty: `"version": ${version}`}];
 }
 
 function parseParameter(key: FieldKey, text: string): FieldValidationResult {
-  const checked = parseFieldText(fields[key], text, "link");
+  const checked = parseFieldText(scenarioFields[key], text, "link");
   // The real minimum is the cluster count, so the default is a better guess than clamping to the field's minimum.
-  const isBelowMinimum = key === "machines" && "problem" in checked && checked.nearest === fields.machines.min;
+  const isBelowMinimum = key === "machines" && "problem" in checked && checked.nearest === scenarioFields.machines.min;
   return isBelowMinimum ? {problem: checked.problem} : checked;
 }
 
@@ -312,7 +314,7 @@ export function withPageParameters(link: string, parameters: string): string {
 
 /** Formats a field's value for display, such as "5 min" or "yes". It adds the unit unless the field's label has it. */
 export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): string {
-  const field: FieldDefinition = fields[key];
+  const field: FieldDefinition = scenarioFields[key];
   const value: unknown = input[key];
   if (key === "milestones") return formatList((input.milestones ?? []).map(describeMilestone));
 
@@ -322,12 +324,12 @@ export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): stri
   if (typeof value === "number")
     return formatQuantity(value, formatFieldLabelWithUnit(field) === field.label ? "" : (field.unit ?? ""));
   if (field.type === "amounts" && field.unit)
-    return formatList(formatNamedAmounts(value as NamedAmounts | undefined, field.unit));
+    return formatList(formatNamedAmounts(value as NumberMap | undefined, field.unit));
   return formatFieldForInput(key, input);
 }
 
 /** Formats each amount with its name and unit: "licenses $5,000/month". */
-function formatNamedAmounts(amounts: NamedAmounts = {}, unit: string): string[] {
+function formatNamedAmounts(amounts: NumberMap = {}, unit: string): string[] {
   return Object.entries(amounts).map(([name, value]) =>
     unit === "USD/month"
       ? `${name.replaceAll("-", " ").replace("licences", "licenses")} ${formatUsd(value)}/month`

@@ -7,14 +7,14 @@ import {
   normalizeColumnName,
   readTextTable,
   removeTotalRows,
-  type TableImportSpec
+  type TableImportRules
 } from "../text/tables.js";
 import {MAX_MILESTONES, type MilestonesParseResult, milestoneColumns, parseMilestoneRows} from "./milestones.js";
 
 /** The columns that a milestones table must have. The machine count is optional, because it can be derived. */
 const requiredColumns = ["date", "clusters"] as const;
 
-export const milestonesTableSpec: TableImportSpec = {
+export const milestonesImportRules: TableImportRules = {
   columns: formatList(milestoneColumns),
   isHeader: (names) => requiredColumns.every((column) => names.includes(column)),
   dates: "date",
@@ -26,7 +26,7 @@ export const milestonesTableSpec: TableImportSpec = {
  * a header, the columns may be in any order, and other columns and any title above the header are ignored.
  */
 export function parseMilestonesTable(text: string): MilestonesParseResult {
-  const {header, bodyRows, separator, problem} = readTextTable(text, milestonesTableSpec);
+  const {header, bodyRows, separator, problem} = readTextTable(text, milestonesImportRules);
   if (problem) return {problem};
 
   const missing = header ? [] : findMissingColumns(bodyRows[0]);

@@ -11,14 +11,14 @@ import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js"
 import {isObject} from "../text/parse.js";
 import type {ImportedTableRow} from "../text/tables.js";
 import type {Milestone} from "./field-kinds.js";
-import {fields} from "./fields.js";
+import {scenarioFields} from "./fields.js";
 
 /** Parsed milestones with any notes about their table, or an error message such as "row 2: date must be ...". */
 export type MilestonesParseResult =
   | {readonly milestones: readonly Milestone[]; readonly notes?: readonly string[]}
   | {readonly problem: string};
 
-export const MAX_MILESTONES = fields.milestones.most;
+export const MAX_MILESTONES = scenarioFields.milestones.most;
 
 export const milestoneColumns = ["date", "clusters", "machines"] as const;
 
@@ -32,7 +32,7 @@ export function parseMilestones(text: string): MilestonesParseResult {
   );
 }
 
-export function checkMilestones(value: unknown): MilestonesParseResult {
+export function validateMilestones(value: unknown): MilestonesParseResult {
   if (!Array.isArray(value))
     return {problem: "must be a list of milestones with the fields date, clusters and machines"};
   const rows = value.map((row: unknown, index): ImportedTableRow => {
@@ -105,7 +105,7 @@ function parseMilestoneRow(
 }
 
 function parseCount(text: string, key: "clusters" | "machines", {numbers}: CellFormats): number | string {
-  const {min, max, unit} = fields[key];
+  const {min, max, unit} = scenarioFields[key];
   if (!text) return `${key} must be a whole number from ${min} to ${max}, got an empty value`;
   const parsed = parseLocalizedNumber(text, {whole: true, min, max, unit, ...numbers});
   return "value" in parsed ? parsed.value : `${key} ${parsed.problem}`;

@@ -4,16 +4,16 @@ import {sum} from "d3-array";
 import {getProviderPriceBookId, type PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {isVersionAtLeast} from "../catalog/versions.js";
-import {getProviderFacts, type Provider} from "../catalog/vocabulary.js";
-import {splitAmountsByHostType} from "./field-kinds.js";
+import {getProviderMetadata, type Provider} from "../catalog/vocabulary.js";
+import {splitNumberMapByHostType} from "./field-kinds.js";
 import {
+  autoResolvedChoiceFieldKeys,
   capiVersions,
-  derivedChoiceKeys,
   type FieldKey,
   fieldKeys,
-  fields,
   type Scenario,
-  type ScenarioInput
+  type ScenarioInput,
+  scenarioFields
 } from "./fields.js";
 import {sumProfileTotals} from "./parse.js";
 
@@ -21,7 +21,7 @@ import {sumProfileTotals} from "./parse.js";
 export function getDefaultMachineCount(clusters: number, catalog: Catalog): number {
   const density = catalog.rules.find(({id}) => id === "machines-per-cluster");
   if (!density) throw new Error("rules.csv: machines-per-cluster is missing");
-  return Math.min(fields.machines.max, clusters * density.value);
+  return Math.min(scenarioFields.machines.max, clusters * density.value);
 }
 
 /**
@@ -44,12 +44,12 @@ export function completeScenario(original: ScenarioInput, catalog: Catalog): Sce
  * control planes and has no cluster profiles.
  */
 export function getDefaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
-  return hostedControlPlanes === "managed" || classes.length ? fields.controlPlaneMachines.default : 0;
+  return hostedControlPlanes === "managed" || classes.length ? scenarioFields.controlPlaneMachines.default : 0;
 }
 
 /** Returns the sum of the environments' cluster counts, or the default cluster count if they specify none. */
 const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
-  sum(environments, ({clusters}) => clusters) || fields.clusters.default;
+  sum(environments, ({clusters}) => clusters) || scenarioFields.clusters.default;
 
 /** Returns the price book that a scenario uses, resolving "auto" from its provider. */
 export const resolvePriceBookId = (input: ScenarioInput): PriceBookId => resolveDerivedChoices(input).priceBook;
@@ -60,25 +60,26 @@ export const usesNewOnPremServers = (input: ScenarioInput): boolean =>
 
 /** Resolves the fields whose "auto" value depends on the provider. */
 function resolveDerivedChoices({
-  provider = fields.provider.default,
-  providerVersion = fields.providerVersion.default,
+  provider = scenarioFields.provider.default,
+  providerVersion = scenarioFields.providerVersion.default,
   capiVersion,
   priceBook,
   hosts,
   ownHosts,
   free = {}
 }: ScenarioInput) {
-  const hasHosts = getProviderFacts(provider).machinesOn === "own-hosts" || Object.keys({...ownHosts, ...free}).length;
+  const hasHosts =
+    getProviderMetadata(provider).machinesOn === "own-hosts" || Object.keys({...ownHosts, ...free}).length;
   return {
     capiVersion:
       !capiVersion || capiVersion === "auto" ? getDefaultCapiVersion(provider, providerVersion) : capiVersion,
     priceBook: !priceBook || priceBook === "auto" ? getProviderPriceBookId(provider) : priceBook,
     hosts: !hosts || hosts === "auto" ? (hasHosts ? "existing" : "new") : hosts
-  } satisfies Pick<Scenario, (typeof derivedChoiceKeys)[number]>;
+  } satisfies Pick<Scenario, (typeof autoResolvedChoiceFieldKeys)[number]>;
 }
 
 const defaults: Readonly<Record<string, unknown>> = Object.fromEntries(
-  fieldKeys.map((key) => [key, fields[key].default])
+  fieldKeys.map((key) => [key, scenarioFields[key].default])
 );
 
 function fillDefaults(input: ScenarioInput): Record<string, unknown> {
@@ -94,7 +95,7 @@ function fillDefaults(input: ScenarioInput): Record<string, unknown> {
 export function withoutDerivedFields(planned: ScenarioInput, catalog: Catalog): ScenarioInput {
   const {clusters, machines, classes, provider, providerVersion} = planned;
   const derived = resolveDerivedChoices({...(provider && {provider}), ...(providerVersion && {providerVersion})});
-  const derivedKeys: FieldKey[] = derivedChoiceKeys.filter((key) => planned[key] === derived[key]);
+  const derivedKeys: FieldKey[] = autoResolvedChoiceFieldKeys.filter((key) => planned[key] === derived[key]);
   if (planned.controlPlaneMachines === getDefaultControlPlaneMachines(planned))
     derivedKeys.push("controlPlaneMachines");
 
@@ -129,7 +130,7 @@ export function findScenarioProblem(input: ScenarioInput): FieldProblem | undefi
 
 function findEnvironmentReferenceProblem(input: ScenarioInput): FieldProblem | undefined {
   for (const key of ["regions", "classes"] as const) {
-    const known = (input[key] ?? fields[key].default).map(({name}) => name);
+    const known = (input[key] ?? scenarioFields[key].default).map(({name}) => name);
     const unknown = input.environments
       ?.flatMap((environment) => environment[key] ?? [])
       .find((name) => !known.includes(name));
@@ -146,7 +147,9 @@ function findEnvironmentReferenceProblem(input: ScenarioInput): FieldProblem | u
 function withoutUnknownEnvironmentReferences(input: ScenarioInput): ScenarioInput {
   if (!input.environments?.length || !findEnvironmentReferenceProblem(input)) return input;
   const keepKnown = (key: "regions" | "classes", names: readonly string[] = []) => {
-    const validNames = names.filter((name) => (input[key] ?? fields[key].default).some((item) => item.name === name));
+    const validNames = names.filter((name) =>
+      (input[key] ?? scenarioFields[key].default).some((item) => item.name === name)
+    );
     return validNames.length && {[key]: validNames};
   };
   const environments = input.environments.map(({regions, classes, ...rest}) => ({
@@ -161,7 +164,7 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
   if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
     return {field: "free", message: `must specify a whole number of hosts (at least 1), got ${free.hosts}`};
 
-  const sizes = splitAmountsByHostType(ownHosts);
+  const sizes = splitNumberMapByHostType(ownHosts);
   const [message] = sizes.flatMap((size, index) => {
     const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
     const used = Math.max(usedPercent, cpuPercent);
@@ -175,7 +178,7 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
   return message ? {field: "ownHosts", message} : undefined;
 }
 
-const listRegionNames = ({regions = fields.regions.default}: ScenarioInput) => regions.map(({name}) => name);
+const listRegionNames = ({regions = scenarioFields.regions.default}: ScenarioInput) => regions.map(({name}) => name);
 const isKnownRegionPair = (names: readonly string[], pair: string) =>
   names.some((a) => pair.startsWith(a) && names.some((b) => a !== b && pair === `${a}/${b}`));
 
@@ -193,8 +196,11 @@ function findRegionReferenceProblem(input: ScenarioInput): FieldProblem | undefi
 function findProfileTotalProblem({clusters, machines, classes = []}: ScenarioInput): FieldProblem | undefined {
   const sums = sumProfileTotals(classes);
   for (const key of ["clusters", "machines"] as const) {
-    if (sums[key] > fields[key].max)
-      return {field: "classes", message: `must have at most ${fields[key].max} ${key} in total, got ${sums[key]}`};
+    if (sums[key] > scenarioFields[key].max)
+      return {
+        field: "classes",
+        message: `must have at most ${scenarioFields[key].max} ${key} in total, got ${sums[key]}`
+      };
     const stated = {clusters, machines}[key];
     if (stated !== undefined && stated !== sums[key])
       return {field: key, message: `must match the cluster profile total (${sums[key]}) or be omitted, got ${stated}`};
@@ -209,13 +215,13 @@ export function listProviderVersionOptions(provider: Scenario["provider"], capiV
 
 /** Checks that the provider version is compatible. A provider without known releases accepts only "newest". */
 function findProviderVersionProblem({
-  provider = fields.provider.default,
+  provider = scenarioFields.provider.default,
   providerVersion = "newest",
-  capiVersion = fields.capiVersion.default
+  capiVersion = scenarioFields.capiVersion.default
 }: ScenarioInput): FieldProblem | undefined {
   const compatible = listProviderVersionOptions(provider, capiVersion);
   if (compatible.includes(providerVersion)) return undefined;
-  const isTooNew = getProviderFacts(provider).versions.includes(providerVersion);
+  const isTooNew = getProviderMetadata(provider).versions.includes(providerVersion);
   const subject = isTooNew ? `${provider} with Cluster API ${capiVersion}` : provider;
   return {
     field: "providerVersion",
@@ -263,7 +269,7 @@ export function pickNonDefaultFields(input: ScenarioInput, catalog: Catalog): Sc
     if (scenario.classes.length && (key === "clusters" || key === "machines")) return false;
     if (key === "clusters") return scenario.clusters !== getDefaultClusterCount(scenario);
     if (key === "controlPlaneMachines") return scenario[key] !== getDefaultControlPlaneMachines(scenario);
-    if (key === "provider") return scenario[key] !== fields[key].default;
+    if (key === "provider") return scenario[key] !== scenarioFields[key].default;
     return !isDeepEqual(scenario[key], base[key]);
   });
   return Object.fromEntries(changed.map((key) => [key, scenario[key]]));
@@ -277,7 +283,7 @@ type CapiVersion = Scenario["capiVersion"];
 
 /** Returns the provider releases that are compatible with a Cluster API version, oldest first. "auto" allows all. */
 export function listCompatibleProviderVersions(provider: Provider, capiVersion: string): readonly string[] {
-  const {versions, contracts} = getProviderFacts(provider);
+  const {versions, contracts} = getProviderMetadata(provider);
   const unmet = contracts.filter(({capi}) => capiVersion !== "auto" && !isVersionAtLeast(capiVersion, capi));
   return versions.filter((version) => !unmet.some(({since}) => isVersionAtLeast(version, since)));
 }
@@ -296,7 +302,7 @@ export function findLatestCompatibleProviderVersion(provider: Provider, capiVers
 
 /** Returns the Cluster API version that a provider release was built with, or `undefined` if it is unknown. */
 export function getCapiBuildVersion(provider: Provider, version: string): CapiVersion | undefined {
-  const {versions, builtWith} = getProviderFacts(provider);
+  const {versions, builtWith} = getProviderMetadata(provider);
   return capiVersions.find((capi) => capi === builtWith[versions.indexOf(version)]);
 }
 
@@ -310,7 +316,7 @@ const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
  */
 export function getDefaultCapiVersion(provider: Provider, version: string): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;
-  const latestRelease = getProviderFacts(provider).versions.at(-1);
+  const latestRelease = getProviderMetadata(provider).versions.at(-1);
   const tested = getCapiBuildVersion(provider, version === "newest" ? (latestRelease ?? "") : version);
   const isOld = version !== "newest" && version !== latestRelease;
   return tested && (isOld || maintainedCapiVersions.includes(tested)) ? tested : newest;

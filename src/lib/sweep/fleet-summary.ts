@@ -9,13 +9,13 @@ import {describePlanProblem} from "../plan/summary.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
 /** A fleet's cluster and machine count, which is one point on the scale map (the chart of plans by fleet size). */
-export interface FleetPoint {
+export interface ScaleMapFleetSize {
   readonly clusters: number;
   readonly machines: number;
 }
 
 /** The results that the scale map shows for the plan of one fleet size. */
-export interface FleetSummary extends FleetPoint {
+export interface ScaleMapPlanSummary extends ScaleMapFleetSize {
   readonly tier: ScalingGuideTierId;
   readonly managementClusters: number;
   /** The name of the limit with the highest utilization. */
@@ -37,7 +37,7 @@ export function withoutFleetSize({clusters, machines, classes, ...settings}: Sce
  *
  * @param isPriced whether to include the BOM totals, which doubles the time to plan a fleet
  */
-export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPriced: boolean): FleetSummary {
+export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPriced: boolean): ScaleMapPlanSummary {
   const closest = planned.limits.find(({id}) => id === planned.binding);
   return {
     clusters: planned.scenario.clusters,
@@ -52,14 +52,14 @@ export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPric
 }
 
 /** The size of a fleet to plan, with optional cluster profiles that add up to that size. */
-export type FleetInput = FleetPoint & Pick<ScenarioInput, "classes">;
+export type FleetSizeWithProfiles = ScaleMapFleetSize & Pick<ScenarioInput, "classes">;
 
 /** Plans each fleet size with the same settings, and returns the results that the scale map shows. */
-export function summarizeFleets(
+export function planFleetSizesForScaleMap(
   settings: ScenarioInput,
-  fleets: readonly FleetInput[],
+  fleets: readonly FleetSizeWithProfiles[],
   catalog: Catalog,
   isPriced: boolean
-): FleetSummary[] {
+): ScaleMapPlanSummary[] {
   return fleets.map((fleet) => summarizePlanForScaleMap(plan({...settings, ...fleet}, catalog), catalog, isPriced));
 }

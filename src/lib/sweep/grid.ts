@@ -1,11 +1,11 @@
 // Parses the lists and ranges of a parameter sweep, and enumerates the scenarios in their Cartesian product.
 
 import type {FieldDefinition, NumberField} from "../scenario/field-kinds.js";
-import {type FieldKey, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
+import {type FieldKey, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
 import {createEqualRegions, parseFieldText, validateFieldValue} from "../scenario/parse.js";
 import {type CsvCell, formatNumber} from "../text/format.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
-import {splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
+import {splitList, throwInvalidValue, unwrapParseResult} from "../text/parse.js";
 
 export const MAX_SWEEP_SCENARIOS = 1_000_000;
 
@@ -67,10 +67,10 @@ export interface SweepAxis {
 /** The name of the `headroom sweep` flag that varies the number of regions, which split the fleet equally. */
 export const REGIONS_COUNT_FLAG = "regions-count";
 
-const regionsCount: NumberField = {...fields.clusters, unit: "regions", max: fields.regions.most};
+const regionsCount: NumberField = {...scenarioFields.clusters, unit: "regions", max: scenarioFields.regions.most};
 
 /** Returns whether a CLI flag's value is a list or range to sweep. Only number, choice and boolean fields qualify. */
-export function isSweepAxisText({type}: FieldDefinition, text: string): boolean {
+export function isSweepListOrRange({type}: FieldDefinition, text: string): boolean {
   if (type === "number" && text.includes("..")) return true;
   return (type === "number" || type === "choice" || type === "switch") && /[,;]/.test(text);
 }
@@ -80,10 +80,10 @@ export function isSweepAxisText({type}: FieldDefinition, text: string): boolean 
  *
  * @throws Error if the text is invalid. The caller should prefix the message with the flag name.
  */
-export function parseSweepAxis(key: FieldKey, text: string, field: FieldDefinition = fields[key]): SweepAxis {
+export function parseSweepAxis(key: FieldKey, text: string, field: FieldDefinition = scenarioFields[key]): SweepAxis {
   const range = field.type === "number" && text.includes("..") ? parseRange(field, text) : undefined;
   const values = range?.values ?? parseValueList(field, text);
-  for (const value of values) valueOrThrow(validateFieldValue(field, value));
+  for (const value of values) unwrapParseResult(validateFieldValue(field, value));
   const points = [...new Set(values)].map((value) => ({value, cell: value as CsvCell}));
   return {key, flag: toFlagName(key), text, points, requestedCount: range?.asked ?? values.length};
 }
@@ -106,7 +106,7 @@ function parseValueList(field: FieldDefinition, text: string): unknown[] {
     throw new Error(
       `is ambiguous: write ${text.replaceAll(",", "")} for one number, or "${items.join(", ")}" for a list`
     );
-  return items.map((item) => valueOrThrow(parseFieldText(field, item)));
+  return items.map((item) => unwrapParseResult(parseFieldText(field, item)));
 }
 
 /** Returns whether text such as 1,500 could be either a list or one valid number with a thousands separator. */
@@ -155,7 +155,7 @@ function parseRange(field: NumberField, text: string) {
 }
 
 function parseRangeEnd(field: NumberField, text: string): number {
-  const value = valueOrThrow(parseFieldText(field, text.trim()));
+  const value = unwrapParseResult(parseFieldText(field, text.trim()));
   if (typeof value === "number" && value === Number(value.toFixed(DECIMALS))) return value;
   return throwInvalidValue(`must have at most ${DECIMALS} decimal places at each end of a range`, text);
 }

@@ -3,7 +3,7 @@
 import {bisectLeft, extent, least, range} from "d3-array";
 import {type Currency, formatCurrencyAmount} from "../text/currency.js";
 import {formatCount} from "../text/format.js";
-import type {FleetSummary} from "./fleet-summary.js";
+import type {ScaleMapPlanSummary} from "./fleet-summary.js";
 
 export type ScaleMapColorMode = "count" | "limit" | "cost";
 
@@ -20,7 +20,7 @@ export interface ScaleMapArea {
 }
 
 /** A function that assigns a plan to an area of the scale map. */
-export type ScaleMapAreaClassifier = (summary: FleetSummary) => ScaleMapArea;
+export type ScaleMapAreaClassifier = (summary: ScaleMapPlanSummary) => ScaleMapArea;
 
 const LEVELS = 6;
 
@@ -30,7 +30,10 @@ const LEVELS = 6;
  *
  * @param mergesLargest whether all counts in the highest color band form one area, so that fewer fleets need planning
  */
-export function createClusterCountClassifier(regions: number, mergesLargest: boolean): ScaleMapAreaClassifier {
+export function createManagementClusterCountClassifier(
+  regions: number,
+  mergesLargest: boolean
+): ScaleMapAreaClassifier {
   const bounds = regions > 1 ? [1, regions, 2 * regions, 3 * regions, 4 * regions] : [1, 2, 3, 5, 10];
 
   return ({managementClusters: count}) => {
@@ -46,7 +49,7 @@ export function createClusterCountClassifier(regions: number, mergesLargest: boo
 }
 
 /** Creates a classifier that groups plans by the capacity limit with the highest utilization. */
-export function createClosestLimitClassifier(): ScaleMapAreaClassifier {
+export function createMostUtilizedLimitClassifier(): ScaleMapAreaClassifier {
   return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
 }
 
@@ -54,8 +57,11 @@ export function createClosestLimitClassifier(): ScaleMapAreaClassifier {
  * Creates a classifier that groups plans into bands of amortized monthly cost. The band limits are round numbers,
  * evenly spaced on a log scale between the cheapest and the most expensive of `samples`.
  */
-export function createCostBandClassifier(samples: readonly FleetSummary[], currency: Currency): ScaleMapAreaClassifier {
-  const getMonthlyCost = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);
+export function createCostBandClassifier(
+  samples: readonly ScaleMapPlanSummary[],
+  currency: Currency
+): ScaleMapAreaClassifier {
+  const getMonthlyCost = ({bom}: ScaleMapPlanSummary) => Math.max(1, bom?.amortized ?? 0);
   const [lowest = 1, highest = 1] = extent(samples, getMonthlyCost);
   const steps = range(1, LEVELS).map((level) => roundBound(lowest * (highest / lowest) ** (level / LEVELS)));
   const bounds = [...new Set(steps)];

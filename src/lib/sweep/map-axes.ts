@@ -1,8 +1,8 @@
 // Chooses the grid lines of the scale map and its close-up. They are round numbers, because most limits are too.
 
 import {extent, range, tickStep} from "d3-array";
-import {fields} from "../scenario/fields.js";
-import type {FleetPoint} from "./fleet-summary.js";
+import {scenarioFields} from "../scenario/fields.js";
+import type {ScaleMapFleetSize} from "./fleet-summary.js";
 
 /** The cluster counts and machine counts at the scale map's grid lines, in ascending order. */
 export interface ScaleMapAxes {
@@ -34,9 +34,9 @@ const ZOOM_MARGIN = 0.15;
 const MIN_ZOOM_MARGIN = 3;
 
 /** Returns the logarithmic axes of the full scale map. They cover a default range, extended to include all `fleets`. */
-export function computeFullMapAxes(fleets: readonly FleetPoint[]): ScaleMapAxes {
+export function computeFullMapAxes(fleets: readonly ScaleMapFleetSize[]): ScaleMapAxes {
   const computeStops = (dimension: Dimension): number[] => {
-    const {max} = fields[dimension];
+    const {max} = scenarioFields[dimension];
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
     const {from, to} = defaultRange[dimension];
     const all = range(String(max).length)
@@ -54,7 +54,7 @@ export function computeFullMapAxes(fleets: readonly FleetPoint[]): ScaleMapAxes 
  * Returns the linear axes of the scale map when zoomed in on a fleet's forecast sizes (`path`). They also cover the
  * `baseline` fleet that the user compares with, if it is within a factor of two of today's size.
  */
-export function computeZoomedMapAxes(path: readonly FleetPoint[], baseline: FleetPoint): ScaleMapAxes {
+export function computeZoomedMapAxes(path: readonly ScaleMapFleetSize[], baseline: ScaleMapFleetSize): ScaleMapAxes {
   const [today = baseline] = path;
   const isNearby = (dimension: Dimension) => Math.abs(Math.log2(baseline[dimension] / today[dimension])) <= 1;
   const fleets = isNearby("clusters") && isNearby("machines") ? [...path, baseline] : path;
@@ -63,7 +63,7 @@ export function computeZoomedMapAxes(path: readonly FleetPoint[], baseline: Flee
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
     const margin = Math.max(MIN_ZOOM_MARGIN, ZOOM_MARGIN * largest);
     const from = Math.max(0, smallest - margin);
-    const to = Math.min(fields[dimension].max, largest + margin);
+    const to = Math.min(scenarioFields[dimension].max, largest + margin);
     const step = Math.max(1, tickStep(from, to, ZOOM_CELLS));
     return range(Math.floor(from / step), Math.ceil(to / step) + 1).map((index) => index * step);
   };

@@ -2,7 +2,7 @@
 // plans at its corners differ. A cell along such a change uses its upper right corner, which is its largest fleet.
 
 import {bisectLeft, cross, pairs, range} from "d3-array";
-import type {FleetPoint, FleetSummary} from "./fleet-summary.js";
+import type {ScaleMapFleetSize, ScaleMapPlanSummary} from "./fleet-summary.js";
 import type {ScaleMapAxes} from "./map-axes.js";
 
 /** A cell of the scale map, identified by the indexes of the grid lines at its upper right corner. */
@@ -16,13 +16,13 @@ export interface SampledMapCell extends ScaleMapCellPosition {
    * The plan summary that determines the map cell's color. It may describe a nearby fleet size, because a block of
    * equally colored cells reuses the plan computed for one of the block's corners.
    */
-  readonly sample: FleetSummary;
+  readonly sample: ScaleMapPlanSummary;
 }
 
 export interface SampledMapGrid {
   readonly cells: readonly SampledMapCell[];
   /** The fleet sizes that must be planned to refine the map. If the list is empty, `cells` is final. */
-  readonly missing: readonly FleetPoint[];
+  readonly missing: readonly ScaleMapFleetSize[];
 }
 
 /** The indexes of the first and last grid line of a block of map cells, along one axis. */
@@ -32,12 +32,12 @@ type Span = readonly [from: number, to: number];
 const BLOCK_CELLS = 4;
 
 /** Returns a cache key for a fleet size, such as "100/2000". */
-export function getFleetSizeKey({clusters, machines}: FleetPoint): string {
+export function getFleetSizeKey({clusters, machines}: ScaleMapFleetSize): string {
   return `${clusters}/${machines}`;
 }
 
 /** Returns the fleet size where two grid lines cross, with the cluster count capped at the machine count. */
-export function getFleetAtGridPoint(axes: ScaleMapAxes, {column, row}: ScaleMapCellPosition): FleetPoint {
+export function getFleetSizeAtGridPoint(axes: ScaleMapAxes, {column, row}: ScaleMapCellPosition): ScaleMapFleetSize {
   const machines = Math.max(1, axes.machines[row] ?? 1);
   const clusters = Math.max(1, axes.clusters[column] ?? 1);
   return {clusters: Math.min(clusters, machines), machines};
@@ -50,7 +50,10 @@ export function isValidMapCell(axes: ScaleMapAxes, {column, row}: ScaleMapCellPo
 }
 
 /** Returns the scale map cell that contains a fleet size, or `undefined` if there is none. */
-export function findMapCell(axes: ScaleMapAxes, {clusters, machines}: FleetPoint): ScaleMapCellPosition | undefined {
+export function findMapCell(
+  axes: ScaleMapAxes,
+  {clusters, machines}: ScaleMapFleetSize
+): ScaleMapCellPosition | undefined {
   const findStopIndex = (stops: readonly number[], value: number) =>
     value === stops[0] ? 1 : bisectLeft(stops, value);
   const position = {column: findStopIndex(axes.clusters, clusters), row: findStopIndex(axes.machines, machines)};
@@ -66,18 +69,18 @@ export function findMapCell(axes: ScaleMapAxes, {clusters, machines}: FleetPoint
  */
 export function fillScaleMapGrid(
   axes: ScaleMapAxes,
-  lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
-  classify: (summary: FleetSummary) => string
+  lookUp: (fleet: ScaleMapFleetSize) => ScaleMapPlanSummary | undefined,
+  classify: (summary: ScaleMapPlanSummary) => string
 ): SampledMapGrid {
   const cells: SampledMapCell[] = [];
-  const missing = new Map<string, FleetPoint>();
+  const missing = new Map<string, ScaleMapFleetSize>();
 
-  function fillBlock(columns: Span, rows: Span, enclosing?: FleetSummary): void {
+  function fillBlock(columns: Span, rows: Span, enclosing?: ScaleMapPlanSummary): void {
     if (!isValidMapCell(axes, {column: columns[0] + 1, row: rows[1]})) return;
 
     // A single cell needs only its upper right corner, which comes last.
     const isSingleCell = columns[1] - columns[0] === 1 && rows[1] - rows[0] === 1;
-    const allCorners = cross(columns, rows, (column, row) => getFleetAtGridPoint(axes, {column, row}));
+    const allCorners = cross(columns, rows, (column, row) => getFleetSizeAtGridPoint(axes, {column, row}));
     const corners = isSingleCell ? allCorners.slice(-1) : allCorners;
     const unknown = corners.filter((fleet) => !lookUp(fleet));
     for (const fleet of unknown) missing.set(getFleetSizeKey(fleet), fleet);
@@ -97,7 +100,7 @@ export function fillScaleMapGrid(
 }
 
 /** Lists the fleet sizes to plan first for a scale map: those at the corners of its largest blocks of cells. */
-export function listCoarseGridFleets(axes: ScaleMapAxes): readonly FleetPoint[] {
+export function listCoarseGridFleetSizes(axes: ScaleMapAxes): readonly ScaleMapFleetSize[] {
   const nothingKnown = () => undefined;
   return fillScaleMapGrid(axes, nothingKnown, () => "").missing;
 }

@@ -2,10 +2,10 @@
 
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
+import {type LimitSeverity, limitSeverities} from "../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {addPricesToPlan, type Plan, plan} from "../plan/plan.js";
-import {type FieldKey, fieldKeys, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
+import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
 import {completeScenario, findScenarioProblem, formatFieldProblem, resolvePriceBookId} from "../scenario/scenario.js";
 import {type ColumnDefinitions, expandRangeColumns, rowToRecord} from "../text/columns.js";
@@ -58,7 +58,7 @@ function* generateRows({grid, shard, catalog, books}: SweepJob): Generator<Sweep
 }
 
 function getInputCell(key: FieldKey, input: ScenarioInput): CsvCell {
-  const {type} = fields[key];
+  const {type} = scenarioFields[key];
   return type === "number" || type === "switch" ? (input[key] as CsvCell) : serializeFieldValue(key, input);
 }
 
@@ -92,9 +92,9 @@ const resultColumns: ColumnDefinitions<Plan> = {
   ...expandRangeColumns(amounts)
 };
 
-function byClass(name: string, getCell: (plan: Plan, limitClass: LimitClass) => CsvCell): ColumnDefinitions<Plan> {
+function byClass(name: string, getCell: (plan: Plan, limitClass: LimitSeverity) => CsvCell): ColumnDefinitions<Plan> {
   return Object.fromEntries(
-    limitClasses.map((limitClass) => [`${name}_${limitClass}`, (plan: Plan) => getCell(plan, limitClass)])
+    limitSeverities.map((limitClass) => [`${name}_${limitClass}`, (plan: Plan) => getCell(plan, limitClass)])
   );
 }
 
@@ -108,7 +108,7 @@ export function listSweepColumns(grid: SweepGrid): string[] {
 
 /** Lists the scenario fields that a sweep holds fixed at a value other than the default. */
 export function listFixedSweepFields({fixed}: Pick<SweepGrid, "fixed">): FieldKey[] {
-  const isDefault = (key: FieldKey) => JSON.stringify(fixed[key]) === JSON.stringify(fields[key].default);
+  const isDefault = (key: FieldKey) => JSON.stringify(fixed[key]) === JSON.stringify(scenarioFields[key].default);
   return fieldKeys.filter((key) => fixed[key] !== undefined && !isDefault(key));
 }
 
@@ -123,7 +123,7 @@ export const sweepFormats = ["csv", "ndjson"] as const;
 export type SweepFormat = (typeof sweepFormats)[number];
 
 /** The lazily generated output of a sweep, with running counts. */
-export interface SweepLineStream {
+export interface SweepOutputStream {
   readonly lines: Generator<string, void, unknown>;
   /** Returns the number of rows generated so far. */
   readonly rows: () => number;
@@ -135,7 +135,7 @@ export interface SweepLineStream {
  * Runs a sweep lazily and formats its rows as CSV or NDJSON. Only the first shard of a CSV has the byte order mark and
  * header, so that the shards can be concatenated.
  */
-export function streamSweepOutput(sweep: SweepJob, format: SweepFormat): SweepLineStream {
+export function streamSweepOutput(sweep: SweepJob, format: SweepFormat): SweepOutputStream {
   const columns = listSweepColumns(sweep.grid);
   let rows = 0;
   let errors = 0;

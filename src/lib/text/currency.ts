@@ -28,14 +28,18 @@ export function formatCurrencyAmount(amount: number, currency: Currency): string
 }
 
 /** Formats a currency amount with decimals, two by default, without converting it: "€4.26". */
-export function formatFractionalAmount(amount: number, currency: Currency, formatDigits = formatTwoDecimals): string {
+export function formatCurrencyWithDecimals(
+  amount: number,
+  currency: Currency,
+  formatDigits = formatTwoDecimals
+): string {
   const digits = formatDigits(Math.abs(amount));
   const isNegative = amount < 0 && /[1-9]/.test(digits);
   return `${isNegative ? "−" : ""}${getCurrencyPrefix(currency)}${digits}`;
 }
 
 /** Converts a USD amount to the given currency and formats it without decimals. */
-export function formatMoney(usd: number, currency: Currency): string {
+export function formatUsdInCurrency(usd: number, currency: Currency): string {
   return formatCurrencyAmount(usd * currency.rate, currency);
 }
 

@@ -34,7 +34,7 @@ export function formatNumber(value: number): string {
 let exactFormatter: Intl.NumberFormat | undefined; // Created on first use, because loading Intl is slow.
 
 /** Formats a number with up to ten decimals, for parameters whose exact value matters: "0.002" or "1,234.5". */
-export function formatExact(value: number): string {
+export function formatUpToTenDecimals(value: number): string {
   exactFormatter ??= new Intl.NumberFormat("en-US", {maximumFractionDigits: 10});
   return exactFormatter.format(value);
 }
@@ -72,7 +72,10 @@ export function formatQuantity(value: number, unit: string, formatValue = format
   if (!unit) return formatValue(value);
   if (unit === "ratio") return formatPercent(value);
   if (unit.startsWith("USD"))
-    return withDollarSign((isTotalCostUnit(unit) ? formatPrice : formatUnitPrice)(value)) + unit.slice("USD".length);
+    return (
+      withDollarSign((isTotalCostUnit(unit) ? formatPriceWithoutSymbol : formatUnitPrice)(value)) +
+      unit.slice("USD".length)
+    );
   if (unit.startsWith("%")) return `${formatValue(value)}${unit}`;
   return `${formatValue(value)} ${value === 1 && /[a-z]{3,}s$/.test(unit) ? unit.slice(0, -1) : unit}`;
 }
@@ -92,13 +95,13 @@ export function formatExplanationValue({
   unit: string;
   terms?: readonly unknown[];
 }): string {
-  if (!terms) return formatQuantity(value, unit, formatExact);
-  const formatSmallValue = (value: number) => formatExact(Number(value.toPrecision(3)));
+  if (!terms) return formatQuantity(value, unit, formatUpToTenDecimals);
+  const formatSmallValue = (value: number) => formatUpToTenDecimals(Number(value.toPrecision(3)));
   return formatQuantity(value, unit, Math.abs(value) < SMALL_VALUE_THRESHOLD ? formatSmallValue : formatNumber);
 }
 
 /** Formats a number of minutes without a unit: as a whole number if it is 10 or more, or else with two digits. */
-export function formatMinutes(minutes: number): string {
+export function formatMinutesWithoutUnit(minutes: number): string {
   return formatNumber(minutes >= 10 ? Math.round(minutes) : Number(minutes.toPrecision(2)));
 }
 
@@ -122,7 +125,7 @@ export function formatTwoDecimals(usd: number): string {
 }
 
 /** Formats a USD amount without a currency symbol, with two decimals, or up to six if it is less than a cent. */
-export function formatPrice(usd: number): string {
+export function formatPriceWithoutSymbol(usd: number): string {
   return formatDecimal(usd, 2, Math.abs(usd) < 0.01 ? 6 : 2);
 }
 

@@ -114,7 +114,7 @@ export function joinList(items: readonly string[]): string {
  * Finds the option that matches a text by ID, display label or version number, ignoring case. Returns `undefined` if no
  * option matches.
  */
-export function findOptionByName<T extends string>(
+export function findChoiceByIdOrLabel<T extends string>(
   text: string,
   options: readonly T[],
   labels: Readonly<Record<string, string>> = {}
@@ -177,7 +177,7 @@ export function withErrorPrefix<Value>(name: string, run: () => Value): Value {
 }
 
 /** Returns the `value` of a parse result, or throws an error with its `problem` message. */
-export function valueOrThrow<Value>(result: {readonly value: Value} | {readonly problem: string}): Value {
+export function unwrapParseResult<Value>(result: {readonly value: Value} | {readonly problem: string}): Value {
   if ("problem" in result) throw new Error(result.problem);
   return result.value;
 }

@@ -4,7 +4,7 @@
  * A PromQL label matcher that selects only the management cluster's own series. It matches series without a `cluster`
  * label, which the agent in each workload cluster adds to every series that it forwards.
  */
-export const LOCAL_SERIES_MATCHER = 'cluster=""';
+export const MANAGEMENT_CLUSTER_SERIES_MATCHER = 'cluster=""';
 
 const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`/.source;
 const MATCHERS = `\\{(?:${STRING}|[^}"'\`])*\\}`;
@@ -43,5 +43,5 @@ export function addLabelMatcher(query: string, matcher: string): string {
  * the query unchanged, because an existing Prometheus may put a `cluster` label on its own series.
  */
 export function excludeForwardedSeries(query: string, scenario: {readonly centraliseMetrics: boolean}): string {
-  return scenario.centraliseMetrics ? addLabelMatcher(query, LOCAL_SERIES_MATCHER) : query;
+  return scenario.centraliseMetrics ? addLabelMatcher(query, MANAGEMENT_CLUSTER_SERIES_MATCHER) : query;
 }

@@ -2,7 +2,7 @@
 
 import type {NodePoolTierDefinition} from "./definition.js";
 
-export const controlPlaneTier = {
+export const controlPlaneBomTier = {
   id: "control-plane",
   name: "Control plane",
   color: "#3b5bdb",

@@ -3,7 +3,7 @@
 import {checkWorkerNodeUtilization} from "./dedicated-node-rules.js";
 import type {NodePoolTierDefinition} from "./definition.js";
 
-export const controllersTier = {
+export const controllersBomTier = {
   id: "controllers",
   name: "Controllers",
   color: "#d9622b",

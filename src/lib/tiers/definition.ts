@@ -1,8 +1,8 @@
 // Declares what a BOM tier must define. The catalog and the scenario derive their roles and settings from the tiers, so
 // this directory cannot import them. Instead, the model passes each tier the values that it needs.
 
-import type {Estimate, Range} from "../engine/estimates.js";
-import type {Operand, Value} from "../engine/value.js";
+import type {Estimate, LowPlanHigh} from "../engine/estimates.js";
+import type {ModelValue, Operand} from "../engine/value.js";
 
 /**
  * The definition of a BOM tier, which is a section of the BOM such as Control plane or Thanos. `Role` lists the kinds
@@ -19,13 +19,13 @@ interface TierIdentity<Role extends string> {
   readonly name: string;
   /** The color of the tier in the downloadable diagram. The site's theme colors are in src/style/tokens.css. */
   readonly color: `#${string}`;
-  readonly roles: Readonly<Record<Role, RoleDefinition>>;
+  readonly roles: Readonly<Record<Role, BomRoleDefinition>>;
   /** The scenario fields that the BOM tier adds. Each becomes a CLI flag, a URL parameter and a control in Settings. */
   readonly settings?: Readonly<Record<string, object>>;
 }
 
 /** The definition of a role, which is one kind of BOM line such as "etcd": its label and the constraints on its VMs. */
-export interface RoleDefinition {
+export interface BomRoleDefinition {
   readonly name: string;
   /** Whether the VMs run a Kubernetes control plane or etcd, and so need dedicated cores and host anti-affinity. */
   readonly isControlPlane?: boolean;
@@ -59,8 +59,8 @@ interface GlobalTierIdentity<Role extends string> extends TierIdentity<Role> {
 export interface GlobalVmTierDefinition<Role extends string = string, Setting extends string = string>
   extends GlobalTierIdentity<Role> {
   readonly storage: "block";
-  readonly switch: BooleanTierSwitch<Setting>;
-  readonly sizeComponents: (context: GlobalTierSizingContext) => readonly ComponentSize<Role>[];
+  readonly switch: BooleanBomTierSwitch<Setting>;
+  readonly sizeComponents: (context: GlobalTierSizingContext) => readonly SharedServiceComponentSize<Role>[];
 }
 
 /**
@@ -70,14 +70,14 @@ export interface GlobalVmTierDefinition<Role extends string = string, Setting ex
 export interface ObjectStorageTierDefinition<Role extends string = string, Setting extends string = string>
   extends GlobalTierIdentity<Role> {
   readonly storage: "object";
-  readonly switch: BooleanTierSwitch<Setting> | DependentTierSwitch<Setting>;
+  readonly switch: BooleanBomTierSwitch<Setting> | DependentBomTierSwitch<Setting>;
   /**
    * The scenario field that holds the bucket's retention in days. Omit it to show no retention in the architecture
    * diagram.
    */
   readonly retentionSetting?: Setting;
   readonly sizeBucket: (context: GlobalTierSizingContext) => BucketSize<Role>;
-  readonly estimateRequests: (context: BucketUsageContext) => MonthlyBucketRequests;
+  readonly estimateRequests: (context: BucketRequestEstimateInput) => MonthlyBucketRequests;
 }
 
 /**
@@ -99,34 +99,34 @@ export interface DedicatedNodesSwitch<Setting extends string = string> {
 }
 
 /** A rule that returns a management cluster's load and the threshold at which a BOM tier gets dedicated nodes. */
-export type DedicatedNodesRule = (context: DedicatedNodesRuleInput) => ThresholdCheck;
+export type DedicatedNodesRule = (context: DedicatedNodesRuleInput) => LoadAndThreshold;
 
 /** The input of a `DedicatedNodesRule`: the load on one management cluster. */
 export interface DedicatedNodesRuleInput extends Pick<ModelInputs, "rule"> {
-  readonly clusters: Value;
-  readonly machines: Value;
+  readonly clusters: ModelValue;
+  readonly machines: ModelValue;
   /** Returns the fraction of a default-size worker node that the BOM tier would use. */
-  readonly estimateWorkerFill: () => Value;
+  readonly estimateWorkerFill: () => ModelValue;
 }
 
 /** A load and the threshold that it is compared with. The load must grow linearly with the fleet. */
-export interface ThresholdCheck {
+export interface LoadAndThreshold {
   /**
    * The key of the message `tier/<reason>`, which tells the user why the BOM tier is on. The message can use the
    * placeholders {load}, {share} and {threshold}.
    */
   readonly reason: string;
-  readonly load: Value;
-  readonly threshold: Value;
+  readonly load: ModelValue;
+  readonly threshold: ModelValue;
   /** Whether the threshold is a percentage and the load is a fraction. Otherwise, both have the same unit. */
   readonly isPercent?: boolean;
 }
 
 /** A switch that turns a BOM tier on or off through a boolean scenario field. */
-export interface BooleanTierSwitch<Setting extends string = string> {
+export interface BooleanBomTierSwitch<Setting extends string = string> {
   readonly kind: "setting";
   readonly setting: Setting;
-  readonly decide: (request: GlobalTierDecisionInput) => BomTierDecision;
+  readonly decide: (request: GlobalTierDecisionInput) => BomTierEnablement;
   /** Returns why the user cannot toggle the switch, or "" if they can. Omit it for a switch that is never locked. */
   readonly describeLock?: (state: GlobalTierSwitchState) => string;
 }
@@ -135,7 +135,7 @@ export interface BooleanTierSwitch<Setting extends string = string> {
  * The rule that enables an object storage bucket whenever the BOM tier that writes to it (`tier`) is enabled.
  * `bomTiers` must list the writing tier before the bucket.
  */
-export interface DependentTierSwitch<Setting extends string = string> {
+export interface DependentBomTierSwitch<Setting extends string = string> {
   readonly kind: "follows";
   readonly tier: GlobalVmTierDefinition<string, Setting>;
 }
@@ -149,7 +149,7 @@ export interface GlobalTierDecisionInput {
 }
 
 /** Whether a BOM tier is enabled, and why. `reason` selects the message `tier/<reason>` in data/text/messages. */
-export interface BomTierDecision {
+export interface BomTierEnablement {
   readonly isOn: boolean;
   readonly reason: string;
 }
@@ -171,22 +171,22 @@ export interface GlobalTierSwitchState extends GlobalTierDecisionInput {
 
 interface ModelInputs {
   /** Returns the value of a numeric scenario field. */
-  readonly input: (key: string) => Value;
+  readonly input: (key: string) => ModelValue;
   /** Returns the value of a row in data/rules.csv. */
-  readonly rule: (id: string) => Value;
+  readonly rule: (id: string) => ModelValue;
   /** Returns the low, likely and high value of a row in data/demand/constants.csv. */
-  readonly constant: (id: string) => Estimate<Value>;
+  readonly constant: (id: string) => Estimate<ModelValue>;
 }
 
 /** The inputs for sizing a global BOM tier, such as Thanos. */
 export interface GlobalTierSizingContext extends ModelInputs {
   readonly isHierarchical: boolean;
   /** Returns the demand of all management clusters together. */
-  readonly demand: () => Readonly<Record<"series" | "compactorDiskGB" | "objectStorageTB", Estimate<Value>>>;
+  readonly demand: () => Readonly<Record<"series" | "compactorDiskGB" | "objectStorageTB", Estimate<ModelValue>>>;
   /** Returns the node count and node size of the smallest worker pool that Headroom plans. */
-  readonly getMinimumWorkers: () => Readonly<Record<"nodes" | "vcpu" | "memoryGiB" | "storageGB", Value>>;
+  readonly getMinimumWorkers: () => Readonly<Record<"nodes" | "vcpu" | "memoryGiB" | "storageGB", ModelValue>>;
   /** Returns the number of regional observability hubs, or `undefined` if the layout has none. */
-  readonly countHubs: () => Value | undefined;
+  readonly countHubs: () => ModelValue | undefined;
 }
 
 interface LineIdentity<Role extends string> {
@@ -195,17 +195,17 @@ interface LineIdentity<Role extends string> {
    * The write load, such as samples per second, from which the disk's IOPS and throughput targets are computed. Set it
    * only if the role has a row in data/demand/disk-writes.csv.
    */
-  readonly writeLoad?: Value;
+  readonly writeLoad?: ModelValue;
 }
 
 /** The size of a component in a global BOM tier. It has one instance, unless `nodes`, `instances` or `hubs` is set. */
-export interface ComponentSize<Role extends string = string> extends LineIdentity<Role> {
+export interface SharedServiceComponentSize<Role extends string = string> extends LineIdentity<Role> {
   /** The node count, if the component is a Kubernetes node pool. */
-  readonly nodes?: Value;
+  readonly nodes?: ModelValue;
   /** The instance count, if the component runs as pods and scales out. */
   readonly instances?: Operand;
   /** The number of regional observability hubs, if each hub runs one instance of the component. */
-  readonly hubs?: Value;
+  readonly hubs?: ModelValue;
   readonly vcpu: Operand;
   readonly memoryGiB: Operand;
   /** The data disk of each node or instance. Omit it if the component is stateless. */
@@ -218,13 +218,13 @@ export interface BucketSize<Role extends string = string> extends LineIdentity<R
 }
 
 /** The inputs for estimating the requests to a bucket. */
-export interface BucketUsageContext extends ModelInputs {
-  readonly objectTB: Range<Value>;
-  readonly managementClusters: Value;
+export interface BucketRequestEstimateInput extends ModelInputs {
+  readonly objectTB: LowPlanHigh<ModelValue>;
+  readonly managementClusters: ModelValue;
   /** Returns the low, likely and high value of a row in data/prices/traffic.csv. */
-  readonly traffic: (name: string) => Estimate<Value>;
+  readonly traffic: (name: string) => Estimate<ModelValue>;
   /** Returns the total number of instances of a role in the BOM. `label` names the result in explanations. */
-  readonly countInstances: (label: string, role: string) => Value;
+  readonly countInstances: (label: string, role: string) => ModelValue;
 }
 
 /** The requests to a bucket, in thousands per month. Writes include list requests. */

@@ -3,7 +3,7 @@
 import {checkWorkerNodeUtilization} from "./dedicated-node-rules.js";
 import type {NodePoolTierDefinition} from "./definition.js";
 
-export const etcdTier = {
+export const etcdBomTier = {
   id: "etcd",
   name: "Dedicated etcd",
   color: "#9552d6",

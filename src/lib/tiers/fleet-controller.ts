@@ -1,17 +1,17 @@
 // Defines the fleet controller tier: a hub cluster that runs the services that all management clusters share.
 
 import type {
-  BomTierDecision,
-  ComponentSize,
+  BomTierEnablement,
   GlobalTierDecisionInput,
   GlobalTierSizingContext,
   GlobalTierSwitchState,
-  GlobalVmTierDefinition
+  GlobalVmTierDefinition,
+  SharedServiceComponentSize
 } from "./definition.js";
 
 type Role = "fleet-control-plane" | "fleet-workers" | "federation-controller";
 
-export const fleetControllerTier = {
+export const fleetControllerBomTier = {
   id: "fleet",
   name: "Fleet controller",
   color: "#c98a06",
@@ -27,7 +27,11 @@ export const fleetControllerTier = {
   sizeComponents
 } as const satisfies GlobalVmTierDefinition<Role>;
 
-function decide({isRequested, isHierarchical, hasSeveralManagementClusters}: GlobalTierDecisionInput): BomTierDecision {
+function decide({
+  isRequested,
+  isHierarchical,
+  hasSeveralManagementClusters
+}: GlobalTierDecisionInput): BomTierEnablement {
   if (!hasSeveralManagementClusters) return {isOn: false, reason: "no-fleet"};
   return isRequested || isHierarchical ? {isOn: true, reason: "fleet"} : {isOn: false, reason: "fleet-off"};
 }
@@ -38,7 +42,11 @@ function describeLock({isOn, isHierarchical, hasSeveralManagementClusters, guide
   return guideLock;
 }
 
-function sizeComponents({isHierarchical, getMinimumWorkers, rule}: GlobalTierSizingContext): ComponentSize<Role>[] {
+function sizeComponents({
+  isHierarchical,
+  getMinimumWorkers,
+  rule
+}: GlobalTierSizingContext): SharedServiceComponentSize<Role>[] {
   const workers = getMinimumWorkers();
   const controlPlaneRole = isHierarchical ? "federation-controller" : "fleet-control-plane";
   return [

@@ -2,7 +2,7 @@
 
 import type {NodePoolTierDefinition} from "./definition.js";
 
-export const hostedControlPlanesTier = {
+export const hostedControlPlanesBomTier = {
   id: "hosted-control-planes",
   name: "Hosted control planes",
   color: "#4aa3df",

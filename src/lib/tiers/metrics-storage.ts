@@ -2,15 +2,15 @@
 
 import {figure} from "../engine/value.js";
 import type {
+  BucketRequestEstimateInput,
   BucketSize,
-  BucketUsageContext,
   GlobalTierSizingContext,
   MonthlyBucketRequests,
   ObjectStorageTierDefinition
 } from "./definition.js";
-import {estimateFleetSampleRate, thanosTier} from "./thanos.js";
+import {estimateFleetSampleRate, thanosBomTier} from "./thanos.js";
 
-export const metricsStorageTier = {
+export const metricsStorageBomTier = {
   id: "object-storage",
   name: "Object storage",
   color: "#5f9a3c",
@@ -18,7 +18,7 @@ export const metricsStorageTier = {
   storage: "object",
   isInGuide: true,
   roles: {"object-storage": {name: "Object storage"}},
-  switch: {kind: "follows", tier: thanosTier},
+  switch: {kind: "follows", tier: thanosBomTier},
   retentionSetting: "objectRetentionDays",
   sizeBucket,
   estimateRequests
@@ -34,7 +34,7 @@ function sizeBucket(context: GlobalTierSizingContext): BucketSize<"object-storag
  * not with stored TB, because the compactor and stores poll every block of every Prometheus, however small. Source:
  * Thanos, issue 2643.
  */
-function estimateRequests(context: BucketUsageContext): MonthlyBucketRequests {
+function estimateRequests(context: BucketRequestEstimateInput): MonthlyBucketRequests {
   const {objectTB, managementClusters, input, rule, constant, traffic} = context;
   const days = figure("Block lifetime", "days")`
     {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;

@@ -3,7 +3,7 @@
 import {checkWorkerNodeUtilization} from "./dedicated-node-rules.js";
 import type {NodePoolTierDefinition} from "./definition.js";
 
-export const observabilityTier = {
+export const observabilityBomTier = {
   id: "observability",
   name: "Observability",
   color: "#0e9594",

@@ -2,7 +2,7 @@
 
 import type {NodePoolTierDefinition} from "./definition.js";
 
-export const platformTier = {
+export const platformBomTier = {
   id: "platform",
   name: "Platform workers",
   color: "#929aa8",

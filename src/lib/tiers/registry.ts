@@ -1,27 +1,27 @@
 // Lists the BOM tiers, and derives the tier IDs, roles and settings from the list. To add a tier, see
 // docs/contributing/architecture.md.
 
-import {controlPlaneTier} from "./control-plane.js";
-import {controllersTier} from "./controllers.js";
-import type {BomTierDefinition, BooleanTierSwitch, RoleDefinition} from "./definition.js";
-import {etcdTier} from "./etcd.js";
-import {fleetControllerTier} from "./fleet-controller.js";
-import {hostedControlPlanesTier} from "./hosted-control-planes.js";
-import {metricsStorageTier} from "./metrics-storage.js";
-import {observabilityTier} from "./observability.js";
-import {platformTier} from "./platform.js";
-import {thanosTier} from "./thanos.js";
+import {controlPlaneBomTier} from "./control-plane.js";
+import {controllersBomTier} from "./controllers.js";
+import type {BomRoleDefinition, BomTierDefinition, BooleanBomTierSwitch} from "./definition.js";
+import {etcdBomTier} from "./etcd.js";
+import {fleetControllerBomTier} from "./fleet-controller.js";
+import {hostedControlPlanesBomTier} from "./hosted-control-planes.js";
+import {metricsStorageBomTier} from "./metrics-storage.js";
+import {observabilityBomTier} from "./observability.js";
+import {platformBomTier} from "./platform.js";
+import {thanosBomTier} from "./thanos.js";
 
 const definitions = [
-  controlPlaneTier,
-  etcdTier,
-  observabilityTier,
-  controllersTier,
-  platformTier,
-  hostedControlPlanesTier,
-  fleetControllerTier,
-  thanosTier,
-  metricsStorageTier
+  controlPlaneBomTier,
+  etcdBomTier,
+  observabilityBomTier,
+  controllersBomTier,
+  platformBomTier,
+  hostedControlPlanesBomTier,
+  fleetControllerBomTier,
+  thanosBomTier,
+  metricsStorageBomTier
 ] as const;
 
 type Definition = (typeof definitions)[number];
@@ -74,13 +74,13 @@ const tiersByRole = Object.fromEntries(
   bomTiers.flatMap((tier) => listBomTierRoles(tier).map((role) => [role, tier]))
 ) as Record<BomRole, BomTier>;
 
-const rolesById: Record<BomRole, RoleDefinition> = Object.assign({}, ...bomTiers.map(({roles}) => roles));
+const rolesById: Record<BomRole, BomRoleDefinition> = Object.assign({}, ...bomTiers.map(({roles}) => roles));
 
 export const getBomTier = (id: BomTierId): BomTier => tiersById[id];
 
 export const getBomTierContainingRole = (role: BomRole): BomTier => tiersByRole[role];
 
-export const getRoleDefinition = (role: BomRole): RoleDefinition => rolesById[role];
+export const getBomRoleDefinition = (role: BomRole): BomRoleDefinition => rolesById[role];
 
 /** Returns whether any of `lines` belongs to the BOM tier `id`. */
 export function includesBomTier(lines: readonly {readonly role: BomRole}[], id: BomTierId): boolean {
@@ -91,6 +91,8 @@ export function includesBomTier(lines: readonly {readonly role: BomRole}[], id: 
  * Returns the switch that enables a global BOM tier. For a bucket that depends on another tier, it returns that tier's
  * switch.
  */
-export function getGlobalTierSwitch({switch: tierSwitch}: GlobalBomTier): BooleanTierSwitch<BomTierScenarioFieldKey> {
+export function getGlobalTierSwitch({
+  switch: tierSwitch
+}: GlobalBomTier): BooleanBomTierSwitch<BomTierScenarioFieldKey> {
   return tierSwitch.kind === "follows" ? tierSwitch.tier.switch : tierSwitch;
 }

@@ -8,14 +8,14 @@ import {
   roundUpSizeFormula
 } from "../engine/common-formulas.js";
 import {formula} from "../engine/formula.js";
-import {figure, type Operand, type Value} from "../engine/value.js";
+import {figure, type ModelValue, type Operand} from "../engine/value.js";
 import type {
-  BomTierDecision,
-  ComponentSize,
+  BomTierEnablement,
   GlobalTierDecisionInput,
   GlobalTierSizingContext,
   GlobalTierSwitchState,
-  GlobalVmTierDefinition
+  GlobalVmTierDefinition,
+  SharedServiceComponentSize
 } from "./definition.js";
 
 const roles = {
@@ -28,9 +28,9 @@ const roles = {
   "thanos-compactor": {name: "Thanos Compactor"}
 } as const;
 
-type Component = ComponentSize<keyof typeof roles>;
+type Component = SharedServiceComponentSize<keyof typeof roles>;
 
-export const thanosTier = {
+export const thanosBomTier = {
   id: "thanos",
   name: "Thanos",
   color: "#d1548a",
@@ -42,7 +42,7 @@ export const thanosTier = {
   sizeComponents
 } as const satisfies GlobalVmTierDefinition<keyof typeof roles>;
 
-function decide({isRequested}: GlobalTierDecisionInput): BomTierDecision {
+function decide({isRequested}: GlobalTierDecisionInput): BomTierEnablement {
   return {isOn: isRequested, reason: isRequested ? "metrics" : "metrics-off"};
 }
 
@@ -57,7 +57,7 @@ function sizeComponents(context: GlobalTierSizingContext): Component[] {
 }
 
 /** Returns the samples per second that all Prometheus replicas in the fleet write. */
-export function estimateFleetSampleRate({demand, input, rule}: GlobalTierSizingContext): Value {
+export function estimateFleetSampleRate({demand, input, rule}: GlobalTierSizingContext): ModelValue {
   const perReplica = figure("Samples per second", "samples/s")`${demand().series.likely} / ${input("scrapeSeconds")}`;
   return figure("Sample rate of all Prometheus replicas", "samples/s")`
     {replicas}${rule("prometheus-replicas")} × {samples/s per replica}${perReplica}`;
@@ -76,7 +76,7 @@ function sizeHubs(context: GlobalTierSizingContext): Component[] {
  * Sizes the Thanos Query and Store instances. The metric series are sharded across them, with two copies of each
  * series.
  */
-function sizeQueryAndStore(sampleRate: Value, context: GlobalTierSizingContext): Component[] {
+function sizeQueryAndStore(sampleRate: ModelValue, context: GlobalTierSizingContext): Component[] {
   const {rule} = context;
   const {series} = context.demand();
   const replicas = rule("thanos-instances");
@@ -110,7 +110,7 @@ function sizeQueryAndStore(sampleRate: Value, context: GlobalTierSizingContext):
 }
 
 /** Sizes the Thanos Compactor. There is only one, because two compactors would corrupt the same blocks. */
-function sizeCompactor(sampleRate: Value, context: GlobalTierSizingContext): Component {
+function sizeCompactor(sampleRate: ModelValue, context: GlobalTierSizingContext): Component {
   const {rule} = context;
   const {series, compactorDiskGB} = context.demand();
   const size = sizeInstance(series, context);
@@ -138,7 +138,7 @@ const vcpuFormula = formula(
 function sizeInstance(
   series: Operand,
   {rule}: GlobalTierSizingContext,
-  hubs: readonly Value[] = []
+  hubs: readonly ModelValue[] = []
 ): Pick<Component, "vcpu" | "memoryGiB"> {
   const cores = rule("thanos-vcpu");
   const seriesPerVcpu = rule("thanos-series-per-vcpu");

@@ -6,16 +6,16 @@ import type {Catalog} from "../catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../catalog/vocabulary.js";
 import {buildPaymentSchedule, type Cost, type PaymentSchedule} from "../cost/cost.js";
 import {convertVcpuToCores, getCpuOvercommitRatios} from "../cost/host-packing.js";
-import {findNearestPlace, getCostParameter, type PricingContext} from "../cost/pricing.js";
+import {findNearestByCoordinates, getCostParameter, type PricingContext} from "../cost/pricing.js";
 import type {ProvisionedHardware} from "../cost/purchase-summary.js";
-import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
+import {evaluateAsNumbers, type WithPlainNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
 /** The cost of a fleet under one price book. */
-export interface PriceBookComparison extends Pick<Cost, "month" | "upfront"> {
+export interface CostUnderPriceBook extends Pick<Cost, "month" | "upfront"> {
   readonly book: PriceBookId;
   /** The number of hardware threads that the plan pays for. */
   readonly threads: number;
@@ -30,7 +30,7 @@ export interface PriceBookComparison extends Pick<Cost, "month" | "upfront"> {
 export function comparePriceBooks(
   input: ScenarioInput,
   catalogs: Readonly<Partial<Record<PriceBookId, Catalog>>>
-): PriceBookComparison[] {
+): CostUnderPriceBook[] {
   const books = priceBookIds.flatMap((id) => catalogs[id]?.prices ?? []);
   return books.flatMap((book) => {
     const catalog = catalogs[book.id];
@@ -68,7 +68,7 @@ export function switchScenarioPriceBook(
 }
 
 /** The cost of a fleet under one cloud commitment, such as on-demand or a 3-year term. */
-export interface CommitmentComparison extends Pick<Cost, "month" | "year" | "upfront" | "eachMonth"> {
+export interface CostUnderCloudCommitment extends Pick<Cost, "month" | "year" | "upfront" | "eachMonth"> {
   readonly commitment: CommitmentTerm;
   /** The amortized saving over on-demand pricing, in USD per month. */
   readonly saving: number;
@@ -77,7 +77,7 @@ export interface CommitmentComparison extends Pick<Cost, "month" | "year" | "upf
 }
 
 /** Prices a fleet with each cloud commitment. Returns an empty list on premises or without prices. */
-export function compareCommitments(input: ScenarioInput, catalog: Catalog): CommitmentComparison[] {
+export function compareCloudCommitmentCosts(input: ScenarioInput, catalog: Catalog): CostUnderCloudCommitment[] {
   if (!catalog.prices || catalog.prices.id === "onprem") return [];
   const costs = commitmentTerms.flatMap((commitment) => {
     const {cost} = plan({...input, commitment}, catalog);
@@ -121,7 +121,7 @@ function mapRegionsToBook(book: PriceBook, regions: readonly Region[], books: re
 function findPriceRegionInBook(book: PriceBook, name: string, books: readonly PriceBook[]): string | undefined {
   if (book.regions.some(({region}) => region === name)) return name;
   const place = books.flatMap(({regions}) => regions).find(({region}) => region === name);
-  return place && findNearestPlace(place, book.regions)?.region;
+  return place && findNearestByCoordinates(place, book.regions)?.region;
 }
 
 /**
@@ -129,7 +129,7 @@ function findPriceRegionInBook(book: PriceBook, name: string, books: readonly Pr
  */
 function countHardwareThreads(
   {orders, lines}: Pick<ProvisionedHardware, "orders" | "lines">,
-  pricing: Evaluated<PricingContext>
+  pricing: WithPlainNumbers<PricingContext>
 ): number {
   const {book, scenario} = pricing;
   if (book.id !== "onprem") return sum(orders, ({count, cores}) => count.plan * cores);

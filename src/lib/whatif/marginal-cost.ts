@@ -2,8 +2,8 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {type Plan, plan} from "../plan/plan.js";
-import {fields, type ScenarioInput} from "../scenario/fields.js";
-import {scaleScenario} from "../sizing/placement/placement.js";
+import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
+import {scaleScenarioToClusterCount} from "../sizing/placement/placement.js";
 
 const NEXT_CLUSTERS = 100;
 
@@ -26,10 +26,10 @@ export interface MarginalCost {
  */
 export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): MarginalCost | undefined {
   const current = plan(input, catalog);
-  const planAt = (clusters: number): Plan => plan(scaleScenario(current.scenario, clusters), catalog);
+  const planAt = (clusters: number): Plan => plan(scaleScenarioToClusterCount(current.scenario, clusters), catalog);
 
   const from = current.scenario.clusters;
-  const to = Math.min(fields.clusters.max, from + NEXT_CLUSTERS);
+  const to = Math.min(scenarioFields.clusters.max, from + NEXT_CLUSTERS);
   const next = planAt(to);
   if (to === from || !current.cost || !next.cost) return undefined;
 

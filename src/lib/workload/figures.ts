@@ -3,30 +3,30 @@
 import type {Catalog, ReferenceTables} from "../catalog/tables.js";
 import {ceilRatioFormula} from "../engine/common-formulas.js";
 import {buildEstimate, type Estimate} from "../engine/estimates.js";
-import {type Formula, formulaFromTemplate} from "../engine/formula.js";
+import {defineFormulaFromTemplate, type Formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {
+  citeScenarioField,
+  citeTableCell,
   figure,
-  fromScenario,
-  fromTable,
+  type ModelValue,
   type Operand,
   toConcreteNumber,
-  toEstimate,
-  type Value
+  toEstimate
 } from "../engine/value.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {getRolloutConstant} from "../rollout/groups.js";
 import type {Scenario} from "../scenario/fields.js";
 import {getDemandConstant} from "../sizing/base/context.js";
 import {prometheusDiskGBFormula, seriesMemoryGBFormula} from "../sizing/demand/demand.js";
-import {type WorkloadFieldKey, type WorkloadSettings, workloadFields} from "./fields.js";
+import {type WorkloadClusterFieldKey, type WorkloadClusterSettings, workloadClusterFields} from "./fields.js";
 
-export interface WorkloadTables {
+export interface WorkloadClusterDataTables {
   readonly catalog: Catalog;
   readonly reference: ReferenceTables;
 }
 
-export interface WorkloadQuantity extends Estimate<Value> {
+export interface WorkloadClusterQuantity extends Estimate<ModelValue> {
   readonly label: string;
   readonly unit: string;
 }
@@ -37,9 +37,9 @@ const THRESHOLDS_FILE = "upstream/kubernetes-thresholds.csv";
 const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
 /** Evaluates the formulas of the workload cluster model on demand. */
-export interface WorkloadCalculator {
+export interface WorkloadClusterCalculator {
   /** Calculates the quantity with the given ID in data/workload/figures.yaml, such as "cluster.nodes". */
-  readonly evaluateFigure: (id: string) => WorkloadQuantity;
+  readonly evaluateFigure: (id: string) => WorkloadClusterQuantity;
   /**
    * Returns the value of a formula operand: a quantity's ID, or a prefixed reference such as "set:cores" for an input.
    */
@@ -47,15 +47,15 @@ export interface WorkloadCalculator {
 }
 
 /** Creates a calculator for one workload cluster. It computes each quantity once, on first use. */
-export function createWorkloadCalculator(
+export function createWorkloadClusterCalculator(
   scenario: Scenario,
-  settings: WorkloadSettings,
-  {catalog, reference}: WorkloadTables
-): WorkloadCalculator {
-  const evaluateFigure = memoize((id: string): WorkloadQuantity => {
+  settings: WorkloadClusterSettings,
+  {catalog, reference}: WorkloadClusterDataTables
+): WorkloadClusterCalculator {
+  const evaluateFigure = memoize((id: string): WorkloadClusterQuantity => {
     const {field, formula, ...row} = getRowById(reference.workloadFigures, id, FIGURES_FILE);
     const {label, unit} = field ? getWorkloadField(field) : row;
-    if (field && settings[field as WorkloadFieldKey] !== "auto")
+    if (field && settings[field as WorkloadClusterFieldKey] !== "auto")
       return {label, unit, ...toEstimate(resolveOperand(`set:${field}`))};
     const {rule, terms} = parseFigureFormula(formula);
     return {label, unit, ...toEstimate(figure(label, unit, rule, ...terms.map(resolveOperand)))};
@@ -68,11 +68,11 @@ export function createWorkloadCalculator(
 
   const getConstantRow = (id: string) => getRowById(reference.workloadConstants, id, CONSTANTS_FILE);
   const resolveEventCount = (label: string, term: string) =>
-    settings.ownEventsEtcd ? fromScenario("w.ownEventsEtcd", label, "events", 0) : resolveOperand(term);
+    settings.ownEventsEtcd ? citeScenarioField("w.ownEventsEtcd", label, "events", 0) : resolveOperand(term);
   const builtInOperands: Record<string, () => Operand> = {
-    machines: () => fromScenario("machines", "Machines in the fleet", "machines", scenario.machines),
-    clusters: () => fromScenario("clusters", "Workload clusters in the fleet", "clusters", scenario.clusters),
-    noSpot: () => fromScenario("w.spotShare", "Spot instances (excluded)", "nodes", 0),
+    machines: () => citeScenarioField("machines", "Machines in the fleet", "machines", scenario.machines),
+    clusters: () => citeScenarioField("clusters", "Workload clusters in the fleet", "clusters", scenario.clusters),
+    noSpot: () => citeScenarioField("w.spotShare", "Spot instances (excluded)", "nodes", 0),
     eventsOfPod: () => resolveEventCount("Events per pod (stored in a separate etcd)", "range:events-per-pod"),
     eventsKept: () => resolveEventCount("Events in the main etcd", "controlPlane.events"),
     // An automatic pod range grows with the nodes, up to the maximum difference between the two prefix lengths.
@@ -81,21 +81,21 @@ export function createWorkloadCalculator(
 
   const resolversByPrefix: Record<string, (id: string) => Operand> = {
     set: (key) =>
-      fromScenario(
+      citeScenarioField(
         `w.${key}`,
         getWorkloadField(key).label,
         getWorkloadField(key).unit,
-        Number(settings[key as WorkloadFieldKey])
+        Number(settings[key as WorkloadClusterFieldKey])
       ),
-    range: (id) => buildEstimate((level) => fromTable(CONSTANTS_FILE, getConstantRow(id), level)),
-    value: (id) => fromTable(CONSTANTS_FILE, getConstantRow(id), "likely"),
+    range: (id) => buildEstimate((level) => citeTableCell(CONSTANTS_FILE, getConstantRow(id), level)),
+    value: (id) => citeTableCell(CONSTANTS_FILE, getConstantRow(id), "likely"),
     demand: (id) => getDemandConstant(id, catalog),
     rollout: (id) => getRolloutConstant(id, catalog),
-    limit: (id) => fromTable("limits.csv", getRowById(catalog.limits, id, "limits.csv"), "value"),
+    limit: (id) => citeTableCell("limits.csv", getRowById(catalog.limits, id, "limits.csv"), "value"),
     threshold: (id) =>
-      fromTable(THRESHOLDS_FILE, getRowById(reference.kubernetesThresholds, id, THRESHOLDS_FILE), "value"),
+      citeTableCell(THRESHOLDS_FILE, getRowById(reference.kubernetesThresholds, id, THRESHOLDS_FILE), "value"),
     etcd: (column) =>
-      fromTable(ETCD_CLASSES_FILE, selectEtcdClass(evaluateFigure("cluster.nodes"), catalog), column as "vcpu"),
+      citeTableCell(ETCD_CLASSES_FILE, selectEtcdClass(evaluateFigure("cluster.nodes"), catalog), column as "vcpu"),
     given: (name) => getRequiredEntry(builtInOperands, name)(),
     low: (term) => toEstimate(resolveOperand(term)).low,
     inverse: (term) => swapBounds(toEstimate(resolveOperand(term)))
@@ -110,12 +110,12 @@ function getRequiredEntry<T>(entries: Readonly<Record<string, T>>, name: string)
   return entry;
 }
 
-const getWorkloadField = (key: string) => getRequiredEntry(workloadFields, key);
+const getWorkloadField = (key: string) => getRequiredEntry(workloadClusterFields, key);
 
-const swapBounds = ({low, likely, high}: Estimate<Value>) => ({low: high, likely, high: low});
+const swapBounds = ({low, likely, high}: Estimate<ModelValue>) => ({low: high, likely, high: low});
 
 /** Returns the smallest etcd hardware class whose example cluster has enough nodes, or else the largest class. */
-function selectEtcdClass(nodes: WorkloadQuantity, {etcdClasses}: Catalog) {
+function selectEtcdClass(nodes: WorkloadClusterQuantity, {etcdClasses}: Catalog) {
   const found =
     etcdClasses.find(({exampleNodes}) => exampleNodes >= toConcreteNumber(nodes.likely)) ?? etcdClasses.at(-1);
   return getRowById(etcdClasses, found?.id ?? "", ETCD_CLASSES_FILE);
@@ -124,7 +124,7 @@ function selectEtcdClass(nodes: WorkloadQuantity, {etcdClasses}: Catalog) {
 const parseFigureFormula = memoize((text: string) => {
   const segments = text.split(/\[[^\]]*\]/);
   const terms = Array.from(text.matchAll(/\[([^\]]*)\]/g), ([, term = ""]) => term);
-  return {rule: namedFormulas[segments.join("").trim()] ?? formulaFromTemplate(segments), terms};
+  return {rule: namedFormulas[segments.join("").trim()] ?? defineFormulaFromTemplate(segments), terms};
 });
 
 /**

@@ -2,9 +2,16 @@
 
 import {sort} from "d3-array";
 import type {Catalog, ReferenceTables} from "../catalog/tables.js";
-import {limitClasses, limitClassLabels} from "../catalog/vocabulary.js";
+import {limitSeverities, limitSeverityLabels} from "../catalog/vocabulary.js";
 import type {Estimate} from "../engine/estimates.js";
-import {type Evaluated, evaluateAsNumbers, figure, toConcreteNumber, toEstimate, type Value} from "../engine/value.js";
+import {
+  evaluateAsNumbers,
+  figure,
+  type ModelValue,
+  toConcreteNumber,
+  toEstimate,
+  type WithPlainNumbers
+} from "../engine/value.js";
 import type {Explanation} from "../model/explanation.js";
 import {evaluateWithExplanations} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
@@ -12,43 +19,51 @@ import {isExplanation} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
 import {classifyUtilization, getTightUtilizationThreshold, type UtilizationStatus} from "../sizing/base/limits.js";
 import {formatPercent} from "../text/format.js";
-import {completeWorkloadSettings, type WorkloadInput} from "./fields.js";
-import {createWorkloadCalculator, type WorkloadQuantity, type WorkloadTables} from "./figures.js";
+import {applyWorkloadClusterDefaults, type PartialWorkloadClusterSettings} from "./fields.js";
+import {
+  createWorkloadClusterCalculator,
+  type WorkloadClusterDataTables,
+  type WorkloadClusterQuantity
+} from "./figures.js";
 
 /** A row of data/workload/limits.csv, with the cluster's demand and utilization for that limit. */
 interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], "demand" | "capacity"> {
-  readonly demand: WorkloadQuantity;
-  readonly capacity: Value;
+  readonly demand: WorkloadClusterQuantity;
+  readonly capacity: ModelValue;
   /** The demand as a fraction of the capacity. */
-  readonly used: Estimate<Value>;
+  readonly used: Estimate<ModelValue>;
   readonly status: UtilizationStatus;
 }
 
-/** The calculated quantities and capacity limits of one workload cluster, as `Value`s that can be explained. */
-export interface WorkloadClusterValues {
-  readonly figures: Readonly<Record<string, WorkloadQuantity>>;
+/** The calculated quantities and capacity limits of one workload cluster, as `ModelValue`s that can be explained. */
+export interface ModelWorkloadClusterSizing {
+  readonly figures: Readonly<Record<string, WorkloadClusterQuantity>>;
   /** The capacity limits, highest utilization first. In a tie, hard limits come before soft limits. */
   readonly limits: readonly WorkloadLimit[];
 }
 
 /** The calculated quantities and capacity limits of one workload cluster, as plain numbers. */
-export type WorkloadClusterSizing = Evaluated<WorkloadClusterValues>;
+export type WorkloadClusterSizing = WithPlainNumbers<ModelWorkloadClusterSizing>;
 
 /** Sizes one workload cluster. Its node count defaults to the fleet's average number of machines per cluster. */
-export function sizeWorkloadCluster(plan: Plan, input: WorkloadInput, tables: WorkloadTables): WorkloadClusterSizing {
+export function sizeWorkloadCluster(
+  plan: Plan,
+  input: PartialWorkloadClusterSettings,
+  tables: WorkloadClusterDataTables
+): WorkloadClusterSizing {
   return evaluateAsNumbers(() => evaluateWorkloadCluster(plan, input, tables));
 }
 
 /** Sizes one workload cluster. The results are model values, which can be explanation trees instead of numbers. */
 export function evaluateWorkloadCluster(
   plan: Plan,
-  input: WorkloadInput,
-  tables: WorkloadTables
-): WorkloadClusterValues {
+  input: PartialWorkloadClusterSettings,
+  tables: WorkloadClusterDataTables
+): ModelWorkloadClusterSizing {
   const {workloadFigures, workloadLimits} = tables.reference;
-  const {evaluateFigure, resolveOperand} = createWorkloadCalculator(
+  const {evaluateFigure, resolveOperand} = createWorkloadClusterCalculator(
     plan.scenario,
-    completeWorkloadSettings(input),
+    applyWorkloadClusterDefaults(input),
     tables
   );
 
@@ -68,7 +83,7 @@ export function evaluateWorkloadCluster(
     limits: sort(
       limits,
       ({used}) => -toConcreteNumber(used.likely),
-      (limit) => limitClasses.indexOf(limit.class)
+      (limit) => limitSeverities.indexOf(limit.class)
     )
   };
 }
@@ -80,7 +95,12 @@ const getLikelyValue = ({figures}: WorkloadClusterSizing, id: string) => figures
  *
  * @throws Error if the path does not lead to a number
  */
-export function explainWorkload(plan: Plan, input: WorkloadInput, tables: WorkloadTables, path: string): Explanation {
+export function explainWorkloadClusterValue(
+  plan: Plan,
+  input: PartialWorkloadClusterSettings,
+  tables: WorkloadClusterDataTables,
+  path: string
+): Explanation {
   const {figures, limits} = evaluateWithExplanations(() => evaluateWorkloadCluster(plan, input, tables));
   const [, section, id, ...rest] = path.split(".");
   const root = section === "limits" ? limits.find((limit) => limit.id === id) : figures[`${section}.${id}`];
@@ -123,7 +143,7 @@ export function summarizeWorkloadCluster(
     closestLimit &&
       formatMessage(catalog, "workload/limit", {
         limit: closestLimit.label,
-        class: limitClassLabels[closestLimit.class],
+        class: limitSeverityLabels[closestLimit.class],
         used: formatPercent(closestLimit.used.likely)
       }),
     untestedSize && `${untestedSize.message}.`
@@ -141,7 +161,7 @@ export interface ExtrapolationWarning {
 /** Returns a warning for each tested range that the cluster's node count or pod count exceeds. */
 export function findExtrapolationWarnings(
   workload: WorkloadClusterSizing,
-  {catalog, reference}: WorkloadTables
+  {catalog, reference}: WorkloadClusterDataTables
 ): ExtrapolationWarning[] {
   const nodes = getLikelyValue(workload, "cluster.nodes");
   const pods = getLikelyValue(workload, "cluster.pods");

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {compareVersions, findControllerDefaultRow, getControllerDefault} from "../../../src/lib/catalog/versions.js";
-import {capiComponents} from "../../../src/lib/catalog/vocabulary.js";
+import {capiControllerIds} from "../../../src/lib/catalog/vocabulary.js";
 import {catalog} from "../../library.js";
 
 const getDefault = (...rest: Parameters<typeof getControllerDefault> extends [unknown, ...infer R] ? R : never) =>
@@ -161,7 +161,7 @@ describe("controller flag defaults by version", () => {
   });
 
   test("cover every Cluster API component", () => {
-    expect(new Set(catalog.capiDefaults.map(({component}) => component))).toEqual(new Set(capiComponents));
+    expect(new Set(catalog.capiDefaults.map(({component}) => component))).toEqual(new Set(capiControllerIds));
   });
 
   test("define a QPS default for every supported version", () => {

@@ -4,7 +4,7 @@ import {afterEach, describe, expect, test} from "vitest";
 import {loadBuiltInPriceBook} from "../../../src/data/tables.js";
 import type {CliEnvironment} from "../../../src/lib/cli/environment.js";
 import {parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
-import {priceListClients} from "../../../src/system/price-lists.js";
+import {cloudPricingApiClients} from "../../../src/system/price-lists.js";
 import {commandLine} from "../../cli-files.js";
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
@@ -27,8 +27,8 @@ async function startPriceServer(handler: Handler): Promise<string> {
 
 const fastRetries = {idleMs: 300, retries: 2, pauseMs: 1};
 const priceList: CliEnvironment["priceList"] = async (cloud) => ({
-  ...priceListClients[cloud],
-  read: (request) => priceListClients[cloud].read({...request, download: {...request.download, ...fastRetries}})
+  ...cloudPricingApiClients[cloud],
+  read: (request) => cloudPricingApiClients[cloud].read({...request, download: {...request.download, ...fastRetries}})
 });
 
 async function fetchPrices(flags: string, from: string) {

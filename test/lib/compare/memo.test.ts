@@ -1,8 +1,8 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {shortlistLayouts} from "../../../src/lib/compare/compare.js";
-import {comparisonLetters} from "../../../src/lib/compare/comparison.js";
-import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
+import {shortlistScenariosByLayout} from "../../../src/lib/compare/compare.js";
+import {comparedScenarioLetters} from "../../../src/lib/compare/comparison.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../src/lib/compare/memo.js";
 import {buildScaleOutThresholdRow} from "../../../src/lib/compare/option-rows.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -26,13 +26,13 @@ const inCloud = {...singleCluster, priceBook: "aws"} as const;
 const threeInCloud = {...threeClusters, ...inCloud, name: ""};
 const buildMemo = (inputs: readonly ScenarioInput[], selected = 0) => {
   const options = inputs.map((input, index) =>
-    buildOption(comparisonLetters[index] ?? "", input, input.priceBook ? cloud : priced)
+    buildOption(comparedScenarioLetters[index] ?? "", input, input.priceBook ? cloud : priced)
   );
   return buildDecisionMemo(options, priced, today, selected);
 };
 const summarize = (inputs: readonly ScenarioInput[], selected = 0) => {
   const {options, fleet} = buildMemo(inputs, selected);
-  return summarizeSelectedOption(options, fleet, priced, selected);
+  return summarizeSelectedPlan(options, fleet, priced, selected);
 };
 
 describe("decision memo summary", () => {
@@ -72,7 +72,7 @@ describe("decision memo summary", () => {
   });
 
   test("reports that there are no options to compare", () => {
-    expect(summarizeSelectedOption([], "", priced)).toBe("There are no options to compare yet.");
+    expect(summarizeSelectedPlan([], "", priced)).toBe("There are no options to compare yet.");
   });
 });
 
@@ -100,7 +100,7 @@ describe("decision memo", () => {
 describe("the decision memo's layout shortlist", () => {
   test("lists the selected layout and up to two alternatives with an advantage, such as cost or redundancy", () => {
     const layoutsFor = (input: ScenarioInput) =>
-      shortlistLayouts(input, cloud).map((each) => plan(each, cloud).management.layout);
+      shortlistScenariosByLayout(input, cloud).map((each) => plan(each, cloud).management.layout);
     const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
     expect(layoutsFor({clusters: 300})).toEqual(["single", "multi"]);
     // Several management clusters in one region require as much hardware as the regional layout.
@@ -118,7 +118,7 @@ describe("the decision memo's layout shortlist", () => {
   });
 
   test('names an alternative after the plan and its layout, as in "Q3, Centralized"', () => {
-    expect(shortlistLayouts({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
+    expect(shortlistScenariosByLayout({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
       "Q3",
       "Q3, Centralized"
     ]);

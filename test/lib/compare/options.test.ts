@@ -1,5 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {arrangeMemoOptions, type MemoCandidates, nameMemoOptions} from "../../../src/lib/compare/options.js";
+import {
+  type DecisionMemoScenarios,
+  namePlansByDifferingSettings,
+  orderDecisionMemoScenarios
+} from "../../../src/lib/compare/options.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
@@ -12,8 +16,8 @@ const baseline = {clusters: 350};
 const saved = (clusters: number): ScenarioInput => ({clusters, start: "2026-12-01"});
 
 describe("the list of options in a decision memo", () => {
-  const arrange = (candidates: MemoCandidates) => {
-    const {inputs, selected, omitted} = arrangeMemoOptions(candidates, catalog, today);
+  const arrange = (candidates: DecisionMemoScenarios) => {
+    const {inputs, selected, omitted} = orderDecisionMemoScenarios(candidates, catalog, today);
     return {clusters: inputs.map(({clusters}) => clusters), selected, omitted};
   };
 
@@ -60,7 +64,7 @@ describe("the list of options in a decision memo", () => {
 
   test("applies the current growth settings to scenarios from older share links, but not to saved scenarios", () => {
     const current = {clusters: 350, horizon: 60};
-    const {inputs} = arrangeMemoOptions(
+    const {inputs} = orderDecisionMemoScenarios(
       {baseline: current, alternatives: [{clusters: 10}, saved(20)], current},
       catalog,
       today
@@ -71,7 +75,7 @@ describe("the list of options in a decision memo", () => {
 
 describe("comparison option naming", () => {
   const names = (...inputs: ScenarioInput[]) =>
-    nameMemoOptions(
+    namePlansByDifferingSettings(
       inputs.map((input) => plan(input, catalog)),
       catalog
     );

@@ -4,8 +4,8 @@ import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {buildForecastSummaryText} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {fields} from "../../../src/lib/scenario/fields.js";
-import {checkScenario} from "../../../src/lib/scenario/file.js";
+import {scenarioFields} from "../../../src/lib/scenario/fields.js";
+import {validateScenario} from "../../../src/lib/scenario/file.js";
 import {formatFieldForInput, formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {onprem} from "../../priced.js";
@@ -13,7 +13,7 @@ import {onprem} from "../../priced.js";
 const checkFit = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>) =>
   checkExistingHostFit(plan({clusters: 60, ownHosts}, onprem), onprem);
 
-const parseHosts = (ownHosts: string) => checkScenario({ownHosts}).ownHosts ?? {};
+const parseHosts = (ownHosts: string) => validateScenario({ownHosts}).ownHosts ?? {};
 
 describe("checking whether the VMs fit on existing hosts", () => {
   test("passes N+1 on four hosts that are 60% utilized", () => {
@@ -87,7 +87,7 @@ describe("checking whether the VMs fit on existing hosts", () => {
 });
 
 describe("parsing a description of existing hosts", () => {
-  const read = (text: string) => parseFieldText(fields.ownHosts, text);
+  const read = (text: string) => parseFieldText(scenarioFields.ownHosts, text);
   test("accepts both free text and the URL parameter format", () => {
     const expected = {value: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}};
     for (const text of [

@@ -4,15 +4,11 @@ import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import {costInputMinimums, type PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
-import {
-  allocateServerCosts,
-  computeUsedServerCapacityCost,
-  splitByLargestRemainder
-} from "../../../src/lib/cost/cost.js";
+import {allocateServerCosts, computeProratedServerCost, splitByLargestRemainder} from "../../../src/lib/cost/cost.js";
 import {type HostResources, packVmsOntoHosts, type VmGroup} from "../../../src/lib/cost/host-packing.js";
 import {priceNewServers} from "../../../src/lib/cost/hosts.js";
 import type {CostLineValues, PricingContext} from "../../../src/lib/cost/pricing.js";
-import {buildRange} from "../../../src/lib/engine/estimates.js";
+import {buildLowPlanHigh} from "../../../src/lib/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import type {PlanBomLine} from "../../../src/lib/model/bill.js";
 import {type Plan, type PlanValues, plan} from "../../../src/lib/plan/plan.js";
@@ -44,7 +40,7 @@ type Sizes = Pick<PlanBomLine, "id" | "role"> & {
 
 /** Builds a BOM line whose low, planned and high values are equal. */
 function line({id, role, count, vcpu, memoryGiB, storageGB, region = "region-1", iops}: Sizes): PlanBomLine {
-  const same = (value: number) => buildRange(() => value);
+  const same = (value: number) => buildLowPlanHigh(() => value);
   return {
     id,
     region,
@@ -271,7 +267,7 @@ describe("server cost", () => {
     // Memory (352 of 3 × 728 GiB) is fuller than CPU (56 of 3 × 120 cores), so it sets the used share of the
     // $5,601.53.
     expect(hosts[0]?.used).toBeCloseTo(352 / (3 * 728), 9);
-    expect(computeUsedServerCapacityCost({hosts, lines})).toEqual({
+    expect(computeProratedServerCost({hosts, lines})).toEqual({
       part: expect.closeTo(0.161_172, 6),
       month: expect.closeTo(902.81, 2)
     });
@@ -299,7 +295,7 @@ describe("server cost", () => {
   function objects(tb: number): PlanBomLine {
     const none = {count: 0, vcpu: 0, memoryGiB: 0, storageGB: 0};
     const stored = line({id: "object-storage", role: "object-storage", region: "global", ...none});
-    return {...stored, instances: 1, objectTB: buildRange(() => tb)};
+    return {...stored, instances: 1, objectTB: buildLowPlanHigh(() => tb)};
   }
 
   test("buys no hard drives if object storage fits on the servers' SSDs", () => {

@@ -3,7 +3,7 @@ import {beforeAll, describe, expect, test} from "vitest";
 import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import type {ProvisionedHardware} from "../../../src/lib/cost/purchase-summary.js";
-import {rangeKeys} from "../../../src/lib/engine/estimates.js";
+import {lowPlanHighKeys} from "../../../src/lib/engine/estimates.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
@@ -31,7 +31,7 @@ describe("purchase summary", () => {
         const planned = planPurchases(input);
         for (const {lineId, count, vcpu, memoryGiB, disk} of planned.bought.lines) {
           const required = planned.bill.find(({id}) => id === lineId);
-          for (const bound of rangeKeys) {
+          for (const bound of lowPlanHighKeys) {
             const units = Math.max(
               required?.instanceRange?.[bound] ?? required?.instances ?? 0,
               required?.nodes[bound] ?? 0

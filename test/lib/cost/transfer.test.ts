@@ -4,7 +4,7 @@ import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import type {CostLine} from "../../../src/lib/cost/cost.js";
 import {priceDataTransfer} from "../../../src/lib/cost/traffic.js";
-import {rangeKeys} from "../../../src/lib/engine/estimates.js";
+import {lowPlanHighKeys} from "../../../src/lib/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -82,7 +82,7 @@ describe("data transfer cost", () => {
     expect(findLine(lines, "region2/upload").unitPrice.plan).toBe(0.09);
     expect(findLine(lines, "region2/sync").unitPrice.plan).toBe(0.02);
     for (const {unitPrice, quantity, month} of lines)
-      for (const bound of rangeKeys) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
+      for (const bound of lowPlanHighKeys) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
   });
 
   test("includes traffic to workload clusters managed from another region", () => {

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {formatOperandGroups, formula, formulaFromTemplate} from "../../../src/lib/engine/formula.js";
+import {defineFormulaFromTemplate, formatOperandGroups, formula} from "../../../src/lib/engine/formula.js";
 
 describe("a formula definition", () => {
   test("evaluates and formats its named operands in the declared order", () => {
@@ -17,7 +17,7 @@ describe("a formula definition", () => {
   });
 
   test("takes its operands from the placeholders of a tagged template", () => {
-    const rule = (template: TemplateStringsArray, ..._terms: number[]) => formulaFromTemplate(template);
+    const rule = (template: TemplateStringsArray, ..._terms: number[]) => defineFormulaFromTemplate(template);
     const named = rule`
     {machines}${1} × {seconds each}${2}
     + {machines}`;

@@ -1,15 +1,15 @@
 import {describe, expect, test} from "vitest";
-import {fixedEstimate} from "../../../src/lib/engine/estimates.js";
-import {formula, variadicFormula} from "../../../src/lib/engine/formula.js";
+import {createZeroWidthEstimate} from "../../../src/lib/engine/estimates.js";
+import {defineVariadicFormula, formula} from "../../../src/lib/engine/formula.js";
 import {memoize} from "../../../src/lib/engine/memoize.js";
 import {
+  citeScenarioField,
   evaluateAsNumbers,
   figure,
-  fromScenario,
   getActiveEvaluator,
   lazy,
-  toConcreteNumber,
-  withLocation
+  tagWithExplanationLocation,
+  toConcreteNumber
 } from "../../../src/lib/engine/value.js";
 import {evaluateWithExplanations} from "../../../src/lib/model/explanation.js";
 
@@ -19,14 +19,16 @@ describe("formula evaluators", () => {
     expect(figure("Memory", "MB")`{base}${10} + {each}${3}`).toBe(13);
     expect(figure("Memory", "MB")`{base}${10} + {each}${each} × {count}${3}`).toEqual({low: 13, likely: 16, high: 25});
     expect(figure("Memory", "MB", formula("{count} × {each}"), 3, each)).toEqual({low: 3, likely: 6, high: 15});
-    expect(figure("Memory", "MB")`{count}${3} × {each}${fixedEstimate(4)}`).toEqual(fixedEstimate(12));
+    expect(figure("Memory", "MB")`{count}${3} × {each}${createZeroWidthEstimate(4)}`).toEqual(
+      createZeroWidthEstimate(12)
+    );
   });
 
   test("label an operand with its placeholder name, or with the value's label if the formula has no named placeholders", () => {
     const [named, unnamed] = evaluateWithExplanations(() => {
-      const a = fromScenario("clusters", "Here", "", 3);
-      const b = fromScenario("clusters", "There", "", 4);
-      const sum = variadicFormula((...terms) => terms.join(" + "));
+      const a = citeScenarioField("clusters", "Here", "", 3);
+      const b = citeScenarioField("clusters", "There", "", 4);
+      const sum = defineVariadicFormula((...terms) => terms.join(" + "));
       return [figure("Sum", "", formula("{one} + {other}"), a, b), figure("Sum", "", sum, a, b)] as const;
     });
     expect([named.formula, named.substituted, named.value]).toEqual(["one + other", "3 + 4", 7]);
@@ -34,13 +36,13 @@ describe("formula evaluators", () => {
   });
 
   test("compute a lazy value with the evaluator that was active at its creation", () => {
-    const three = () => fromScenario("clusters", "Clusters", "", 3);
+    const three = () => citeScenarioField("clusters", "Clusters", "", 3);
     const explained = evaluateWithExplanations(() => lazy(three));
     const plain = lazy(three);
     expect(explained()).toMatchObject({label: "Clusters", value: 3});
     expect(evaluateWithExplanations(() => plain())).toBe(3);
     expect(evaluateWithExplanations(() => evaluateAsNumbers(three))).toBe(3);
-    expect(evaluateWithExplanations(() => toConcreteNumber(withLocation("mc1", three())))).toBe(3);
+    expect(evaluateWithExplanations(() => toConcreteNumber(tagWithExplanationLocation("mc1", three())))).toBe(3);
   });
 
   test("keep separate memoized results per evaluator", () => {
@@ -48,7 +50,7 @@ describe("formula evaluators", () => {
     const clusters = memoize(
       ({count}: {count: number}) => {
         callCount++;
-        return fromScenario("clusters", "Clusters", "", count);
+        return citeScenarioField("clusters", "Clusters", "", count);
       },
       (row) => [getActiveEvaluator(), row]
     );
@@ -64,6 +66,6 @@ describe("formula evaluators", () => {
         throw new Error("broken off");
       })
     ).toThrow("broken off");
-    expect(fromScenario("clusters", "Clusters", "", 3)).toBe(3);
+    expect(citeScenarioField("clusters", "Clusters", "", 3)).toBe(3);
   });
 });

@@ -1,6 +1,6 @@
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
-import {formatRiskResultsCsv} from "../../../src/lib/export/risk.js";
+import {formatMonteCarloResultsCsv} from "../../../src/lib/export/risk.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {onprem as priced} from "../../priced.js";
 
@@ -11,7 +11,7 @@ const read = (text: string) => csvParse(text.replace(/^\ufeff/, ""));
 
 describe("risk CSV", () => {
   test("contains the simulation's percentiles and the probability of exceeding each capacity limit", () => {
-    const rows = read(formatRiskResultsCsv(risk, origin));
+    const rows = read(formatMonteCarloResultsCsv(risk, origin));
     const rowsOfKind = (what: string) => rows.filter((row) => row.what === what);
     const month = rows.find(({id}) => id === "month");
     expect(["p10", "p50", "p90", "mean"].map((key) => Number(month?.[key]))).toEqual(

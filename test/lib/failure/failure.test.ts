@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {explainPlanOrFailureValue, analyzeFailures as failureOf} from "../../../src/lib/failure/failure.js";
 import {
   describeFailureTolerance,
-  describeRedundancyGap,
+  explainMissingNPlusOneRedundancy,
   findWorstFailure,
   formatFailureSummary
 } from "../../../src/lib/failure/messages.js";
@@ -264,7 +264,7 @@ describe("failure analysis", () => {
 });
 
 describe("the warning that a plan cannot tolerate the loss of a management cluster", () => {
-  const describeGap = (input: ScenarioInput) => describeRedundancyGap(analyzeFailures(input), catalog);
+  const describeGap = (input: ScenarioInput) => explainMissingNPlusOneRedundancy(analyzeFailures(input), catalog);
   const pair = {layout: "multi", managementClusters: 2} as const;
 
   test("names the limit that failover would exceed", () => {

@@ -6,7 +6,7 @@ import {
   forecastAnnualCosts,
   roundAnnualCosts,
   subtractAnnualAmounts,
-  tcoParts
+  tcoComponentIds
 } from "../../../src/lib/growth/annual-cost.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
@@ -76,10 +76,10 @@ describe("annual cost rounding", () => {
     for (const rate of [1, 0.92, 151.3]) {
       const costs = roundAnnualCosts(exact, {code: "XXX", rate});
       expect(costs.tco.total).toBe(Math.round(exact.money.tco * rate));
-      expect(sum(tcoParts, (part) => costs[part].total)).toBe(costs.tco.total);
+      expect(sum(tcoComponentIds, (part) => costs[part].total)).toBe(costs.tco.total);
       for (const {years, total} of Object.values(costs)) expect(sum(years)).toBe(total);
       expect(costs.upfront.years.slice(1).filter(Boolean)).toEqual([]);
-      for (const part of tcoParts)
+      for (const part of tcoComponentIds)
         for (const [index, year] of exact.years.entries())
           expect(Math.abs((costs[part].years[index] ?? 0) - year[part] * rate)).toBeLessThan(rate + 2);
     }

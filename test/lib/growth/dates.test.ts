@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {addDays, addMonths, daysBetween} from "../../../src/lib/growth/dates.js";
+import {addDays, addMonths, countDaysBetweenIsoDates} from "../../../src/lib/growth/dates.js";
 import type {Milestone} from "../../../src/lib/scenario/field-kinds.js";
 import {
-  checkMilestones,
   formatMilestones,
   formatMilestonesAsTsv,
-  parseMilestones
+  parseMilestones,
+  validateMilestones
 } from "../../../src/lib/scenario/milestones.js";
 import {parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
 import {parseDate} from "../../../src/lib/text/dates.js";
@@ -62,9 +62,9 @@ describe("date parsing and arithmetic", () => {
   });
 
   test("counts the days between two dates, including leap days", () => {
-    expect(daysBetween("2028-01-01", "2029-01-01")).toBe(366);
-    expect(daysBetween("2027-01-01", "2028-01-01")).toBe(365);
-    expect(daysBetween("2027-03-01", "2027-02-01")).toBe(-28);
+    expect(countDaysBetweenIsoDates("2028-01-01", "2029-01-01")).toBe(366);
+    expect(countDaysBetweenIsoDates("2027-01-01", "2028-01-01")).toBe(365);
+    expect(countDaysBetweenIsoDates("2027-03-01", "2027-02-01")).toBe(-28);
   });
 });
 
@@ -75,8 +75,8 @@ const twoMilestones = [
 
 describe("a list of growth milestones", () => {
   test("passes validation if it is well formed or empty", () => {
-    expect(checkMilestones(twoMilestones)).toEqual({milestones: twoMilestones});
-    expect(checkMilestones([])).toEqual({milestones: []});
+    expect(validateMilestones(twoMilestones)).toEqual({milestones: twoMilestones});
+    expect(validateMilestones([])).toEqual({milestones: []});
   });
 
   test("fails validation with an error that names the invalid entry and the reason", () => {
@@ -92,7 +92,7 @@ describe("a list of growth milestones", () => {
         'entry 1: must contain only date, clusters and machines, got the extra value "nodes"'
       ]
     ] as const)
-      expect(checkMilestones(value)).toEqual({problem});
+      expect(validateMilestones(value)).toEqual({problem});
   });
 
   test("serializes to a URL parameter and to TSV", () => {
@@ -117,7 +117,7 @@ describe("a list of growth milestones", () => {
         });
         expect(parseMilestones(formatMilestones(milestones))).toEqual({milestones});
         expect(parseMilestonesTable(formatMilestonesAsTsv(milestones))).toEqual({milestones});
-        expect(checkMilestones(JSON.parse(JSON.stringify(milestones)))).toEqual({milestones});
+        expect(validateMilestones(JSON.parse(JSON.stringify(milestones)))).toEqual({milestones});
       })
     );
   });

@@ -12,7 +12,7 @@ import {findRequiredNodePoolResizes} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildOverviewForecast} from "../../../src/lib/queries/overview.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../src/lib/sizing/nodes/existing-nodes.js";
-import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../../src/lib/sizing/placement/placement.js";
 import {formatSnapshot, lines} from "../../cluster-snapshot.js";
 import {catalog, verify} from "../../library.js";
 
@@ -142,7 +142,7 @@ describe("capacity check of a running cluster's nodes", () => {
     const [quota, first] = computeCurrentHeadroom(planned.scenario, catalog).rows;
     expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
     const databaseAt = (count: number) =>
-      plan(scaleScenario(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
+      plan(scaleScenarioToClusterCount(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
     expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
     expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
     expect(sentence).toContain(

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../src/lib/growth/fleet.js";
-import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -136,7 +136,7 @@ describe("fleet size by month", () => {
         expect(Number.isInteger(clusters) && Number.isInteger(machines)).toBe(true);
         expect(clusters).toBeGreaterThanOrEqual(1);
         expect(machines).toBeGreaterThanOrEqual(clusters);
-        expect(machines).toBeLessThanOrEqual(fields.machines.max);
+        expect(machines).toBeLessThanOrEqual(scenarioFields.machines.max);
       }),
       {numRuns: tries(200)}
     );

@@ -1,7 +1,7 @@
 import {rollup, sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {withFixedServerModel} from "../../../src/lib/cost/servers.js";
+import {restrictCatalogToServerModel} from "../../../src/lib/cost/servers.js";
 import {buildPlanFile} from "../../../src/lib/export/plan.js";
 import {buildActionPlan} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
@@ -11,7 +11,7 @@ import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {createEqualRegions} from "../../../src/lib/scenario/parse.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
-import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../../src/lib/sizing/placement/placement.js";
 import {catalogs as books} from "../../priced.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -248,12 +248,12 @@ describe("remaining capacity and scheduled purchases", () => {
         expect([...new Set(buying.map(({neededBy}) => neededBy))].sort()).toEqual(above.map(({date}) => date));
         expect(buying.filter(({reason}) => !reason)).toEqual([]);
         shortages += above.length;
-        const tables = withFixedServerModel(forecast.months[0]?.plan.cost?.hosts[0]?.server, forecast.catalog);
+        const tables = restrictCatalogToServerModel(forecast.months[0]?.plan.cost?.hosts[0]?.server, forecast.catalog);
         for (const [month, {clusters, room: capacity}] of headroom.months.entries()) {
           expect(capacity).toBeGreaterThanOrEqual(clusters);
           if (capacity === null || capacity === headroom.months[month - 1]?.room) continue;
           const fits = (count: number) =>
-            fitsIn(month, plan(scaleScenario(forecast.growth.scenario, count), tables), forecast);
+            fitsIn(month, plan(scaleScenarioToClusterCount(forecast.growth.scenario, count), tables), forecast);
           expect([month, capacity, fits(Math.max(1, capacity - 1)), fits(capacity), fits(capacity + 1)]).toEqual([
             month,
             capacity,

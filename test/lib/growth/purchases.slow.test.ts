@@ -7,7 +7,7 @@ import {buildActionPlan, buildHardwareAndCostForecast} from "../../../src/lib/gr
 import {subtractLeadTime} from "../../../src/lib/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
 import {describeNewCommitments, describePurchase} from "../../../src/lib/growth/headline.js";
-import {getRequiredInventory, inventoryResources} from "../../../src/lib/growth/inventory.js";
+import {getRequiredInventory, hardwareResourceNames} from "../../../src/lib/growth/inventory.js";
 import {listExtraPurchasedHardware} from "../../../src/lib/growth/money.js";
 import {describePrepaidBalance} from "../../../src/lib/growth/purchases.js";
 import {getPlannedHardware, type Plan} from "../../../src/lib/plan/plan.js";
@@ -288,11 +288,11 @@ describe("purchase schedule", () => {
     const installed = new Map<string, number>();
     const add = (key: string, value: number) => installed.set(key, (installed.get(key) ?? 0) + value);
     for (const [key, holding] of start ? getRequiredInventory(start.plan, catalog).roles : [])
-      for (const amount of inventoryResources) add(`${key}/${amount}`, holding[amount]);
+      for (const amount of hardwareResourceNames) add(`${key}/${amount}`, holding[amount]);
     for (const host of start?.plan.cost?.hosts ?? []) add(`hosts/${host.region}`, host.hosts.plan);
     for (const purchase of purchases.filter((item) => item.month <= month)) {
       for (const {region, role, added} of purchase.lines)
-        for (const amount of inventoryResources) add(`${region}/${role}/${amount}`, added[amount]);
+        for (const amount of hardwareResourceNames) add(`${region}/${role}/${amount}`, added[amount]);
       for (const {region, added} of purchase.hosts) add(`hosts/${region}`, added);
     }
     return installed;
@@ -322,13 +322,13 @@ describe("purchase schedule", () => {
               expect(installed.get(`${key}/${amount}`) ?? 0).toBeGreaterThanOrEqual(holding[amount]);
         }
         for (const {lines, hosts, machines, added} of forecast.purchases) {
-          for (const amount of inventoryResources)
+          for (const amount of hardwareResourceNames)
             expect(added[amount]).toBe(
               [...(cloud ? machines : lines)].reduce((sum, item) => sum + item.added[amount], 0)
             );
           expect(lines.length + hosts.length).toBeGreaterThan(0);
           for (const line of lines)
-            for (const amount of inventoryResources) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
+            for (const amount of hardwareResourceNames) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
         }
       }),
       {numRuns: tries(40)}

@@ -1,18 +1,18 @@
 import {describe, expect, test} from "vitest";
-import {pinStartDate} from "../../../src/lib/growth/fleet.js";
+import {withExplicitStartDate} from "../../../src/lib/growth/fleet.js";
 import {catalog} from "../../library.js";
 
 describe("pinning the start date of a saved plan", () => {
   test("starts on the first of next month and keeps the other settings", () => {
-    expect(pinStartDate({clusters: 90}, catalog, "2026-12-26")).toEqual({clusters: 90, start: "2027-01-01"});
+    expect(withExplicitStartDate({clusters: 90}, catalog, "2026-12-26")).toEqual({clusters: 90, start: "2027-01-01"});
   });
 
   test("starts after the three-month lead time if the plan buys new servers", () => {
-    expect(pinStartDate({provider: "metal3"}, catalog, "2026-12-26").start).toBe("2027-04-01");
+    expect(withExplicitStartDate({provider: "metal3"}, catalog, "2026-12-26").start).toBe("2027-04-01");
   });
 
   test("keeps the start when the plan is saved again later", () => {
-    const saved = pinStartDate({}, catalog, "2026-12-26");
-    expect(pinStartDate(saved, catalog, "2027-06-15")).toEqual(saved);
+    const saved = withExplicitStartDate({}, catalog, "2026-12-26");
+    expect(withExplicitStartDate(saved, catalog, "2027-06-15")).toEqual(saved);
   });
 });

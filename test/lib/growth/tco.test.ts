@@ -5,11 +5,16 @@ import {
   comparePlansOnAllMetrics,
   compareTotalsForDisplay
 } from "../../../src/lib/compare/compare.js";
-import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../src/lib/compare/memo.js";
 import {formatPurchaseOrderCsv} from "../../../src/lib/export/order.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildCashFlow, buildCostSummaryRows, type CostSummary, formatTcoLabel} from "../../../src/lib/growth/money.js";
-import {describeInitialReservation} from "../../../src/lib/growth/reserve.js";
+import {
+  buildCashFlow,
+  buildCostSummaryRows,
+  formatTcoLabel,
+  type PaymentsAndTcoSummary
+} from "../../../src/lib/growth/money.js";
+import {describeInitialHardwareReservation} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
@@ -29,7 +34,7 @@ const largeFleet: ScenarioInput = {
 };
 const steadyFleet: ScenarioInput = {clusters: 60, growthPercent: 0};
 
-function forecast(input: ScenarioInput): GrowthForecast & {readonly money: CostSummary} {
+function forecast(input: ScenarioInput): GrowthForecast & {readonly money: PaymentsAndTcoSummary} {
   const ahead = forecastGrowth(input, catalogs[resolvePriceBookId(input)], TODAY);
   return Object.assign(ahead, {money: ahead.money ?? expect.fail("The plan has no prices.")});
 }
@@ -142,7 +147,7 @@ describe("cost reports", () => {
       {...withFreeServers, letter: "b"}
     ];
     const {options, fleet} = buildDecisionMemo(inputs, catalogs.onprem, new Date(TODAY));
-    expect(summarizeSelectedOption(options, fleet, catalogs.onprem)).toContain(
+    expect(summarizeSelectedPlan(options, fleet, catalogs.onprem)).toContain(
       `$${saving.toLocaleString("en-US")} lower`
     );
   });
@@ -158,7 +163,7 @@ describe("cost reports", () => {
   });
 
   test("show hardware to reserve now only if it exceeds what is required today", () => {
-    expect(describeInitialReservation(forecast(largeFleet))).toBeDefined();
-    expect(describeInitialReservation(forecast(steadyFleet))).toBeUndefined();
+    expect(describeInitialHardwareReservation(forecast(largeFleet))).toBeDefined();
+    expect(describeInitialHardwareReservation(forecast(steadyFleet))).toBeUndefined();
   });
 });

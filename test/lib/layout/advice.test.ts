@@ -1,14 +1,14 @@
 import {describe, expect, test} from "vitest";
 import {analyzeFailures} from "../../../src/lib/failure/failure.js";
 import {countMaxClustersDown, findWorstFailure} from "../../../src/lib/failure/messages.js";
-import {doesQuestionAffectPlan, recommendLayout} from "../../../src/lib/layout/advice.js";
+import {doesLayoutAnswerAffectPlan, recommendLayout} from "../../../src/lib/layout/advice.js";
 import {
   buildLayoutCostTable,
   describeAmortizedVsPaidCost,
   explainLayoutComparisonValue,
   roundLayoutCostColumn
 } from "../../../src/lib/layout/compare.js";
-import {describeLayoutRejection, planAllLayouts} from "../../../src/lib/layout/layouts.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {scheduleUpgradeStages} from "../../../src/lib/rollout/upgrade-order.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -123,7 +123,7 @@ describe("layout advice", () => {
         .map(({isCurrent, losses, plan}) => [
           isCurrent,
           countMaxClustersDown(losses, "region"),
-          describeLayoutRejection(plan)
+          explainWhyLayoutIsRuledOut(plan)
         ]);
     expect(summarizeOption("regional")).toEqual([[true, 20, ""]]);
     expect(summarizeOption("single")).toEqual([[false, 200, expect.stringContaining("far from their nodes")]]);
@@ -151,7 +151,7 @@ describe("layout advice", () => {
         (outageMinutes) => plan({outageMinutes}, catalog).management.clusters
       )
     ).toEqual([2, 1]);
-    expect(describeLayoutRejection(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain(
+    expect(explainWhyLayoutIsRuledOut(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain(
       "take longer than your RTO"
     );
   });
@@ -231,7 +231,7 @@ describe("layout advice", () => {
   test("treats the question about managing clusters from another region as irrelevant for a one-region fleet", () => {
     const decisive = (link: string) =>
       recommendLayout(fleet(link), onAws).questions.flatMap((question) =>
-        doesQuestionAffectPlan(question, onAws) ? question.id : []
+        doesLayoutAnswerAffectPlan(question, onAws) ? question.id : []
       );
     expect(decisive("clusters=60&provider=aws")).not.toContain("remote");
     expect(decisive("clusters=60&provider=aws&regions=us-east-1,eu-west-1")).toContain("remote");

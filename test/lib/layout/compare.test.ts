@@ -7,7 +7,7 @@ import {
 } from "../../../src/lib/layout/compare.js";
 import {planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {evaluate} from "../../explanation-checker.js";
 import {collectExplanationInputs} from "../../explanation-inputs.js";
@@ -54,7 +54,7 @@ describe("layout comparison", () => {
           expect(explanation.value, path).toBe(numberAt(option, path));
           expect(evaluate(explanation)).toBe(explanation.value);
           for (const leaf of collectExplanationInputs(explanation)) {
-            if (leaf.field) expect(Object.hasOwn(fields, leaf.field)).toBe(true);
+            if (leaf.field) expect(Object.hasOwn(scenarioFields, leaf.field)).toBe(true);
             else expect([leaf.cell?.file, leaf.source, leaf.section, leaf.kind].every(Boolean), path).toBe(true);
           }
         }

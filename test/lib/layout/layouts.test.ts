@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {findLargestBlastRadius} from "../../../src/lib/failure/messages.js";
-import {comparedLayouts, planAllLayouts} from "../../../src/lib/layout/layouts.js";
+import {comparedManagementLayoutIds, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {checkScenario} from "../../../src/lib/scenario/file.js";
+import {validateScenario} from "../../../src/lib/scenario/file.js";
 import {findClusterctlRateLimit} from "../../../src/lib/sizing/placement/recovery-time.js";
 import {catalog} from "../../library.js";
 import {tries} from "../../tries.js";
@@ -93,11 +93,11 @@ describe("the list of layout options", () => {
     fc.assert(
       fc.property(multiRegionScenario, (input) => {
         const options = listOptions(input);
-        expect(options.map(({id}) => id)).toEqual(comparedLayouts);
+        expect(options.map(({id}) => id)).toEqual(comparedManagementLayoutIds);
         expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
         const current = plan(input, catalog);
         for (const option of options) {
-          expect(() => checkScenario({...option.input})).not.toThrow();
+          expect(() => validateScenario({...option.input})).not.toThrow();
           expect(option.plan.management.layout).toBe(option.id);
           expect(option.plan.totals).toEqual(plan(option.input, catalog).totals);
           if (option.isCurrent) expect(option.plan.bill).toEqual(current.bill);

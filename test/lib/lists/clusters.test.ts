@@ -2,7 +2,7 @@ import {sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {parseClusterList} from "../../../src/lib/lists/clusters.js";
-import {fields} from "../../../src/lib/scenario/fields.js";
+import {scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {parseClusterProfiles, profileCountKeys, validateFieldValue} from "../../../src/lib/scenario/parse.js";
 import {operations} from "../../library.js";
 
@@ -99,7 +99,7 @@ describe("cluster list import", () => {
           ...[0, 1, 3, 5].map((size) => sum(all, ([clusters, planes]) => (planes === size ? clusters : 0))),
           ...[2, 3].map((at) => sum(all, (cells) => Number(cells[0]) * Number(cells[at])))
         ];
-        expect(validateFieldValue(fields.classes, value)).toEqual({value});
+        expect(validateFieldValue(scenarioFields.classes, value)).toEqual({value});
         expect(totals(value.map((profile) => profileCountKeys.map((key) => profile[key])))).toEqual(totals(rows));
       }),
       {numRuns: 60}

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {buildChecklists} from "../../../src/lib/operations/checklists/checklists.js";
+import {buildScalingChecklists} from "../../../src/lib/operations/checklists/checklists.js";
 import {createChecklistValueResolver} from "../../../src/lib/operations/checklists/values.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -9,7 +9,7 @@ import {catalog, operations} from "../../library.js";
 import {plainText} from "../../plain-text.js";
 
 const listGroups = (input: ScenarioInput, list = 0) =>
-  buildChecklists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];
+  buildScalingChecklists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];
 const listSteps = (input: ScenarioInput, list = 0) =>
   listGroups(input, list).flatMap(({steps}) => steps.map((step) => ({...step, text: plainText(step.text)})));
 const stepText = (input: ScenarioInput, id: string) => listSteps(input).find((step) => step.id === id)?.text;
@@ -28,7 +28,7 @@ describe("operations checklists", () => {
     const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
     const length = (clusters: number) => {
       const input: ScenarioInput = {clusters, regions, basis: "guide"};
-      const [first] = buildChecklists(plan(input, catalog), operations, catalog);
+      const [first] = buildScalingChecklists(plan(input, catalog), operations, catalog);
       return [first?.title, listGroups(input).length, listSteps(input).length];
     };
     expect(length(10)).toEqual(["Action plan: Small scale tier (4 weeks)", 3, 11]);

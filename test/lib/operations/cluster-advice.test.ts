@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
 import {loadConfigTables} from "../../../src/lib/catalog/load.js";
 import {assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
-import {isFlagSupported} from "../../../src/lib/operations/config/flags.js";
+import {isFlagSupportedInVersion} from "../../../src/lib/operations/config/flags.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -94,7 +94,7 @@ function followAdvice(capi: string, kubernetes: string, platform = "argoproj.io"
     const component = Object.entries(components).find(([name]) => command.includes(`deployment ${name} `))?.[1];
     if (!component) return command ? upgrades : [problem];
     const flags = Array.from(command.matchAll(/"value":"(--[^=]+)=/g), ([, flag = ""]) => flag);
-    expect(flags.filter((flag) => !isFlagSupported(tables, component, flag, version))).toEqual([]);
+    expect(flags.filter((flag) => !isFlagSupportedInVersion(tables, component, flag, version))).toEqual([]);
     return flags.length ? [component] : [];
   });
 }

@@ -4,7 +4,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {runCliCommand} from "../../../src/lib/cli/run.js";
 import {addDays} from "../../../src/lib/growth/dates.js";
-import {describeSnapshotChanges} from "../../../src/lib/operations/changes.js";
+import {describeChangesBetweenSnapshots} from "../../../src/lib/operations/changes.js";
 import {parseClusterSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {estimateObservedGrowth} from "../../../src/lib/operations/observed-growth.js";
 import type {ClusterReview} from "../../../src/lib/operations/review.js";
@@ -175,7 +175,7 @@ describe("changes between snapshots", () => {
   ])("are reported when %s becomes %s", (from, to, expected) => {
     const before = parseClusterSnapshot(snapshotOn(day(11), 140));
     const now = parseClusterSnapshot(snapshotOn(day(12), 140, [from, to]));
-    expect(describeSnapshotChanges(before, now, catalog, verify())).toEqual([expect.stringMatching(expected)]);
+    expect(describeChangesBetweenSnapshots(before, now, catalog, verify())).toEqual([expect.stringMatching(expected)]);
   });
 });
 

@@ -3,11 +3,11 @@ import {beforeAll, describe, expect, test} from "vitest";
 import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
-import {rangeKeys} from "../../../src/lib/engine/estimates.js";
+import {lowPlanHighKeys} from "../../../src/lib/engine/estimates.js";
 import {buildCostTableRows} from "../../../src/lib/export/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {listNonHardwareCosts, sumBomByRegion, sumBomByRole, sumBomByTier} from "../../../src/lib/plan/roll-up.js";
-import {layoutIds, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {listNonHardwareCosts, subtotalByBomRole, sumBomByRegion, sumBomByTier} from "../../../src/lib/plan/roll-up.js";
+import {managementLayoutIds, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {billRecords} from "../../bill-records.js";
 import {pricedCatalog} from "../../library.js";
 import {sampleCases} from "../../tries.js";
@@ -30,21 +30,26 @@ const sum = (amounts: readonly unknown[]) => amounts.reduce<number>((total, usd)
 
 const bills = priceBookIds.flatMap((priceBook) => {
   const terms = priceBook === "onprem" ? (["on-demand"] as const) : commitmentTerms;
-  return cross(layoutIds, terms, fleets, (layout, commitment, fleet) => ({...fleet, priceBook, layout, commitment}));
+  return cross(managementLayoutIds, terms, fleets, (layout, commitment, fleet) => ({
+    ...fleet,
+    priceBook,
+    layout,
+    commitment
+  }));
 });
 
 describe("BOM cost totals", () => {
   test("equal the sum of the rows to the cent for each price book, layout and commitment term", () => {
-    expect(bills).toHaveLength((1 + (priceBookIds.length - 1) * 3) * layoutIds.length * fleets.length);
+    expect(bills).toHaveLength((1 + (priceBookIds.length - 1) * 3) * managementLayoutIds.length * fleets.length);
     for (const input of sampleCases(bills, 24)) {
       const {priceBook} = input;
       const planned = plan(input, catalogs[priceBook]);
       const {cost} = planned;
       const extras = listNonHardwareCosts(planned);
-      for (const bound of rangeKeys) {
+      for (const bound of lowPlanHighKeys) {
         const total = inCents(cost?.month[bound]);
         expect(total).toBeGreaterThan(0);
-        for (const rollUp of [sumBomByTier, sumBomByRole, sumBomByRegion])
+        for (const rollUp of [sumBomByTier, subtotalByBomRole, sumBomByRegion])
           expect(sum([...rollUp(planned), ...extras].map(({month}) => month?.[bound]))).toBe(total);
       }
       const totalCents = inCents(cost?.month.plan);

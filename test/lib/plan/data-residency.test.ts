@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
-import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../src/lib/compare/memo.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {formatComparisonSummary} from "../../../src/lib/export/compare.js";
 import {computeBlastRadii} from "../../../src/lib/failure/losses.js";
 import {describeWorstRegionFailure} from "../../../src/lib/layout/compare.js";
-import {describeLayoutRejection, planAllLayouts} from "../../../src/lib/layout/layouts.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {formatCostHeadline, formatPlanHeadline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -52,7 +52,7 @@ describe("data residency", () => {
   test("rules out exactly the layouts that violate residency", () => {
     const options = planAllLayouts(single, catalog);
     expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
-    expect(options.map(({plan}) => describeLayoutRejection(plan) !== "")).toEqual([true, true, true, false, false]);
+    expect(options.map(({plan}) => explainWhyLayoutIsRuledOut(plan) !== "")).toEqual([true, true, true, false, false]);
   });
 
   test("never ranks an infeasible plan as cheapest or recommends it", () => {
@@ -69,10 +69,10 @@ describe("data residency", () => {
       /^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /
     );
     const {options, fleet} = buildDecisionMemo([a, b], priced, new Date("2026-12-21"));
-    expect(summarizeSelectedOption(options.toReversed(), fleet, priced)).toMatch(
+    expect(summarizeSelectedPlan(options.toReversed(), fleet, priced)).toMatch(
       /^Option B is selected: 3 management clusters in 3 regions/
     );
-    expect(summarizeSelectedOption(options, fleet, priced)).toMatch(
+    expect(summarizeSelectedPlan(options, fleet, priced)).toMatch(
       /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
     );
     const multi = buildOption("b", {...withResidency, layout: "multi", managementClusters: 2});
@@ -80,7 +80,7 @@ describe("data residency", () => {
       /^None of these plans can be built as specified\. A cannot /
     );
     const neither = buildDecisionMemo([a, multi], priced, new Date("2026-12-21"));
-    expect(summarizeSelectedOption(neither.options, fleet, priced)).toMatch(
+    expect(summarizeSelectedPlan(neither.options, fleet, priced)).toMatch(
       /^A cannot .* No other option can be built\./
     );
   });

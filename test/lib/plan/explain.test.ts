@@ -5,7 +5,7 @@ import {buildBomLineSelector} from "../../../src/lib/model/bill.js";
 import {type Explanation, evaluateWithExplanations} from "../../../src/lib/model/explanation.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {buildPlanValues, type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {fields} from "../../../src/lib/scenario/fields.js";
+import {scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {escapePathSegment} from "../../../src/lib/text/format.js";
 import {createExplanationChecker, evaluate} from "../../explanation-checker.js";
@@ -86,7 +86,7 @@ describe("explain()", () => {
   /** Checks that a leaf is a scenario input or a sourced data cell with the same value. An empty cell counts as 0. */
   function isLeaf(leaf: Explanation): boolean {
     const {field, value, source, section, kind} = leaf;
-    if (field) return Object.hasOwn(fields, field);
+    if (field) return Object.hasOwn(scenarioFields, field);
     return (readCell(leaf, catalog) ?? 0) === value && [source, section, kind].every(Boolean);
   }
 

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {findLargestClusterDemand, type Plan, plan} from "../../../src/lib/plan/plan.js";
+import {findLargestManagementClusterDemand, type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildBomTierRows} from "../../../src/lib/plan/tiers.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalogs} from "../../priced.js";
@@ -44,7 +44,10 @@ function crossesAnnouncedStep(before: Plan, after: Plan, catalog: Catalog): bool
   if (sizes?.[0] !== sizes?.[1]) return before.notices.some(({code}) => code === "platform-next-size");
   if (before.scenario.platform !== "rancher" || metrics?.[0] !== undefined || metrics?.[1] === undefined) return false;
   const row = buildBomTierRows(before, catalog).find(({id}) => id === "observability");
-  expect(Number(row?.thresholdClusters) / Number(findLargestClusterDemand(after)?.clusters)).toBeCloseTo(1, 1);
+  expect(Number(row?.thresholdClusters) / Number(findLargestManagementClusterDemand(after)?.clusters)).toBeCloseTo(
+    1,
+    1
+  );
   const others = ({bought}: Plan) =>
     sum(bought?.lines ?? [], ({lineId, count, vcpu}) => (/observability$/.test(lineId) ? 0 : count.plan * vcpu.plan));
   expect(others(after)).toBeLessThanOrEqual(1.05 * others(before) + largestNode(after).vcpu);

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
-  describeAlternativeSizingMethod,
   describeManagementClusterCount,
   describePlanProblem,
-  describeTightestLimit
+  describeTightestLimit,
+  describeUnselectedSizingMethod
 } from "../../../src/lib/plan/summary.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {initialExampleScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
@@ -52,10 +52,10 @@ describe("limiting factor summary", () => {
 
 describe("sizing method comparison", () => {
   test("compares calculated sizing with the NKP scaling guide, whichever one is selected", () => {
-    expect(describeAlternativeSizingMethod(plan(xl, catalog), catalog)).toMatch(
+    expect(describeUnselectedSizingMethod(plan(xl, catalog), catalog)).toMatch(
       /XL design uses 3 management .* exceeds the limit on /
     );
-    expect(describeAlternativeSizingMethod(plan({...xl, basis: "guide"}, catalog), catalog)).toMatch(
+    expect(describeUnselectedSizingMethod(plan({...xl, basis: "guide"}, catalog), catalog)).toMatch(
       /^For comparison, calculated sizing uses 6 management clusters and [\d,]+ vCPU\.$/
     );
   });

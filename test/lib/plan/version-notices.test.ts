@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {capiVersions} from "../../../src/lib/catalog/names.js";
-import {getProviderFacts, providersWithManager} from "../../../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata, providersWithOwnController} from "../../../src/lib/catalog/vocabulary.js";
 import {buildVersionNotices} from "../../../src/lib/plan/version-notices.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
@@ -31,12 +31,12 @@ describe("plan() messages about component versions", () => {
   });
 
   test("call the default versions untested only if the provider was built against an unmaintained Cluster API release", () => {
-    const untested = providersWithManager.filter((provider) =>
+    const untested = providersWithOwnController.filter((provider) =>
       listNotices({provider}).some((text) => text.startsWith("untested"))
     );
     const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
     expect(untested).toEqual(
-      providersWithManager.filter((id) => !maintained.includes(getProviderFacts(id).builtWith.at(-1)))
+      providersWithOwnController.filter((id) => !maintained.includes(getProviderMetadata(id).builtWith.at(-1)))
     );
     expect(listNotices({provider: "openstack"})[0]).toBe(
       "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."

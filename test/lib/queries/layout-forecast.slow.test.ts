@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {forecastLayouts} from "../../../src/lib/queries/layout-forecast.js";
+import {compareClusterLayoutsOverForecast} from "../../../src/lib/queries/layout-forecast.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
 
@@ -22,7 +22,7 @@ describe("layout comparison for the forecast fleet", () => {
       [small, onprem],
       [changing, aws]
     ] as const) {
-      const {columns} = forecastLayouts(input, catalog, today);
+      const {columns} = compareClusterLayoutsOverForecast(input, catalog, today);
       expect(columns.length).toBeGreaterThan(2);
       for (const {isCurrent, changes, usd} of columns) {
         const set = Object.entries(changes).filter(([, value]) => !isCurrent && value !== undefined);
@@ -34,7 +34,7 @@ describe("layout comparison for the forecast fleet", () => {
   });
 
   test("names and describes each layout, with the current one first", () => {
-    const columns = (input: ScenarioInput) => forecastLayouts(input, onprem, today).columns;
+    const columns = (input: ScenarioInput) => compareClusterLayoutsOverForecast(input, onprem, today).columns;
     const names = (input: ScenarioInput) => columns(input).map(({name}) => name);
     expect(names(small)).toEqual(["Single", "Centralized", "Regional", "Hierarchical"]);
     expect(names({clusters: 1})).toEqual(["Single"]);
@@ -52,7 +52,7 @@ describe("layout comparison for the forecast fleet", () => {
   test("marks the NKP scaling guide's design as not viable when it exceeds a limit", () => {
     // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
     const input = {clusters: 1_800, machines: 45_000, regions: equalRegions("a", "b", "c"), horizon: 1};
-    const {caption} = forecastLayouts(input, onprem, today);
+    const {caption} = compareClusterLayoutsOverForecast(input, onprem, today);
     expect(caption).toMatch(
       /^Regional, Centralized and Hierarchical support .* The NKP scaling guide design \(XL\) is shown only for comparison/
     );
@@ -60,14 +60,14 @@ describe("layout comparison for the forecast fleet", () => {
 
   test("omits a layout that exceeds a limit by the target date", () => {
     const input = {...small, to: 1_000, managementClusters: 4};
-    const {columns, faults} = forecastLayouts(input, onprem, today);
+    const {columns, faults} = compareClusterLayoutsOverForecast(input, onprem, today);
     expect(columns.map(({id}) => id)).not.toContain("single");
     expect(faults).toMatch(/^“Single” cannot be used: /);
   });
 
   test("keeps an infeasible current layout and suggests a feasible one", () => {
     const input = {...small, layout: "single", regions: equalRegions("a", "b"), residency: ["b"]} as const;
-    const {columns, caption, sentence} = forecastLayouts(input, onprem, today);
+    const {columns, caption, sentence} = compareClusterLayoutsOverForecast(input, onprem, today);
     expect(columns.map(({id, fault}) => [id, Boolean(fault)])).toEqual([
       ["single", true],
       ["regional", false],
@@ -78,7 +78,7 @@ describe("layout comparison for the forecast fleet", () => {
   });
 
   test("includes an extra host for a layout that does not fit the free host capacity", () => {
-    const {columns} = forecastLayouts({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
+    const {columns} = compareClusterLayoutsOverForecast({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
     // NKP requires 44 vCPU and 176 GiB per management cluster. One fits, but two in the same region do not.
     expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU on existing hosts", "1 more host"]);
   });

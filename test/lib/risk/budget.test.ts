@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {simulateP90Budget} from "../../../src/lib/risk/budget.js";
-import {getDistributionPoints} from "../../../src/lib/risk/distributions.js";
+import {getThreePointEstimate} from "../../../src/lib/risk/distributions.js";
 import {
   type DistributionOverrides,
   defaultSimulationSettings,
@@ -18,7 +18,7 @@ const TODAY = "2026-12-21";
 async function budgetWith(input: ScenarioInput, marked: DistributionOverrides) {
   const priced = await pricedCatalog(resolvePriceBookId(input));
   const fixedValues = listSimulationParameters(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
-    const [, likely] = getDistributionPoints(spread);
+    const [, likely] = getThreePointEstimate(spread);
     return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
   });
   const forecast = forecastGrowth(input, priced, TODAY);

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import type {Formula} from "../../../src/lib/engine/formula.js";
 import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {type SampledValue, startVectorizedModelRun} from "../../../src/lib/risk/columns.js";
+import {startVectorizedModelRun, type ValueAcrossSimulations} from "../../../src/lib/risk/columns.js";
 import {
   computeModelConstantQuantiles,
   computePriceQuantiles,
@@ -50,7 +50,7 @@ function simulate(apply: (...values: number[]) => number): Float64Array {
   let id = 0;
   const next = () => ({id: id++, values: new Float64Array(DRAWS)});
   const {evaluator: way} = startVectorizedModelRun(() => numberEvaluator, DRAWS, next);
-  const columns = parameters.map((_, index): SampledValue => ({...next(), values: sample.getValues(index)}));
+  const columns = parameters.map((_, index): ValueAcrossSimulations => ({...next(), values: sample.getValues(index)}));
   const rule: Formula = {names: [], format: () => "", apply};
   const result = withEvaluator(way, () => figure("", "", rule, ...columns));
   return typeof result === "number" ? new Float64Array(DRAWS).fill(result) : result.values;

@@ -4,9 +4,9 @@ import {
   computeModelConstantQuantiles,
   computePriceQuantiles,
   computeQuantiles,
-  type Distribution,
   findDistributionProblem,
-  getDistributionPoints
+  getThreePointEstimate,
+  type ParameterDistribution
 } from "../../../src/lib/risk/distributions.js";
 import {realInRange} from "../../distributions.js";
 import {pertMoments} from "./pert-moments.js";
@@ -91,7 +91,7 @@ describe("the quantile function of a distribution", () => {
     ] as const) {
       const [p10, p50, p90] = computeQuantiles(spread, points);
       expect([p10, p50, p90].map((value) => value?.toFixed(9))).toEqual(
-        getDistributionPoints(spread).map((value) => value.toFixed(9))
+        getThreePointEstimate(spread).map((value) => value.toFixed(9))
       );
     }
   });
@@ -102,7 +102,7 @@ describe("the quantile function of a distribution", () => {
       .map((points) => points.sort((a, b) => a - b) as [number, number, number]);
     fc.assert(
       fc.property(sortedPoints, fc.boolean(), ([low, likely, high], isPert) => {
-        const spread: Distribution = isPert
+        const spread: ParameterDistribution = isPert
           ? pert(low, likely, high)
           : {kind: "quantiles", p10: low, p50: likely, p90: high};
         const values = computeQuantiles(spread, shares);

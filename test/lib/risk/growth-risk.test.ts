@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../src/lib/growth/fleet.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {getDistributionPoints} from "../../../src/lib/risk/distributions.js";
+import {getThreePointEstimate} from "../../../src/lib/risk/distributions.js";
 import {simulateGrowthRisk} from "../../../src/lib/risk/growth-risk.js";
 import {defaultSimulationSettings, listSimulationParameters} from "../../../src/lib/risk/parameters.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
@@ -53,7 +53,7 @@ describe("growth simulation", () => {
     const all = listSimulationParameters(plan({clusters: 300}, priced), priced, {});
     const marks = Object.fromEntries(
       all.map(({id, spread}) => {
-        const [, likely] = getDistributionPoints(spread);
+        const [, likely] = getThreePointEstimate(spread);
         return [id, {kind: "pert", low: likely, likely, high: likely} as const];
       })
     );

@@ -9,7 +9,11 @@ import {
   planAtParameterExtremes,
   rankValues
 } from "../../../src/lib/risk/sensitivity.js";
-import {computeProbability, computeValueProbabilities, summarizeSamples} from "../../../src/lib/risk/summary.js";
+import {
+  computeFractionOfSimulations,
+  computeValueProbabilities,
+  summarizeSamples
+} from "../../../src/lib/risk/summary.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 import {applySampledValues} from "./sampled-catalog.js";
@@ -28,7 +32,7 @@ describe("the simulation summary", () => {
       {value: 1, chance: 0.25},
       {value: 2, chance: 0.25}
     ]);
-    expect(computeProbability(Float64Array.of(0.5, 1, 1.5, Number.NaN), (value) => value > 1)).toBe(0.25);
+    expect(computeFractionOfSimulations(Float64Array.of(0.5, 1, 1.5, Number.NaN), (value) => value > 1)).toBe(0.25);
   });
 
   test("gives tied values their average rank", () => {
@@ -46,7 +50,7 @@ describe("risk()", () => {
       draws: 2_000
     });
     const clustersIndex = sample.parameters.findIndex(({id}) => id === "input/clusters");
-    expect(risk.otherTier).toBe(computeProbability(sample.getValues(clustersIndex), (value) => value > 100));
+    expect(risk.otherTier).toBe(computeFractionOfSimulations(sample.getValues(clustersIndex), (value) => value > 100));
     expect(risk.otherTier).toBeGreaterThan(0.5);
     expect(risk.tiers.map(({value}) => value)).toEqual(["large", "medium"]);
   });

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {
-  type FleetPercentDraft,
   findProfileDraftProblem,
+  type PercentOfFleetFormRow,
   type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
@@ -41,9 +41,9 @@ describe("cluster profile form rows", () => {
   });
 });
 
-const regionsWith = (...percents: string[]): FleetPercentDraft[] =>
+const regionsWith = (...percents: string[]): PercentOfFleetFormRow[] =>
   percents.map((percent, index) => ({name: "abcdefghij"[index] ?? "", percent}));
-const percents = (list: readonly FleetPercentDraft[]) => list.map(({percent}) => percent);
+const percents = (list: readonly PercentOfFleetFormRow[]) => list.map(({percent}) => percent);
 
 describe("region form rows", () => {
   test("round percentages so that they add up to 100", () => {

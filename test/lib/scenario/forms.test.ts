@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {FieldDefinition} from "../../../src/lib/scenario/field-kinds.js";
-import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {amountForms} from "../../../src/lib/scenario/forms/amount-forms.js";
-import {amountLabels} from "../../../src/lib/scenario/forms/amount-labels.js";
-import {fleetForms} from "../../../src/lib/scenario/forms/fleet-forms.js";
+import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../../../src/lib/scenario/fields.js";
+import {numberMapSettingForms} from "../../../src/lib/scenario/forms/amount-forms.js";
+import {numberMapEntryLabels} from "../../../src/lib/scenario/forms/amount-labels.js";
+import {fleetCompositionForms} from "../../../src/lib/scenario/forms/fleet-forms.js";
 import type {FormRow, ScenarioChanges, SettingForm, SettingFormData} from "../../../src/lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../../src/lib/scenario/forms/relevance.js";
 import {convertDaysToLargestUnit, valueWithUnitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
@@ -14,7 +14,10 @@ import {completeScenario, resolvePriceBookId} from "../../../src/lib/scenario/sc
 import {catalog} from "../../library.js";
 import {catalogs} from "../../priced.js";
 
-const forms = {...amountForms, ...fleetForms, ...valueWithUnitForms} satisfies Record<string, SettingForm>;
+const forms = {...numberMapSettingForms, ...fleetCompositionForms, ...valueWithUnitForms} satisfies Record<
+  string,
+  SettingForm
+>;
 type FormKey = keyof typeof forms;
 
 function buildContext(query: string): SettingFormData {
@@ -29,12 +32,12 @@ const submit = (key: FormKey, rows: readonly FormRow[], query = ""): ScenarioCha
 describe("settings forms", () => {
   test("every list or object field has a form", () => {
     const scalars = ["text", "number", "date", "switch", "choice"];
-    expect(fieldKeys.filter((key) => !scalars.includes(fields[key].type) && !(key in forms))).toEqual([]);
+    expect(fieldKeys.filter((key) => !scalars.includes(scenarioFields[key].type) && !(key in forms))).toEqual([]);
   });
 
   test("every key of an object field, such as free.vcpu, has a labeled input", () => {
-    for (const key of Object.keys(amountLabels) as (keyof typeof amountLabels)[])
-      expect(Object.keys(amountLabels[key]).sort(), key).toEqual([...fields[key].names].sort());
+    for (const key of Object.keys(numberMapEntryLabels) as (keyof typeof numberMapEntryLabels)[])
+      expect(Object.keys(numberMapEntryLabels[key]).sort(), key).toEqual([...scenarioFields[key].names].sort());
   });
 
   test.each<[FormKey, string]>([
@@ -110,7 +113,7 @@ describe("settings forms", () => {
 describe("settings that the form marks as having no effect", () => {
   /** Returns alternative values to try for a scalar field. */
   function otherValues(key: FieldKey): unknown[] {
-    const field: FieldDefinition = fields[key];
+    const field: FieldDefinition = scenarioFields[key];
     if (field.type === "choice") return [...field.options];
     if (field.type === "number") return [Math.min(field.max, 5)];
     return field.type === "switch" ? [true, false] : [];

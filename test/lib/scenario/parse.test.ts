@@ -3,9 +3,14 @@ import {describe, expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {costInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {type FieldKey, fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
+import {type FieldKey, fieldKeys, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {parseScenarioQuery} from "../../../src/lib/scenario/link.js";
-import {formatAmounts, formatRegions, parseFieldText, validateFieldValue} from "../../../src/lib/scenario/parse.js";
+import {
+  formatNameNumberPairs,
+  formatRegions,
+  parseFieldText,
+  validateFieldValue
+} from "../../../src/lib/scenario/parse.js";
 import {findScenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
 import {logUniformReal, realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";
@@ -15,20 +20,20 @@ import {tries} from "../../tries.js";
 
 describe("price overrides", () => {
   test("round-trip through their text format", () => {
-    expect(parseFieldText(fields.prices, "")).toEqual({value: {}});
-    expect(parseFieldText(fields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
+    expect(parseFieldText(scenarioFields.prices, "")).toEqual({value: {}});
+    expect(parseFieldText(scenarioFields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
       value: {"aws/us-east-1/m6i.4xlarge/on-demand": 0.7, "onprem/pue": 1.4}
     });
     const key = fc.string({minLength: 1, maxLength: 20, unit: fc.constantFrom(..."abc/-.9".split(""))});
     fc.assert(
       fc.property(fc.dictionary(key, realInRange(0, 1e9)), (amounts) => {
-        expect(parseFieldText(fields.prices, formatAmounts(amounts))).toEqual({value: amounts});
+        expect(parseFieldText(scenarioFields.prices, formatNameNumberPairs(amounts))).toEqual({value: amounts});
       })
     );
   });
 
   test("reject zero for a value that is used as a divisor", () => {
-    expect(parseFieldText(fields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
+    expect(parseFieldText(scenarioFields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
     {
       "problem": "must have values from 0.1 to 1000000000, got 0 for "onprem/overcommit"",
     }
@@ -48,7 +53,7 @@ describe("price overrides", () => {
     for (const {id} of inputs) {
       const minimum = costInputMinimums[id] ?? 0;
       const {cost} = plan({clusters: 60, prices: {[id]: minimum}}, priced);
-      expect([id, validateFieldValue(fields.prices, {[id]: minimum})]).toEqual([id, {value: {[id]: minimum}}]);
+      expect([id, validateFieldValue(scenarioFields.prices, {[id]: minimum})]).toEqual([id, {value: {[id]: minimum}}]);
       expect([id, ...numbersIn(cost).filter((number) => !Number.isFinite(number))]).toEqual([id]);
     }
     expect(inputs.length).toBeGreaterThan(20);
@@ -86,7 +91,7 @@ describe("settings that refer to regions", () => {
 });
 
 const parseValueOrError = (key: FieldKey, text: string) => {
-  const checked = parseFieldText(fields[key], text);
+  const checked = parseFieldText(scenarioFields[key], text);
   return "problem" in checked ? `${key} ${checked.problem}` : checked.value;
 };
 
@@ -100,11 +105,11 @@ describe("field value parsing", () => {
   });
 
   test("suggests the nearest valid value only for out-of-range numbers", () => {
-    expect(validateFieldValue(fields.clusters, 1e9)).toMatchObject({nearest: 50_000});
-    expect(validateFieldValue(fields.clusters, Number.NEGATIVE_INFINITY)).toMatchObject({nearest: 1});
-    expect(validateFieldValue(fields.clusters, Number.NaN)).not.toHaveProperty("nearest");
-    expect(validateFieldValue(fields.clusters, 1.5)).not.toHaveProperty("nearest");
-    expect(validateFieldValue(fields.layout, 7)).not.toHaveProperty("nearest");
+    expect(validateFieldValue(scenarioFields.clusters, 1e9)).toMatchObject({nearest: 50_000});
+    expect(validateFieldValue(scenarioFields.clusters, Number.NEGATIVE_INFINITY)).toMatchObject({nearest: 1});
+    expect(validateFieldValue(scenarioFields.clusters, Number.NaN)).not.toHaveProperty("nearest");
+    expect(validateFieldValue(scenarioFields.clusters, 1.5)).not.toHaveProperty("nearest");
+    expect(validateFieldValue(scenarioFields.layout, 7)).not.toHaveProperty("nearest");
   });
 
   test("agrees with the Zod schema for any value", () => {
@@ -119,28 +124,29 @@ describe("field value parsing", () => {
     fc.assert(
       fc.property(fc.constantFrom(...fieldKeys), values, (key, value) => {
         fc.pre(value !== undefined && key !== "providerVersion"); // Valid versions depend on the provider.
-        const machines = key === "clusters" ? {machines: fields.machines.max} : key === "machines" ? {clusters: 1} : {};
+        const machines =
+          key === "clusters" ? {machines: scenarioFields.machines.max} : key === "machines" ? {clusters: 1} : {};
         const parsed = scenarioFileSchema.safeParse({...machines, [key]: value});
         // Issues at other paths come from cross-field checks.
         const fieldIssues = parsed.error?.issues.filter(({path}) => path[0] === key) ?? [];
-        expect("value" in validateFieldValue(fields[key], value)).toBe(fieldIssues.length === 0);
+        expect("value" in validateFieldValue(scenarioFields[key], value)).toBe(fieldIssues.length === 0);
       }),
       {numRuns: tries(2_000)}
     );
   });
 
   test("accepts localized numbers and rejects ambiguous separators", () => {
-    expect(parseFieldText(fields.clusters, "2.000")).toEqual({value: 2000});
-    expect(parseFieldText(fields.clusters, "2.000", "link")).toEqual({value: 2000});
-    expect(parseFieldText(fields.clusters, "1,500")).toEqual({value: 1500});
-    expect(parseFieldText(fields.rttMs, "2,5", "box")).toEqual({value: 2.5});
-    expect(parseFieldText(fields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
-    expect(parseFieldText(fields.managementClusters, "Auto")).toEqual({value: "auto"});
-    expect(parseFieldText(fields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
+    expect(parseFieldText(scenarioFields.clusters, "2.000")).toEqual({value: 2000});
+    expect(parseFieldText(scenarioFields.clusters, "2.000", "link")).toEqual({value: 2000});
+    expect(parseFieldText(scenarioFields.clusters, "1,500")).toEqual({value: 1500});
+    expect(parseFieldText(scenarioFields.rttMs, "2,5", "box")).toEqual({value: 2.5});
+    expect(parseFieldText(scenarioFields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
+    expect(parseFieldText(scenarioFields.managementClusters, "Auto")).toEqual({value: "auto"});
+    expect(parseFieldText(scenarioFields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
     expect(parseValueOrError("crsPayloadKB", "43,750")).toBe(
       'crsPayloadKB must be written as 43750 or 43.75 to avoid ambiguity, got "43,750"'
     );
-    expect(parseFieldText(fields.clusters, "300\t6000", "box")).toHaveProperty("problem");
+    expect(parseFieldText(scenarioFields.clusters, "300\t6000", "box")).toHaveProperty("problem");
   });
 
   test("accepts choices in any letter case, by label, or as full version strings", () => {
@@ -157,7 +163,7 @@ describe("field value parsing", () => {
   });
 });
 
-const parse = (text: string) => parseFieldText(fields.regions, text);
+const parse = (text: string) => parseFieldText(scenarioFields.regions, text);
 const problem = (text: string) => {
   const checked = parse(text);
   return "problem" in checked ? checked.problem : undefined;
@@ -166,7 +172,7 @@ const problem = (text: string) => {
 describe("region list parsing", () => {
   test("normalizes the key order of each region", () => {
     const regions = [{priceRegion: "eu-west-1", share: 1, name: "eu"}];
-    expect(JSON.stringify(validateFieldValue(fields.regions, regions))).toBe(
+    expect(JSON.stringify(validateFieldValue(scenarioFields.regions, regions))).toBe(
       '{"value":[{"name":"eu","share":1,"priceRegion":"eu-west-1"}]}'
     );
   });
@@ -194,7 +200,9 @@ describe("region list parsing", () => {
   });
 
   test("splits names only at commas when reading a share link", () => {
-    expect(parseFieldText(fields.regions, "dc1 hall-2", "link")).toEqual({value: [{name: "dc1 hall-2", share: 1}]});
+    expect(parseFieldText(scenarioFields.regions, "dc1 hall-2", "link")).toEqual({
+      value: [{name: "dc1 hall-2", share: 1}]
+    });
   });
 
   test("accepts common list separators or a region count", () => {
@@ -218,13 +226,15 @@ describe("region list parsing", () => {
 
   test("preserves names with spaces or digits, but rejects a bare number in links", () => {
     const singleRegion = (name: string) => ({value: [{name, share: 1}]});
-    expect(parseFieldText(fields.regions, "data centre", "link")).toEqual(singleRegion("data centre"));
-    expect(parseFieldText(fields.regions, "3", "link")).toEqual({
+    expect(parseFieldText(scenarioFields.regions, "data centre", "link")).toEqual(singleRegion("data centre"));
+    expect(parseFieldText(scenarioFields.regions, "3", "link")).toEqual({
       problem: 'must list region names, got "3" (use region-1,region-2,region-3, or 3:1 for a region with that name)'
     });
     for (const name of ["3", "data centre", "a-1 b-2"])
       for (const source of ["link", "flag"] as const)
-        expect(parseFieldText(fields.regions, formatRegions([{name, share: 1}]), source)).toEqual(singleRegion(name));
+        expect(parseFieldText(scenarioFields.regions, formatRegions([{name, share: 1}]), source)).toEqual(
+          singleRegion(name)
+        );
   });
 
   test("round-trips any region list", () => {

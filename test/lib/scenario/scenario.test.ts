@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
-import {getProviderFacts} from "../../../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, providers} from "../../../src/lib/scenario/fields.js";
 import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
 import {
@@ -36,7 +36,7 @@ describe("provider version compatibility", () => {
   test("matches each provider's contracts.csv", () => {
     for (const provider of providers)
       for (const capi of capiVersions) {
-        const {manager, versions: known} = getProviderFacts(provider);
+        const {manager, versions: known} = getProviderMetadata(provider);
         const row = tables.providerContracts.find(({component}) => component === manager);
         const isOld = row && compareVersions(capi, row.capi) < 0;
         const fitting = isOld ? known.slice(0, known.indexOf(row.since)) : known;

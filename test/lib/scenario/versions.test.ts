@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
-import {getProviderFacts, type Provider, providers} from "../../../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata, type Provider, providers} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {completeScenario, findLatestCompatibleProviderVersion} from "../../../src/lib/scenario/scenario.js";
@@ -8,7 +8,7 @@ import {catalog} from "../../library.js";
 
 describe("Cluster API and provider versions", () => {
   test("are listed oldest first", () => {
-    for (const versions of [capiVersions, ...providers.map((id) => getProviderFacts(id).versions)])
+    for (const versions of [capiVersions, ...providers.map((id) => getProviderMetadata(id).versions)])
       expect(versions).toEqual(versions.toSorted(compareVersions));
   });
 

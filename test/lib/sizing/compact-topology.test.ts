@@ -6,7 +6,7 @@ import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
 import {listConfigNotices} from "../../../src/lib/operations/config/notices.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {estimateCompactTopologyCost} from "../../../src/lib/plan/tiers.js";
+import {estimateCompactClusterSavings} from "../../../src/lib/plan/tiers.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {createSweepPlanner} from "../../../src/lib/sweep/rows.js";
@@ -127,16 +127,16 @@ describe("estimateCompactTopologyCost", () => {
       ({month}) => month.plan
     );
     expect(workers).toBeGreaterThan(0);
-    expect(estimateCompactTopologyCost(standard, hetzner)?.month).toBeCloseTo(-workers, 1);
+    expect(estimateCompactClusterSavings(standard, hetzner)?.month).toBeCloseTo(-workers, 1);
   });
 
   test.each<ScenarioInput>([compact, {platform: "rancher"}, {etcdNodes: "own", upgradeFirst: "canary"}])(
     "returns undefined if the scenario is already compact or cannot be: %j",
-    (input) => expect(estimateCompactTopologyCost(plan({...startup, ...input}, hetzner), hetzner)).toBeUndefined()
+    (input) => expect(estimateCompactClusterSavings(plan({...startup, ...input}, hetzner), hetzner)).toBeUndefined()
   );
 
   test("returns undefined without prices", () => {
-    expect(estimateCompactTopologyCost(plan(startup, catalog), catalog)).toBeUndefined();
+    expect(estimateCompactClusterSavings(plan(startup, catalog), catalog)).toBeUndefined();
   });
 });
 

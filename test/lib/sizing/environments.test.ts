@@ -4,10 +4,10 @@ import {describe, expect, test} from "vitest";
 import {analyzeFailures} from "../../../src/lib/failure/failure.js";
 import {findWorstFailure} from "../../../src/lib/failure/messages.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {parseFieldText} from "../../../src/lib/scenario/parse.js";
-import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {decidedScenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -20,13 +20,13 @@ const sizes = (link: string) =>
 
 describe("the environments input field", () => {
   test("parses fleet percentages, regions, cluster profiles and shared management clusters", () => {
-    expect(parseFieldText(fields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
+    expect(parseFieldText(scenarioFields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
       value: [
         {name: "production", share: 0.7},
         {name: "test", share: 0.3, regions: ["eu", "us"], classes: ["small"], sharesWith: "production"}
       ]
     });
-    expect(parseFieldText(fields.environments, "")).toEqual({value: []});
+    expect(parseFieldText(scenarioFields.environments, "")).toEqual({value: []});
   });
 
   test.each([
@@ -41,7 +41,7 @@ describe("the environments input field", () => {
     ["a:1:2", "must be a comma-separated list of name"],
     ["a,b,c,d,e,f,g,h,i,j,k", "at most 10 environments, got 11"]
   ])("rejects %s with the error: %s", (text, problem) => {
-    expect(parseFieldText(fields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
+    expect(parseFieldText(scenarioFields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
   });
 
   test("rejects a region that is not part of the fleet", () => {
@@ -108,7 +108,7 @@ describe("planning with environments", () => {
 
   test("reports capacity as the largest fleet in which no environment needs another management cluster", () => {
     const {scenario, room} = planLink("clusters=100&environments=a:70%,b:30%");
-    const at = (clusters: number) => plan(scaleScenario(scenario, clusters), catalog).management.clusters;
+    const at = (clusters: number) => plan(scaleScenarioToClusterCount(scenario, clusters), catalog).management.clusters;
     expect([at(room.clusters), at(room.clusters + 1), room.next?.managementClusters]).toEqual([2, 3, 3]);
     expect(room.clusters).toBeCloseTo(planLink("clusters=100").room.clusters / 0.7, -1);
   });

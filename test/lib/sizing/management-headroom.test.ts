@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {fields} from "../../../src/lib/scenario/fields.js";
+import {scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {extremeScenario} from "../../formula/extreme-scenario.js";
 import {catalog, priceBook} from "../../library.js";
 import {tries} from "../../tries.js";
@@ -12,7 +12,7 @@ describe("management cluster capacity", () => {
     fc.assert(
       fc.property(anyFleet, (input) => {
         const {clusters, next} = plan(input, catalog).room;
-        expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= fields.clusters.max).toBe(true);
+        expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= scenarioFields.clusters.max).toBe(true);
         expect(next === null || next.managementClusters >= 1).toBe(true);
       }),
       {numRuns: tries(60)}

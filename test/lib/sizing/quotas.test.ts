@@ -14,7 +14,10 @@ import {
   selectExceededQuotas,
   sumManagementResourcesByRegion
 } from "../../../src/lib/sizing/fleet/quotas.js";
-import {distributeFleetAcrossRegions, scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {
+  distributeFleetAcrossRegions,
+  scaleScenarioToClusterCount
+} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 
 const planQuotas = (input: ScenarioInput) => plan(input, catalog).quotas;
@@ -165,7 +168,7 @@ describe("the provider quota check", () => {
 
 /** Returns the quotas after scaling the fleet to `clusters` while keeping the plan's management clusters. */
 function quotasAt(planned: Plan, clusters: number) {
-  const scenario = scaleScenario(planned.scenario, clusters);
+  const scenario = scaleScenarioToClusterCount(planned.scenario, clusters);
   const regions = distributeFleetAcrossRegions(scenario.regions, scenario);
   return evaluateAsNumbers(
     () => quotasFor({scenario, regions, managers: sumManagementResourcesByRegion(planned)}, catalog).quotas

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
+import {fieldKeys, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {serializeFieldValue} from "../../../src/lib/scenario/link.js";
 import {
   countSweepScenarios,
   createSweepGrid,
   generateSpacedValues,
   getSweepScenario,
-  isSweepAxisText,
+  isSweepListOrRange,
   parseRegionCountAxis,
   parseSweepAxis,
   type SweepAxis
@@ -18,23 +18,24 @@ const cells = ({points}: SweepAxis) => points.map(({cell}) => cell);
 describe("detecting which flag values a sweep varies", () => {
   test("treats lists and numeric ranges as axes", () => {
     for (const text of ["1,2", "1..5", "1..5/lin3", "1..5/log3", "auto,3"])
-      expect(isSweepAxisText(fields.clusters, text)).toBe(true);
-    for (const text of ["300", "0.5", "auto", "abc", ""]) expect(isSweepAxisText(fields.clusters, text)).toBe(false);
-    expect(isSweepAxisText(fields.layout, "single,regional")).toBe(true);
-    expect(isSweepAxisText(fields.layout, "single")).toBe(false);
-    expect(isSweepAxisText(fields.layout, "single..regional")).toBe(false);
-    expect(isSweepAxisText(fields.centraliseMetrics, "true,false")).toBe(true);
+      expect(isSweepListOrRange(scenarioFields.clusters, text)).toBe(true);
+    for (const text of ["300", "0.5", "auto", "abc", ""])
+      expect(isSweepListOrRange(scenarioFields.clusters, text)).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.layout, "single,regional")).toBe(true);
+    expect(isSweepListOrRange(scenarioFields.layout, "single")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.layout, "single..regional")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.centraliseMetrics, "true,false")).toBe(true);
   });
 
   test("treats a text or list field that contains commas as a single value", () => {
-    expect(isSweepAxisText(fields.name, "east, 1..5")).toBe(false);
-    expect(isSweepAxisText(fields.regions, "us:0.5,eu:0.5")).toBe(false);
-    expect(isSweepAxisText(fields.classes, "edge:10:1:0:1,core:5:3:20:1")).toBe(false);
-    expect(isSweepAxisText(fields.prices, "a:1,b:2")).toBe(false);
-    expect(isSweepAxisText(fields.residency, "us,eu")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.name, "east, 1..5")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.regions, "us:0.5,eu:0.5")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.classes, "edge:10:1:0:1,core:5:3:20:1")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.prices, "a:1,b:2")).toBe(false);
+    expect(isSweepListOrRange(scenarioFields.residency, "us,eu")).toBe(false);
     const single = {regions: [{name: "us", share: 1}]};
     for (const key of fieldKeys)
-      expect([key, isSweepAxisText(fields[key], serializeFieldValue(key, single))]).toEqual([key, false]);
+      expect([key, isSweepListOrRange(scenarioFields[key], serializeFieldValue(key, single))]).toEqual([key, false]);
   });
 });
 

@@ -3,20 +3,20 @@ import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {
-  type FleetPoint,
-  type FleetSummary,
-  summarizeFleets,
+  planFleetSizesForScaleMap,
+  type ScaleMapFleetSize,
+  type ScaleMapPlanSummary,
   withoutFleetSize
 } from "../../../src/lib/sweep/fleet-summary.js";
-import {createClusterCountClassifier, createCostBandClassifier} from "../../../src/lib/sweep/map-areas.js";
+import {createCostBandClassifier, createManagementClusterCountClassifier} from "../../../src/lib/sweep/map-areas.js";
 import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../../src/lib/sweep/map-axes.js";
 import {
   fillScaleMapGrid,
   findMapCell,
-  getFleetAtGridPoint,
+  getFleetSizeAtGridPoint,
   getFleetSizeKey,
   isValidMapCell,
-  listCoarseGridFleets
+  listCoarseGridFleetSizes
 } from "../../../src/lib/sweep/map-grid.js";
 import {pricedCatalog} from "../../library.js";
 
@@ -24,12 +24,12 @@ const catalog = await pricedCatalog("onprem");
 const xl = {clusters: 1_800, machines: 45_000};
 const axes = computeFullMapAxes([xl]);
 
-const stubSummary = (figures: Partial<FleetSummary>) => figures as FleetSummary;
-const byCount = ({managementClusters}: FleetSummary) => String(managementClusters);
+const stubSummary = (figures: Partial<ScaleMapPlanSummary>) => figures as ScaleMapPlanSummary;
+const byCount = ({managementClusters}: ScaleMapPlanSummary) => String(managementClusters);
 
 /** Refines a grid until nothing is missing, and returns its cells and the number of plans that it took. */
-function refineFully(grid: ScaleMapAxes, countClusters: (fleet: FleetPoint) => number) {
-  const known = new Map<string, FleetSummary>();
+function refineFully(grid: ScaleMapAxes, countClusters: (fleet: ScaleMapFleetSize) => number) {
+  const known = new Map<string, ScaleMapPlanSummary>();
   for (;;) {
     const {cells, missing} = fillScaleMapGrid(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount);
     if (!missing.length) return {cells, plans: known.size};
@@ -75,7 +75,7 @@ describe("scale map cell lookup", () => {
 
   test("rounds a fleet size up to the next grid point, such as 1,800 clusters to 2,000", () => {
     const cell = findMapCell(axes, {clusters: 1_800, machines: 30_000});
-    expect(cell && getFleetAtGridPoint(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
+    expect(cell && getFleetSizeAtGridPoint(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
   });
 
   test("finds nothing outside the map or with fewer machines than clusters", () => {
@@ -95,34 +95,34 @@ describe("adaptive refinement of the scale map", () => {
   });
 
   test("fills every map cell once the coarse grid has been planned", () => {
-    const coarse = new Map(listCoarseGridFleets(axes).map((fleet) => [getFleetSizeKey(fleet), fleet]));
-    const lookUp = (fleet: FleetPoint) =>
+    const coarse = new Map(listCoarseGridFleetSizes(axes).map((fleet) => [getFleetSizeKey(fleet), fleet]));
+    const lookUp = (fleet: ScaleMapFleetSize) =>
       coarse.has(getFleetSizeKey(fleet)) ? stubSummary({managementClusters: fleet.machines}) : undefined;
     expect(fillScaleMapGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
   });
 
   test("requests no further plans if the coarse grid has the same result everywhere", () => {
-    expect(refineFully(axes, () => 1).plans).toBe(listCoarseGridFleets(axes).length);
+    expect(refineFully(axes, () => 1).plans).toBe(listCoarseGridFleetSizes(axes).length);
   });
 
   test("gets every map cell right while planning fewer than half of them", () => {
-    const countClusters = ({clusters, machines}: FleetPoint) =>
+    const countClusters = ({clusters, machines}: ScaleMapFleetSize) =>
       Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
     const {cells, plans} = refineFully(axes, countClusters);
     expect(cells).toHaveLength(allCells.length);
     expect(
-      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(axes, cell)))
+      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetSizeAtGridPoint(axes, cell)))
     ).toEqual([]);
     expect(plans).toBeLessThan(cells.length / 2);
   });
 
   test("gives the same result as planning every map cell when zoomed in on the XL preset", () => {
     const grid = computeZoomedMapAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
-    const countClusters = (fleet: FleetPoint) =>
+    const countClusters = (fleet: ScaleMapFleetSize) =>
       plan({...initialExampleScenario, ...fleet}, catalog).management.clusters;
     const {cells} = refineFully(grid, countClusters);
     expect(
-      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(grid, cell)))
+      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetSizeAtGridPoint(grid, cell)))
     ).toEqual([]);
   });
 });
@@ -130,7 +130,7 @@ describe("adaptive refinement of the scale map", () => {
 describe("the plan summary for a map cell", () => {
   test("adds a management cluster per region once a Prism Central passes 80% of its 12,500-VM limit", () => {
     const fleets = [30_000, 30_003].map((machines) => ({clusters: 1_200, machines}));
-    const summaries = summarizeFleets(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
+    const summaries = planFleetSizesForScaleMap(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
     expect(summaries).toMatchObject([
       {managementClusters: 3, closestLimit: "VMs per Prism Central", utilization: 0.8, bom: undefined},
       {managementClusters: 6}
@@ -139,7 +139,7 @@ describe("the plan summary for a map cell", () => {
 
   test("reports the purchased hardware and its cost in the display currency", () => {
     const {bought, cost} = plan(initialExampleScenario, catalog);
-    const [summary] = summarizeFleets({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
+    const [summary] = planFleetSizesForScaleMap({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
       vcpu: bought?.totals.vcpu.plan,
       monthly: Math.round((cost?.eachMonth.plan ?? 0) / 2),
@@ -148,20 +148,20 @@ describe("the plan summary for a map cell", () => {
   });
 
   test("reports a workload cluster of more than 5,000 nodes as a problem", () => {
-    const [summary] = summarizeFleets({}, [{clusters: 1, machines: 6_000}], catalog, false);
+    const [summary] = planFleetSizesForScaleMap({}, [{clusters: 1, machines: 6_000}], catalog, false);
     expect(summary?.problem).toContain("6,000");
   });
 });
 
 describe("scale map color bands", () => {
   test("group management cluster counts by multiples of the region count, such as 4–6 and 10–12 for three regions", () => {
-    const findArea = createClusterCountClassifier(3, true);
+    const findArea = createManagementClusterCountClassifier(3, true);
     const legends = [1, 3, 4, 6, 12, 13].map((count) => findArea(stubSummary({managementClusters: count})).legend);
     expect(legends).toEqual(["1", "2–3", "4–6", "4–6", "10–12", "13 or more"]);
   });
 
   test("keep large management cluster counts, such as 15 and 18, separate when zoomed in", () => {
-    const findArea = createClusterCountClassifier(3, false);
+    const findArea = createManagementClusterCountClassifier(3, false);
     expect([15, 18].map((count) => findArea(stubSummary({managementClusters: count})).shortLabel)).toEqual([
       "15",
       "18"
@@ -169,7 +169,7 @@ describe("scale map color bands", () => {
   });
 
   test("divide costs at round amounts in the display currency", () => {
-    const costing = (amortized: number) => ({bom: {amortized}}) as FleetSummary;
+    const costing = (amortized: number) => ({bom: {amortized}}) as ScaleMapPlanSummary;
     const findArea = createCostBandClassifier([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
     const labels = [10, 11, 100_001].map((amount) => findArea(costing(amount)).label);
     expect(labels).toEqual(["Up to €10", "€10–€100", "Over €100,000"]);

@@ -2,8 +2,8 @@ import {describe, expect, test} from "vitest";
 import {
   convertDollarAmountsInText,
   formatCurrencyAmount,
-  formatFractionalAmount,
-  formatMoney,
+  formatCurrencyWithDecimals,
+  formatUsdInCurrency,
   getDisplayCurrency,
   USD
 } from "../../../src/lib/text/currency.js";
@@ -42,20 +42,20 @@ describe("formatting whole currency amounts", () => {
 
 describe("formatting fractional currency amounts", () => {
   test("shows two decimals by default, and more for a unit price", () => {
-    expect(formatFractionalAmount(1_234.5, EUR)).toBe("€1,234.50");
-    expect(formatFractionalAmount(0.304128, USD, formatUnitPrice)).toBe("$0.304128");
+    expect(formatCurrencyWithDecimals(1_234.5, EUR)).toBe("€1,234.50");
+    expect(formatCurrencyWithDecimals(0.304128, USD, formatUnitPrice)).toBe("$0.304128");
   });
 
   test("puts the minus sign before the symbol, and never on zero", () => {
-    expect(formatFractionalAmount(-2.8, EUR)).toBe("−€2.80");
-    expect(formatFractionalAmount(-0.001, EUR)).toBe("€0.00");
+    expect(formatCurrencyWithDecimals(-2.8, EUR)).toBe("−€2.80");
+    expect(formatCurrencyWithDecimals(-0.001, EUR)).toBe("€0.00");
   });
 });
 
 describe("currency conversion", () => {
   test("converts before it rounds", () => {
-    expect(formatMoney(30_577, EUR)).toBe("€28,131");
-    expect(formatMoney(10.4, {code: "JPY", rate: 150})).toBe("¥1,560");
+    expect(formatUsdInCurrency(30_577, EUR)).toBe("€28,131");
+    expect(formatUsdInCurrency(10.4, {code: "JPY", rate: 150})).toBe("¥1,560");
   });
 });
 

@@ -1,7 +1,7 @@
 import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import writeExcelFile, {type SheetData} from "write-excel-file/universal";
-import {milestonesTableSpec, parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
+import {milestonesImportRules, parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
 import {decodeTableFile} from "../../../src/lib/text/table-file.js";
 
 async function workbook(sheets: Readonly<Record<string, SheetData>>): Promise<Uint8Array> {
@@ -28,14 +28,14 @@ const milestones = [
   {date: "2027-07-15", clusters: 1_400, machines: 28_000}
 ];
 const readError = (bytes: Uint8Array) =>
-  decodeTableFile(bytes, milestonesTableSpec).then(
+  decodeTableFile(bytes, milestonesImportRules).then(
     () => "",
     (error: Error) => error.message
   );
 
 describe("Excel workbook import", () => {
   test("preserves dates, numbers and row positions", async () => {
-    const {text, notes} = await decodeTableFile(await workbook({Fleet: fleet}), milestonesTableSpec);
+    const {text, notes} = await decodeTableFile(await workbook({Fleet: fleet}), milestonesImportRules);
     expect(parseMilestonesTable(text)).toEqual({milestones});
     expect(notes).toEqual([]);
     expect(text.split("\n")[3]).toBe("now,2027-01-01,300,6000");
@@ -46,7 +46,7 @@ describe("Excel workbook import", () => {
       ["Who", "What"],
       ["Ada", 1.125]
     ];
-    const found = await decodeTableFile(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesTableSpec);
+    const found = await decodeTableFile(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesImportRules);
     expect(found.notes).toEqual(['used the sheet "Fleet"']);
     expect(parseMilestonesTable(found.text)).toEqual({milestones});
     expect(await readError(await workbook({Notes: notes, Others: notes}))).toBe(
@@ -63,7 +63,7 @@ describe("Excel workbook import", () => {
     const book = editPart(await workbook({old, Fleet: fleet}), "xl/workbook.xml", (xml) =>
       xml.replace('name="old"', 'name="old" state="hidden"')
     );
-    expect((await decodeTableFile(book, milestonesTableSpec)).notes).toEqual(['used the sheet "Fleet"']);
+    expect((await decodeTableFile(book, milestonesImportRules)).notes).toEqual(['used the sheet "Fleet"']);
   });
 
   test("skips chart sheets and dialog sheets", async () => {
@@ -75,7 +75,7 @@ describe("Excel workbook import", () => {
       const book = editPart(listed, "xl/_rels/workbook.xml.rels", (xml) =>
         xml.replace("</Rel", `<Relationship Id="rId99" Type="${type}" Target="${kind}s/sheet1.xml"/></Rel`)
       );
-      const {text, notes} = await decodeTableFile(book, milestonesTableSpec);
+      const {text, notes} = await decodeTableFile(book, milestonesImportRules);
       expect(parseMilestonesTable(text), kind).toEqual({milestones});
       expect(notes, kind).toEqual([]);
     }
@@ -86,7 +86,7 @@ describe("Excel workbook import", () => {
     const hidden = editPart(book, "xl/worksheets/sheet1.xml", (xml) =>
       xml.replace(/<row r="[46]"/g, '$& hidden="1"').replace('<row r="7"', '$& hidden="true"')
     );
-    const {text, notes} = await decodeTableFile(hidden, milestonesTableSpec);
+    const {text, notes} = await decodeTableFile(hidden, milestonesImportRules);
     expect(notes).toEqual(["included hidden row 4", "included hidden row 7"]);
     expect(parseMilestonesTable(text)).toHaveProperty("milestones.length", 3);
   });
@@ -95,14 +95,14 @@ describe("Excel workbook import", () => {
     const book = editPart(await workbook({Fleet: fleet}), "xl/worksheets/sheet1.xml", (xml) =>
       xml.replace(/<(row|c) r="\w+"/g, "<$1").replace("</sheetData>", "<row><c/><c/></row><row/></sheetData>")
     );
-    expect(parseMilestonesTable((await decodeTableFile(book, milestonesTableSpec)).text)).toEqual({milestones});
+    expect(parseMilestonesTable((await decodeTableFile(book, milestonesImportRules)).text)).toEqual({milestones});
   });
 
   test("explains how to fix a formula that has no cached result", async () => {
     const book = editPart(await workbook({Fleet: fleet}), "xl/worksheets/sheet1.xml", (xml) =>
       xml.replace(/<c r="D4"[^>]*>.*?<\/c>/, '<c r="D4"><f>C4*20</f><v /></c>')
     );
-    const {text} = await decodeTableFile(book, milestonesTableSpec);
+    const {text} = await decodeTableFile(book, milestonesImportRules);
     expect(parseMilestonesTable(text)).toHaveProperty(
       "problem",
       expect.stringContaining("open and save the file in Excel")
@@ -119,7 +119,7 @@ describe("Excel workbook import", () => {
         ]
       });
     const importMilestones = async (bytes: Uint8Array) =>
-      parseMilestonesTable((await decodeTableFile(bytes, milestonesTableSpec)).text);
+      parseMilestonesTable((await decodeTableFile(bytes, milestonesImportRules)).text);
     expect(await importMilestones(await days(46_388))).toEqual({milestones: [milestones[0]]});
     const in1904 = editPart(await days(44_926), "xl/workbook.xml", (xml) =>
       xml.replace(/<workbookPr\b/, '<workbookPr date1904="1"')

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {computeTotalPaidAfterMonths} from "../../../src/lib/cost/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {compareCommitments, comparePriceBooks} from "../../../src/lib/whatif/alternatives.js";
+import {compareCloudCommitmentCosts, comparePriceBooks} from "../../../src/lib/whatif/alternatives.js";
 import {pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
 
@@ -60,7 +60,7 @@ describe("price book comparison", () => {
 describe("commitment comparison", () => {
   test("reports the cost of each commitment and its saving over on-demand", () => {
     const input = {clusters: 300, priceBook: "aws"} as const;
-    const rows = compareCommitments(input, aws);
+    const rows = compareCloudCommitmentCosts(input, aws);
     expect(rows.map(({commitment}) => commitment)).toEqual(["on-demand", "1yr", "3yr"]);
     const [onDemand, ...others] = rows;
     expect(onDemand).toMatchObject({saving: 0, savingShare: 0, upfront: {plan: 0}});

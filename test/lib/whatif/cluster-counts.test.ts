@@ -2,7 +2,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
 import {completeScenario, findScenarioProblem} from "../../../src/lib/scenario/scenario.js";
-import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {classes} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -13,10 +13,10 @@ describe("scaling a scenario to a cluster count", () => {
   test("scales cluster profiles proportionally and drops empty ones", () => {
     const mixed = complete({classes: parseClusterProfiles("edge:60:1:0:0,standard:30:3:17:1,large:10:3:97:2")});
     const at = (clusters: number) => {
-      const scaled = scaleScenario(mixed, clusters);
+      const scaled = scaleScenarioToClusterCount(mixed, clusters);
       return [scaled.clusters, scaled.machines, ...scaled.classes.map((row) => row.clusters)];
     };
-    expect(scaleScenario(mixed, 100)).toEqual(mixed);
+    expect(scaleScenarioToClusterCount(mixed, 100)).toEqual(mixed);
     expect(at(1_000)).toEqual([1_000, 16_600, 600, 300, 100]);
     expect(at(3)).toEqual([3, 121, 1, 1, 1]);
     expect(at(2)).toEqual([2, 21, 1, 1]);
@@ -27,13 +27,13 @@ describe("scaling a scenario to a cluster count", () => {
     fc.assert(
       fc.property(classes, fc.integer({min: 1, max: 49_999}), (list, clusters) => {
         const start = complete({classes: list});
-        const fewer = scaleScenario(start, clusters);
-        const more = scaleScenario(start, clusters + 1);
+        const fewer = scaleScenarioToClusterCount(start, clusters);
+        const more = scaleScenarioToClusterCount(start, clusters + 1);
         expect(completeScenario(fewer, catalog)).toEqual(fewer);
         expect(findScenarioProblem(fewer)).toBeUndefined();
         expect(fewer.clusters).toBe(clusters);
         expect(more.machines).toBeGreaterThanOrEqual(fewer.machines);
-        expect(scaleScenario(start, start.clusters)).toEqual(start);
+        expect(scaleScenarioToClusterCount(start, start.clusters)).toEqual(start);
       }),
       {numRuns: tries(200)}
     );

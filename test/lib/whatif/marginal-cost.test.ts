@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {fields} from "../../../src/lib/scenario/fields.js";
+import {scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {computeMarginalCost} from "../../../src/lib/whatif/marginal-cost.js";
 import {catalog} from "../../library.js";
 import {onprem} from "../../priced.js";
@@ -32,7 +32,7 @@ describe("the marginal cost estimate for 100 more clusters", () => {
   });
 
   test("covers fewer than 100 clusters when the fleet is near the maximum cluster count", () => {
-    const {max} = fields.clusters;
+    const {max} = scenarioFields.clusters;
     expect(computeMarginalCost({clusters: max - 30, machines: max}, onprem)?.clusters).toBe(30);
     expect(computeMarginalCost({clusters: max, machines: max}, onprem)).toBeUndefined();
   });

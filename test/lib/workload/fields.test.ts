@@ -1,13 +1,17 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {fields} from "../../../src/lib/scenario/fields.js";
+import {scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {
   extractPageParameters,
   formatScenarioQuery,
   parseScenarioQuery,
   withPageParameters
 } from "../../../src/lib/scenario/link.js";
-import {formatWorkloadParameters, parseWorkloadParameters, workloadFields} from "../../../src/lib/workload/fields.js";
+import {
+  formatWorkloadClusterQuery,
+  parseWorkloadClusterQuery,
+  workloadClusterFields
+} from "../../../src/lib/workload/fields.js";
 import {catalog, reference} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -29,7 +33,7 @@ describe("field help text", () => {
       volumes: ["pods-per-volume"]
     } as const;
     for (const [key, ids] of Object.entries(constantsByField)) {
-      const [, auto = ""] = workloadFields[key as keyof typeof constantsByField].help.split(". Auto ");
+      const [, auto = ""] = workloadClusterFields[key as keyof typeof constantsByField].help.split(". Auto ");
       expect([key, numbersIn(auto)]).toEqual([key, ids.map(getConstant)]);
     }
   });
@@ -37,20 +41,20 @@ describe("field help text", () => {
   test("states the NKP scaling guide's maximum cluster counts as recorded in the catalog", () => {
     const inXl = catalog.rules.find(({id}) => id === "xl-policy-cap")?.value;
     const elsewhere = catalog.limits.find(({id}) => id === "clusters-per-management-cluster")?.value;
-    expect(numbersIn(fields.policyCap.help)).toEqual([elsewhere, inXl]);
+    expect(numbersIn(scenarioFields.policyCap.help)).toEqual([elsewhere, inXl]);
   });
 });
 
 describe("workload cluster URL parameters", () => {
   test("are parsed separately from the scenario's parameters", () => {
     const query = "?clusters=300&w.nodes=500&regions=a,b&w.ownEventsEtcd=true&w.pods=auto";
-    expect(parseWorkloadParameters(query)).toEqual({
+    expect(parseWorkloadClusterQuery(query)).toEqual({
       input: {nodes: 500, ownEventsEtcd: true, pods: "auto"},
       problems: []
     });
     expect(parseScenarioQuery(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
-    expect(parseWorkloadParameters("")).toEqual({input: {}, problems: []});
-    expect(parseWorkloadParameters("?nodes=500")).toEqual({input: {}, problems: []});
+    expect(parseWorkloadClusterQuery("")).toEqual({input: {}, problems: []});
+    expect(parseWorkloadClusterQuery("?nodes=500")).toEqual({input: {}, problems: []});
   });
 
   test("round-trip in the same URL as a scenario without affecting it", () => {
@@ -66,11 +70,11 @@ describe("workload cluster URL parameters", () => {
     fc.assert(
       fc.property(scenario, cluster, (input, settings) => {
         const scenarioLink = formatScenarioQuery(input, catalog);
-        const workloadQuery = formatWorkloadParameters(settings);
+        const workloadQuery = formatWorkloadClusterQuery(settings);
         const link = withPageParameters(scenarioLink, workloadQuery);
         expect(parseScenarioQuery(link, catalog)).toEqual(parseScenarioQuery(scenarioLink, catalog));
-        expect(formatWorkloadParameters(parseWorkloadParameters(link).input)).toBe(workloadQuery);
-        expect(parseWorkloadParameters(link).problems).toEqual([]);
+        expect(formatWorkloadClusterQuery(parseWorkloadClusterQuery(link).input)).toBe(workloadQuery);
+        expect(parseWorkloadClusterQuery(link).problems).toEqual([]);
         expect(extractPageParameters(link)).toBe(workloadQuery);
       }),
       {numRuns: tries(100)}

@@ -1,5 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {FLEET_AVERAGE, findProfileOrLargest, withProfileNodeCount} from "../../../src/lib/workload/profiles.js";
+import {
+  AVERAGE_CLUSTER_PROFILE_NAME,
+  findProfileOrLargest,
+  withProfileNodeCount
+} from "../../../src/lib/workload/profiles.js";
 
 const edge = {name: "edge", clusters: 2_400, controlPlaneMachines: 1, workers: 0, machineDeployments: 0};
 const large = {name: "large", clusters: 12, controlPlaneMachines: 3, workers: 97, machineDeployments: 2};
@@ -15,7 +19,7 @@ describe("cluster profile lookup", () => {
   });
 
   test("returns undefined if the fleet average is selected or there are no profiles", () => {
-    expect(findProfileOrLargest([edge, large], FLEET_AVERAGE)).toBeUndefined();
+    expect(findProfileOrLargest([edge, large], AVERAGE_CLUSTER_PROFILE_NAME)).toBeUndefined();
     expect(findProfileOrLargest([], "edge")).toBeUndefined();
   });
 });

@@ -1,10 +1,10 @@
 /** Lists the workload cluster model's inputs and outputs, so that tests can check references to them. */
 
-import {workloadFieldKeys} from "../../../src/lib/workload/fields.js";
+import {workloadClusterFieldKeys} from "../../../src/lib/workload/fields.js";
 import {reference} from "../../library.js";
 
 /** Returns the ID of every field and calculated value, such as "field:nodes" or "figure:dns.replicas". */
 export function listWorkloadValueIds(): string[] {
   const figures = reference.workloadFigures.map(({id}) => `figure:${id}`);
-  return [...workloadFieldKeys.map((key) => `field:${key}`), ...figures];
+  return [...workloadClusterFieldKeys.map((key) => `field:${key}`), ...figures];
 }

@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {estimateLevels} from "../../../src/lib/engine/estimates.js";
-import type {Evaluated} from "../../../src/lib/engine/value.js";
+import type {WithPlainNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
-import type {WorkloadQuantity} from "../../../src/lib/workload/figures.js";
+import type {PartialWorkloadClusterSettings} from "../../../src/lib/workload/fields.js";
+import type {WorkloadClusterQuantity} from "../../../src/lib/workload/figures.js";
 import {
-  explainWorkload,
+  explainWorkloadClusterValue,
   findExtrapolationWarnings,
   sizeWorkloadCluster,
   type WorkloadClusterSizing
@@ -19,11 +19,11 @@ import {workloadInput} from "../../workload-input.js";
 
 const tables = {catalog, reference};
 const fleet = plan({clusters: 300}, catalog);
-const sizeWorkload = (input: WorkloadInput, from = fleet) => sizeWorkloadCluster(from, input, tables);
-const likely = (figure: Evaluated<WorkloadQuantity>) => figure.likely;
+const sizeWorkload = (input: PartialWorkloadClusterSettings, from = fleet) => sizeWorkloadCluster(from, input, tables);
+const likely = (figure: WithPlainNumbers<WorkloadClusterQuantity>) => figure.likely;
 const overLimits = (limits: WorkloadClusterSizing["limits"]) => limits.filter(({status}) => status === "over");
 
-function getFigure({figures}: WorkloadClusterSizing, id: string): Evaluated<WorkloadQuantity> {
+function getFigure({figures}: WorkloadClusterSizing, id: string): WithPlainNumbers<WorkloadClusterQuantity> {
   const figure = figures[id];
   if (!figure) throw new Error(`no figure ${id}`);
   return figure;
@@ -90,7 +90,7 @@ describe("workload cluster model", () => {
   });
 
   test("applies the HPA's minimum, maximum and tolerance to the replica count", () => {
-    const desired = (input: WorkloadInput) => likely(getFigure(sizeWorkload(input), "hpa.desired"));
+    const desired = (input: PartialWorkloadClusterSettings) => likely(getFigure(sizeWorkload(input), "hpa.desired"));
     expect(desired({})).toBe(5);
     expect(desired({hpaMetric: 500})).toBe(10); // This is the maximum.
     expect(desired({hpaMetric: 5})).toBe(2); // This is the minimum.
@@ -102,7 +102,7 @@ describe("workload cluster model", () => {
   });
 
   test("estimates HPA scaling time under the recommended and default policies", () => {
-    const pace = (input: WorkloadInput) => {
+    const pace = (input: PartialWorkloadClusterSettings) => {
       return ["hpa.minutes", "hpa.minutesByDefault"].map((id) => getFigure(sizeWorkload(input), id).likely);
     };
     // The HPA scales from 3 to 5 replicas.
@@ -197,7 +197,7 @@ describe("workload cluster model", () => {
   test("explains every value with a formula that gives the same result", () => {
     const settings = {nodes: 800, ownEventsEtcd: true};
     const result = sizeWorkload(settings);
-    const explained = (path: string) => explainWorkload(fleet, settings, tables, path);
+    const explained = (path: string) => explainWorkloadClusterValue(fleet, settings, tables, path);
     for (const [name, figure] of listFigures(result).filter(([id]) => id.includes(".")))
       for (const level of estimateLevels)
         expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);

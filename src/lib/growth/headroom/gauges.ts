@@ -11,13 +11,13 @@ import {
   type HostResourceUsage
 } from "../../cost/existing-hosts.js";
 import {createPricingContext} from "../../cost/pricing.js";
-import {computeHostSpec} from "../../cost/servers.js";
+import {computeHostCapacityAndPower} from "../../cost/servers.js";
 import {memoize} from "../../engine/memoize.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import {findRequiredNodePoolResizes} from "../../plan/capacity.js";
-import {findLargestClusterDemand, type Plan, plan} from "../../plan/plan.js";
-import {createSizingContext, getLimitRow} from "../../sizing/base/context.js";
+import {findLargestManagementClusterDemand, type Plan, plan} from "../../plan/plan.js";
+import {createSizingContext, getCapacityLimitRow} from "../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../sizing/base/environments.js";
 import {computeHostedControlPlaneUsage} from "../../sizing/demand/hosted-control-planes.js";
 import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
@@ -27,12 +27,12 @@ import {type BomTierId, getBomTierContainingRole} from "../../tiers/registry.js"
 import {
   getRequiredInventory,
   type HardwareInventory,
-  type InventoryResource,
+  type HardwareResourceName,
   isInventoryInsufficient
 } from "../inventory.js";
 
 /** The usage and capacity of one resource, such as host memory, or of one scaling limit. */
-export interface ResourceGauge {
+export interface ResourceUsageAndCapacity {
   /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
   /** A qualifier, such as a region name, that distinguishes measurements with the same `id`. */
@@ -63,10 +63,10 @@ function createHostGauges(
   region: string,
   params: MessageParams,
   catalog: Catalog
-): ResourceGauge[] {
+): ResourceUsageAndCapacity[] {
   const fullest = greatest(uses, computeHostUtilization);
   return uses.map(
-    (use): ResourceGauge => ({
+    (use): ResourceUsageAndCapacity => ({
       id: `hosts/${use.of}`,
       scope: region,
       kind: use.of === "hosts" ? "apart" : "hosts",
@@ -84,17 +84,17 @@ export function measureExistingHostUsage(
   planned: Plan,
   added: HardwareInventory["hosts"],
   catalog: Catalog
-): ResourceGauge[] {
+): ResourceUsageAndCapacity[] {
   return checkExistingHostFitByRegion(planned, catalog, added).flatMap(({region, uses, fitsWithOneLost}, _, all) =>
     createHostGauges(uses, !fitsWithOneLost, region, {region: all.length > 1 && region}, catalog)
   );
 }
 
 /** Measures object storage against the disk space that remains on the existing hosts after the VMs are placed. */
-export function measureObjectStorageUsage(planned: Plan, catalog: Catalog): ResourceGauge[] {
+export function measureObjectStorageUsage(planned: Plan, catalog: Catalog): ResourceUsageAndCapacity[] {
   const pricing = createPricingContext(planned.scenario, catalog);
   return checkExistingHostFitByRegion(planned, catalog).flatMap(
-    ({region, free: {storageGB}, objectsFit}): ResourceGauge[] => {
+    ({region, free: {storageGB}, objectsFit}): ResourceUsageAndCapacity[] => {
       const load = pricing && computeRegionVmLoad(region, planned, pricing);
       if (!load?.objectTB || storageGB === null) return [];
       const use = {unit: "TB", used: load.objectTB, capacity: Math.max(0, storageGB - load.storageGB) / 1000};
@@ -111,7 +111,7 @@ export function measurePurchasedServerUsage(
   planned: Plan,
   inventory: HardwareInventory,
   catalog: Catalog
-): ResourceGauge[] {
+): ResourceUsageAndCapacity[] {
   const pricing = createPricingContext(planned.scenario, catalog);
   return (planned.cost?.hosts ?? []).flatMap(({region, server, reserve, hosts, drives}) => {
     if (!pricing) return [];
@@ -122,7 +122,7 @@ export function measurePurchasedServerUsage(
     if (!servers)
       return createHostGauges([{of: "hosts", used: hosts.plan, capacity: 0}], true, region, {region}, catalog);
 
-    const host = evaluateAsNumbers(() => computeHostSpec(pricing, server, true));
+    const host = evaluateAsNumbers(() => computeHostCapacityAndPower(pricing, server, true));
     const load = computeRegionVmLoad(region, planned, pricing);
     const storageGB = load.storageGB + (serversWithDrives ? 0 : Math.round(1000 * load.objectTB));
     const uses = computeHostResourceUsage([{...host, hosts: servers - reserve}], {...load, storageGB});
@@ -146,7 +146,7 @@ export function measurePurchasedServerUsage(
 }
 
 /** Returns the BOM tier that a node role belongs to. */
-export const getBomTierIdForRole = (role: BomRole): BomTierId => getBomTierContainingRole(role).id;
+export const getBomTierIdForBomRole = (role: BomRole): BomTierId => getBomTierContainingRole(role).id;
 
 /**
  * Returns the BOM tier whose nodes run a component such as etcd: its dedicated tier if that is in `installedTiers`, or
@@ -154,7 +154,7 @@ export const getBomTierIdForRole = (role: BomRole): BomTierId => getBomTierConta
  */
 function findHostingTier(role: BomRole, installedTiers: ReadonlySet<BomTierId>): BomTierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
-  return [getBomTierIdForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
+  return [getBomTierIdForBomRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
     installedTiers.has(id)
   );
 }
@@ -165,7 +165,7 @@ function findHostingTier(role: BomRole, installedTiers: ReadonlySet<BomTierId>):
  */
 function sumRequests(
   tier: BomTierId,
-  resource: InventoryResource,
+  resource: HardwareResourceName,
   {platform, bill}: Plan,
   installedTiers: ReadonlySet<BomTierId>
 ): number {
@@ -187,7 +187,7 @@ function createNodeGauge(
   isShort: boolean,
   planned: Plan,
   catalog: Catalog
-): ResourceGauge {
+): ResourceUsageAndCapacity {
   const machines = formatMessage(catalog, `machines/${tier}`);
   const resource = formatMessage(catalog, `own-hosts/${resourceId}`);
   const params = {machines, resource, percent: tier === "platform" && planned.scenario.headroomPercent};
@@ -212,7 +212,7 @@ export function measureBomTierNodeUsage(
   planned: Plan,
   inventory: HardwareInventory,
   catalog: Catalog
-): ResourceGauge[] {
+): ResourceUsageAndCapacity[] {
   const {countedResources: counted} = inventory;
   if (!counted.length) return [];
 
@@ -223,7 +223,7 @@ export function measureBomTierNodeUsage(
   const installedRoles = [...baseline.roles.values()].filter((holding) =>
     counted.some((resource) => holding[resource] > 0)
   );
-  const tiers = new Set(installedRoles.map(({role}) => getBomTierIdForRole(role)));
+  const tiers = new Set(installedRoles.map(({role}) => getBomTierIdForBomRole(role)));
   const shortTiers = Array.from(isInventoryInsufficient(inventory, needed) ? needed.roles : []).flatMap(
     ([key, holding]) =>
       counted.some((resource) => holding[resource] > (inventory.roles.get(key)?.[resource] ?? 0))
@@ -234,7 +234,7 @@ export function measureBomTierNodeUsage(
   return Array.from(tiers).flatMap((tier) => {
     if (tier === "hosted-control-planes") return hostedGauges(planned, shortTiers.includes(tier), catalog);
 
-    const total = ({roles}: HardwareInventory, resource: InventoryResource) =>
+    const total = ({roles}: HardwareInventory, resource: HardwareResourceName) =>
       sum(roles.values(), (holding) => (findHostingTier(holding.role, tiers) === tier ? holding[resource] : 0));
     const sizes = counted
       .filter((resource) => resource !== "nodes" && total(baseline, resource) > 0)
@@ -255,7 +255,7 @@ export function measureBomTierNodeUsage(
  * Measures the usage of the nodes that run hosted control planes, including pod and volume counts. The most utilized
  * resource comes first.
  */
-function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): ResourceGauge[] {
+function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): ResourceUsageAndCapacity[] {
   const contextAt = (id: string) =>
     findManagementClusterContext(id, planned.management, createSizingContext(planned.scenario, catalog));
   const loads = evaluateAsNumbers(() =>
@@ -287,7 +287,7 @@ export function measureExistingNodeUsage(
   {scenario}: Plan,
   nodes: readonly ExistingNodeGroup[],
   catalog: Catalog
-): ResourceGauge[] {
+): ResourceUsageAndCapacity[] {
   // If the cluster has workers, the load of the platform counts against them, however small the fleet is.
   const tables = nodes.some(({role}) => role === "worker") ? withWorkersAtAnySize(catalog) : catalog;
   const single = plan({...scenario, basis: "demand", managementClusters: 1}, tables);
@@ -319,7 +319,7 @@ export function measureScalingLimitUsage(
   {limits, management, scenario}: Plan,
   catalog: Catalog,
   useCurrentEtcdQuota = false
-): ResourceGauge[] {
+): ResourceUsageAndCapacity[] {
   return limits.flatMap(
     ({
       id,
@@ -333,8 +333,8 @@ export function measureScalingLimitUsage(
       capacity,
       withoutFlags,
       source
-    }): ResourceGauge[] => {
-      if (getLimitRow(id, catalog).mend === "flags") return [];
+    }): ResourceUsageAndCapacity[] => {
+      if (getCapacityLimitRow(id, catalog).mend === "flags") return [];
 
       const quota = useCurrentEtcdQuota && id === "etcd-db" && scenario.ownNodes.etcdQuotaGiB;
       const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
@@ -357,10 +357,10 @@ export function measureScalingLimitUsage(
 }
 
 /** Measures a plan against the provider quotas that the user entered. Default quotas are too uncertain to count. */
-export function measureProviderQuotaUsage(planned: Plan): ResourceGauge[] {
+export function measureProviderQuotaUsage(planned: Plan): ResourceUsageAndCapacity[] {
   if (!Object.keys(planned.scenario.quota).length) return [];
   return planned.quotas.flatMap(({id, noun, places}) =>
-    places.flatMap(({id: scope, demand: used, capacity, isEntered}): ResourceGauge[] => {
+    places.flatMap(({id: scope, demand: used, capacity, isEntered}): ResourceUsageAndCapacity[] => {
       const params = {noun, region: places.length > 1 && scope};
       return isEntered
         ? [{id, scope, kind: "account", params, unit: "", used, capacity, isShort: used > capacity}]
@@ -373,8 +373,8 @@ export function measureProviderQuotaUsage(planned: Plan): ResourceGauge[] {
  * Measures how many workload clusters the largest management cluster manages. That count alone can require another
  * management cluster before any scaling limit is reached.
  */
-export function measureManagementClusterSize(planned: Plan, isShort: boolean): ResourceGauge {
-  const used = findLargestClusterDemand(planned)?.clusters ?? 0;
+export function measurePeakManagedClusterCount(planned: Plan, isShort: boolean): ResourceUsageAndCapacity {
+  const used = findLargestManagementClusterDemand(planned)?.clusters ?? 0;
   const params = {several: planned.management.clusters > 1};
   return {id: "size", scope: "", kind: "size", params, unit: "clusters", used, capacity: undefined, isShort};
 }

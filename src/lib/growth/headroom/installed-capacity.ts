@@ -15,12 +15,12 @@ import {
   measureBomTierNodeUsage,
   measureExistingHostUsage,
   measureExistingNodeUsage,
-  measureManagementClusterSize,
   measureObjectStorageUsage,
+  measurePeakManagedClusterCount,
   measureProviderQuotaUsage,
   measurePurchasedServerUsage,
   measureScalingLimitUsage,
-  type ResourceGauge
+  type ResourceUsageAndCapacity
 } from "./gauges.js";
 
 /** One kind of capacity, such as hardware or provider quota, as installed between two purchases or changes. */
@@ -30,7 +30,7 @@ export interface InstalledCapacity {
   /** Returns whether a plan exceeds this installed capacity. */
   readonly isShort: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
-  readonly gauges: (planned: Plan) => readonly ResourceGauge[];
+  readonly gauges: (planned: Plan) => readonly ResourceUsageAndCapacity[];
   /** Whether this capacity can never run out, which lets a capacity search skip it. */
   readonly isUnlimited?: boolean;
   /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
@@ -41,11 +41,11 @@ export interface InstalledCapacity {
  * The kinds of capacity that can run out: management clusters, scaling limits, the etcd storage quota, hardware, object
  * storage and provider account quotas. If several run out at the same fleet size, the first one listed is reported.
  */
-export const capacityKinds = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
-export type CapacityKind = (typeof capacityKinds)[number];
+export const capacityConstraintIds = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
+export type CapacityConstraintId = (typeof capacityConstraintIds)[number];
 
 /** The installed capacity of each kind in chronological order, beginning with what exists before the forecast. */
-export type CapacityTimelines = Readonly<Record<CapacityKind, readonly InstalledCapacity[]>>;
+export type CapacityTimelines = Readonly<Record<CapacityConstraintId, readonly InstalledCapacity[]>>;
 
 function capacityFromGauges(gauges: InstalledCapacity["gauges"], since?: number): InstalledCapacity {
   return {since, gauges, isShort: (planned) => gauges(planned).some(({isShort}) => isShort)};
@@ -63,7 +63,7 @@ export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalo
     const exceeded = forecast.months.find(({plan}) => initial.isShort(plan));
     return exceeded ? [initial, unlimitedCapacity(exceeded.fleet.month)] : [initial];
   };
-  const isQuota = ({kind}: ResourceGauge) => kind === "quota";
+  const isQuota = ({kind}: ResourceUsageAndCapacity) => kind === "quota";
   const {scenario} = forecast.growth;
   const hasEtcdQuota = scenario.ownNodes.etcdQuotaGiB !== undefined;
   const hasProviderQuotas = Object.keys(scenario.quota).length > 0;
@@ -86,7 +86,7 @@ export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalo
 /**
  * Plans a scenario with a given layout and management cluster count, even if the fleet needs more management clusters.
  */
-export function planWithFixedManagementClusters(
+export function planWithGivenManagementClusterCount(
   {layout, clusters}: Plan["management"],
   scenario: Plan["scenario"],
   catalog: Catalog
@@ -105,7 +105,7 @@ export function getInitialManagementClusters({scenario, management}: Plan, catal
     : management;
 }
 
-const gaugeUtilization = ({used, capacity = used}: ResourceGauge) => used / capacity;
+const gaugeUtilization = ({used, capacity = used}: ResourceUsageAndCapacity) => used / capacity;
 
 function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
   // Management clusters are never removed, so each region keeps its highest count.
@@ -119,9 +119,9 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
       planned.management.regions.some(({name, managementClusters}) => managementClusters > (counts.get(name) ?? 0));
     const gauges = (planned: Plan) => {
       const fixedPlan = isShort(planned)
-        ? planWithFixedManagementClusters(management, planned.scenario, catalog)
+        ? planWithGivenManagementClusterCount(management, planned.scenario, catalog)
         : planned;
-      const isSolvedByScaleOut = ({id}: ResourceGauge) =>
+      const isSolvedByScaleOut = ({id}: ResourceUsageAndCapacity) =>
         planned.limits.every((limit) => limit.id !== id || limit.demand <= limit.usable);
       const limits = measureScalingLimitUsage(fixedPlan, catalog).filter(isSolvedByScaleOut);
 
@@ -131,7 +131,7 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
         fullest && gaugeUtilization(fullest) > getModelParameterRow(catalog, "nearly-full").value / 100;
       return [
         ...limits.map((gauge) => (isCausedByLimit && gauge === fullest ? {...gauge, isShort: true} : gauge)),
-        measureManagementClusterSize(fixedPlan, isShort(planned) && !isCausedByLimit)
+        measurePeakManagedClusterCount(fixedPlan, isShort(planned) && !isCausedByLimit)
       ];
     };
     return {since, isShort, gauges};

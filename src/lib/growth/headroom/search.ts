@@ -9,23 +9,23 @@ import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {
-  type CapacityBounds,
+  type ClusterCountSearchBounds,
   type ExceedsCapacityPredicate,
   findCapacityByBisection,
   findCapacityByExponentialSearch,
   MAX_WORKLOAD_CLUSTERS
 } from "../../sizing/fleet/capacity-search.js";
-import {scaleScenario} from "../../sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../sizing/placement/placement.js";
 import {formatNumber, formatQuantity, formatRoundedNumber} from "../../text/format.js";
 import {withFleetSize} from "../fleet.js";
 import type {GrowthForecast} from "../forecast.js";
 import type {GrowthForecastMonth} from "../inventory.js";
-import {getBomTierIdForRole, type ResourceGauge} from "./gauges.js";
+import {getBomTierIdForBomRole, type ResourceUsageAndCapacity} from "./gauges.js";
 import {
   buildCapacityTimelines,
-  type CapacityKind,
+  type CapacityConstraintId,
   type CapacityTimelines,
-  capacityKinds,
+  capacityConstraintIds,
   type InstalledCapacity
 } from "./installed-capacity.js";
 
@@ -39,7 +39,7 @@ const FIRST_STEP_FACTOR = 0.5;
  * next.
  */
 export interface MaxSupportedFleet {
-  readonly kind: CapacityKind;
+  readonly kind: CapacityConstraintId;
   /** The largest number of workload clusters that fits. */
   readonly clusters: number;
   /** The ID of the resource or limit that runs out. */
@@ -62,9 +62,9 @@ export interface CapacityShortage extends MaxSupportedFleet {
 /**
  * One kind of capacity, such as hardware, as installed at the start of a forecast, and the fleet size that it supports.
  */
-export interface InitialCapacity {
+export interface CapacityAtForecastStart {
   /** Returns each resource's usage and capacity with the fleet scaled to the given number of workload clusters. */
-  readonly gaugesAt: (clusters: number) => readonly ResourceGauge[];
+  readonly gaugesAt: (clusters: number) => readonly ResourceUsageAndCapacity[];
   /** The largest number of workload clusters that fits, or `MAX_WORKLOAD_CLUSTERS` if this capacity never runs out. */
   readonly maxClusters: number;
   /** Returns the ID of the resource that runs out. Call it only if this capacity does run out. */
@@ -72,7 +72,7 @@ export interface InitialCapacity {
 }
 
 /** Cached lookups of how many workload clusters a forecast's installed capacity supports, and when it runs out. */
-export interface HeadroomSearch {
+export interface MaxFleetSizeSearch {
   /** The capacity that is installed over time, for each kind. */
   readonly timelines: CapacityTimelines;
   /** The first month's scenario, which is scaled to other cluster counts to find the initial capacity. */
@@ -82,7 +82,7 @@ export interface HeadroomSearch {
    * `MAX_WORKLOAD_CLUSTERS` fits.
    */
   readonly initialCeiling: () => MaxSupportedFleet | undefined;
-  readonly initialCapacity: (kind: CapacityKind) => InitialCapacity;
+  readonly initialCapacity: (kind: CapacityConstraintId) => CapacityAtForecastStart;
   /** Returns the shortages that begin in a month, starting with the one that supports the fewest workload clusters. */
   readonly shortagesIn: (month: number) => readonly CapacityShortage[];
   /**
@@ -102,12 +102,12 @@ interface SearchState {
    */
   readonly templateFor: (month: GrowthForecastMonth) => Scenario;
   /** Returns a memoized `CapacityProbe`, which tests how many workload clusters the installed capacity supports. */
-  readonly probeFor: (kind: CapacityKind, installed: InstalledCapacity, template: Scenario) => CapacityProbe;
+  readonly probeFor: (kind: CapacityConstraintId, installed: InstalledCapacity, template: Scenario) => CapacityProbe;
 }
 
 /** A cached test of whether one installed capacity supports a scenario at different workload cluster counts. */
 interface CapacityProbe {
-  readonly kind: CapacityKind;
+  readonly kind: CapacityConstraintId;
   readonly installed: InstalledCapacity;
   readonly template: Scenario;
   readonly planAt: (clusters: number) => Plan;
@@ -116,13 +116,13 @@ interface CapacityProbe {
    * Returns the largest cluster count known to fit and the smallest known not to. It is fast, because it tests only the
    * forecast's existing monthly plans.
    */
-  readonly forecastBounds: () => CapacityBounds;
+  readonly forecastBounds: () => ClusterCountSearchBounds;
   /** Returns the largest number of workload clusters that fits. */
   readonly maxClusters: () => number;
 }
 
 /** Returns the capacity search for a forecast. Repeated calls return the same search, with its cached results. */
-export const createHeadroomSearch = memoize((forecast: GrowthForecast): HeadroomSearch => {
+export const getMaxFleetSizeSearch = memoize((forecast: GrowthForecast): MaxFleetSizeSearch => {
   const state = createSearchState(forecast);
   const start = forecast.months[0] as GrowthForecastMonth;
 
@@ -130,7 +130,7 @@ export const createHeadroomSearch = memoize((forecast: GrowthForecast): Headroom
     timelines: state.timelines,
     initialTemplate: state.templateFor(start),
     initialCeiling: lazy(() => {
-      const probes = capacityKinds.map((kind) => probeBeforeActions(state, kind, start));
+      const probes = capacityConstraintIds.map((kind) => probeBeforeActions(state, kind, start));
       const lowest = findLowestCapacity(probes, start);
       return lowest && createMaxSupportedFleet(lowest.probe, lowest.clusters, start, forecast.catalog);
     }),
@@ -147,7 +147,7 @@ export const createHeadroomSearch = memoize((forecast: GrowthForecast): Headroom
     shortagesIn: memoize((index: number) => findShortages(state, index)),
     capacityIn: (index) => {
       const month = forecast.months[index] as GrowthForecastMonth;
-      const probes = capacityKinds.map((kind) => probeAfterActions(state, kind, month));
+      const probes = capacityConstraintIds.map((kind) => probeAfterActions(state, kind, month));
       return findLowestCapacity(probes, month)?.clusters ?? null;
     }
   };
@@ -160,9 +160,11 @@ function createSearchState(forecast: GrowthForecast): SearchState {
     timelines: buildCapacityTimelines(forecast, forecast.catalog),
     // All months share one template, unless machines grow at a different rate than clusters.
     templateFor: memoize(({fleet}: GrowthForecastMonth) =>
-      scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : withFleetSize(scenario, fleet)
+      scaleScenarioToClusterCount(scenario, fleet.clusters).machines === fleet.machines
+        ? scenario
+        : withFleetSize(scenario, fleet)
     ),
-    probeFor: memoize((kind: CapacityKind, installed: InstalledCapacity, template: Scenario) =>
+    probeFor: memoize((kind: CapacityConstraintId, installed: InstalledCapacity, template: Scenario) =>
       createProbe(state, kind, installed, template)
     )
   };
@@ -171,13 +173,13 @@ function createSearchState(forecast: GrowthForecast): SearchState {
 
 function createProbe(
   state: SearchState,
-  kind: CapacityKind,
+  kind: CapacityConstraintId,
   installed: InstalledCapacity,
   template: Scenario
 ): CapacityProbe {
   // Only hardware depends on the server model. Checking the model prices the plan, which the other kinds can skip.
   const planFleet = kind === "hardware" ? state.forecast.planFleet : state.forecast.sizeFleet;
-  const planAt = (clusters: number) => planFleet(scaleScenario(template, clusters));
+  const planAt = (clusters: number) => planFleet(scaleScenarioToClusterCount(template, clusters));
   const probe: CapacityProbe = {
     kind,
     installed,
@@ -191,13 +193,13 @@ function createProbe(
 }
 
 /** Returns the `CapacityProbe` that tests what is installed before a month's purchases and changes. */
-function probeBeforeActions(state: SearchState, kind: CapacityKind, month: GrowthForecastMonth): CapacityProbe {
+function probeBeforeActions(state: SearchState, kind: CapacityConstraintId, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since < month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
 }
 
 /** Returns the `CapacityProbe` that tests what is installed after a month's purchases and changes. */
-function probeAfterActions(state: SearchState, kind: CapacityKind, month: GrowthForecastMonth): CapacityProbe {
+function probeAfterActions(state: SearchState, kind: CapacityConstraintId, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since <= month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
 }
@@ -206,7 +208,10 @@ function probeAfterActions(state: SearchState, kind: CapacityKind, month: Growth
  * Returns the largest cluster count that fits a capacity and the smallest that does not. It tests only the forecast
  * months from the capacity's installation through its replacement.
  */
-function findForecastBounds({forecast, timelines, templateFor}: SearchState, probe: CapacityProbe): CapacityBounds {
+function findForecastBounds(
+  {forecast, timelines, templateFor}: SearchState,
+  probe: CapacityProbe
+): ClusterCountSearchBounds {
   const timeline = timelines[probe.kind];
   const successor = timeline[timeline.indexOf(probe.installed) + 1];
   const firstMonth = probe.installed.since ?? 0;
@@ -317,7 +322,7 @@ function findShortages(state: SearchState, index: number): CapacityShortage[] {
   const month = months[index] as GrowthForecastMonth;
   const previousMonth = months[index - 1];
 
-  const shortages = capacityKinds.flatMap((kind) => {
+  const shortages = capacityConstraintIds.flatMap((kind) => {
     const probe = probeBeforeActions(state, kind, month);
     const isExceededIn = (other: GrowthForecastMonth) =>
       state.probeFor(kind, probe.installed, state.templateFor(other)).exceedsAt(other.fleet.clusters);
@@ -409,8 +414,8 @@ function describeBottleneck(
  * does.
  */
 function findNewTier(smaller: Plan, larger: Plan): string | undefined {
-  const existingTiers = smaller.bill.map(({role}) => getBomTierIdForRole(role));
-  return larger.bill.map(({role}) => getBomTierIdForRole(role)).find((tier) => !existingTiers.includes(tier));
+  const existingTiers = smaller.bill.map(({role}) => getBomTierIdForBomRole(role));
+  return larger.bill.map(({role}) => getBomTierIdForBomRole(role)).find((tier) => !existingTiers.includes(tier));
 }
 
 /** Formats a resource's usage or capacity, with decimals only for values below 100. */

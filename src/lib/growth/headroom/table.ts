@@ -11,15 +11,20 @@ import {
   findCapacityByExponentialSearch,
   MAX_WORKLOAD_CLUSTERS
 } from "../../sizing/fleet/capacity-search.js";
-import {scaleScenario} from "../../sizing/placement/placement.js";
+import {scaleScenarioToClusterCount} from "../../sizing/placement/placement.js";
 import {formatCount, formatQuantity} from "../../text/format.js";
 import {toSentenceCase} from "../../text/sentence-case.js";
 import {formatForecastDate} from "../dates.js";
 import {forecastGrowth, type GrowthForecast} from "../forecast.js";
 import type {GrowthForecastMonth} from "../inventory.js";
-import {measureScalingLimitUsage, type ResourceGauge} from "./gauges.js";
-import {getInitialManagementClusters, planWithFixedManagementClusters} from "./installed-capacity.js";
-import {type CapacityShortage, createHeadroomSearch, formatGaugeValue, type InitialCapacity} from "./search.js";
+import {measureScalingLimitUsage, type ResourceUsageAndCapacity} from "./gauges.js";
+import {getInitialManagementClusters, planWithGivenManagementClusterCount} from "./installed-capacity.js";
+import {
+  type CapacityAtForecastStart,
+  type CapacityShortage,
+  formatGaugeValue,
+  getMaxFleetSizeSearch
+} from "./search.js";
 
 /** A placeholder for today's date in a forecast without growth, whose capacity does not depend on the date. */
 const ARBITRARY_DATE = "2000-01-01";
@@ -34,7 +39,7 @@ const SLOPE_SAMPLE_FACTOR = 4;
 const HARDWARE_STEP_FRACTION = 0.25;
 
 /** One row of the headroom table: a resource or limit, its usage, and when it runs out if no capacity is added. */
-export interface HeadroomRow {
+export interface ResourceHeadroomRow {
   /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
   readonly name: string;
@@ -56,7 +61,7 @@ export interface HeadroomForecast {
   /** The number of workload clusters that fit if no capacity is added, or `null` if even `MAX_WORKLOAD_CLUSTERS` fits. */
   readonly enough: number | null;
   /** The resources and limits, in the order in which they run out. */
-  readonly rows: readonly HeadroomRow[];
+  readonly rows: readonly ResourceHeadroomRow[];
   /** The fleet size and capacity in each month, assuming that every action is completed on time. */
   readonly months: readonly {readonly date: string; readonly clusters: number; readonly room: number | null}[];
   /** The first shortage of each month that has one. */
@@ -65,7 +70,7 @@ export interface HeadroomForecast {
 
 /** Returns the capacity and the shortages of a forecast. Each property is computed on first use. */
 export function forecastHeadroom(forecast: GrowthForecast): HeadroomForecast {
-  const {initialCeiling, capacityIn, shortagesIn} = createHeadroomSearch(forecast);
+  const {initialCeiling, capacityIn, shortagesIn} = getMaxFleetSizeSearch(forecast);
   return defineLazyProperties(
     {},
     {
@@ -85,7 +90,7 @@ export function computeCurrentHeadroom(scenario: Scenario, catalog: Catalog): He
 }
 
 /** Returns each resource's usage and capacity with the fleet scaled to the given number of workload clusters. */
-type GaugeReader = InitialCapacity["gaugesAt"];
+type GaugeReader = CapacityAtForecastStart["gaugesAt"];
 
 /** One resource and the number of workload clusters that it supports, which is `MAX_WORKLOAD_CLUSTERS` if it never runs out. */
 interface ResourceCapacity {
@@ -109,8 +114,8 @@ interface KnownCapacities {
   readonly byResource: ReadonlyMap<string, number>;
 }
 
-function buildRows(forecast: GrowthForecast): HeadroomRow[] {
-  const {initialCapacity, initialCeiling, initialTemplate} = createHeadroomSearch(forecast);
+function buildRows(forecast: GrowthForecast): ResourceHeadroomRow[] {
+  const {initialCapacity, initialCeiling, initialTemplate} = getMaxFleetSizeSearch(forecast);
   const lowest = initialCeiling();
   const management = initialCapacity("management");
 
@@ -147,7 +152,7 @@ function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: K
   return [...new Set([...current, ...bottlenecks].map(({id}) => id))];
 }
 
-function findShortGauge(gauges: readonly ResourceGauge[], id: string): ResourceGauge | undefined {
+function findShortGauge(gauges: readonly ResourceUsageAndCapacity[], id: string): ResourceUsageAndCapacity | undefined {
   return gauges.find((gauge) => gauge.id === id && gauge.isShort);
 }
 
@@ -160,7 +165,7 @@ function measureLimits(
   const management = getInitialManagementClusters((months[0] as GrowthForecastMonth).plan, catalog);
   const gaugesAt = memoize((clusters: number) =>
     measureScalingLimitUsage(
-      planWithFixedManagementClusters(management, scaleScenario(template, clusters), catalog),
+      planWithGivenManagementClusterCount(management, scaleScenarioToClusterCount(template, clusters), catalog),
       catalog,
       true
     )
@@ -197,7 +202,10 @@ function findLimitCapacity(gaugesAt: GaugeReader, id: string, currentClusters: n
 }
 
 /** Finds how many workload clusters each hardware resource or provider quota supports. */
-function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: KnownCapacities): ResourceCapacity[] {
+function measureHardware(
+  {gaugesAt, maxClusters: fits}: CapacityAtForecastStart,
+  known: KnownCapacities
+): ResourceCapacity[] {
   const {currentClusters, managementCapacity, byResource} = known;
   const runsOutBeforeManagement = fits < managementCapacity;
 
@@ -225,9 +233,9 @@ function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: 
  * Builds a resource's row of the headroom table. For a resource measured per region, it shows the region that runs out
  * first.
  */
-function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: GrowthForecast): HeadroomRow {
+function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: GrowthForecast): ResourceHeadroomRow {
   const {months, catalog} = forecast;
-  const {shortagesIn} = createHeadroomSearch(forecast);
+  const {shortagesIn} = getMaxFleetSizeSearch(forecast);
   const hasForecast = months.length > 1;
   const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 
@@ -238,7 +246,10 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
   };
 
   // A resource that the current fleet does not use yet is described by its gauge at the ceiling.
-  const current = gaugeAt(months[0]?.fleet.clusters ?? 1) ?? {...(gaugeAt(maxClusters + 1) as ResourceGauge), used: 0};
+  const current = gaugeAt(months[0]?.fleet.clusters ?? 1) ?? {
+    ...(gaugeAt(maxClusters + 1) as ResourceUsageAndCapacity),
+    used: 0
+  };
   const {kind, params, unit, used, capacity} = current;
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
@@ -269,7 +280,15 @@ export interface HeadroomRowText {
 }
 
 /** Formats one row of the headroom table for display. */
-export function formatHeadroomRow({id, used, capacity, later, unit, clusters, runsOut}: HeadroomRow): HeadroomRowText {
+export function formatHeadroomRow({
+  id,
+  used,
+  capacity,
+  later,
+  unit,
+  clusters,
+  runsOut
+}: ResourceHeadroomRow): HeadroomRowText {
   const formatWithUnit = (value: number) => formatQuantity(value, unit, formatGaugeValue);
   const isHardware = /^(?:hosts|machines)\//.test(id);
   const runsOutText = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${formatForecastDate(runsOut)}`;

@@ -39,7 +39,7 @@ interface Checklist {
  * Returns a plan's three checklists: the actions for its scale tier, the tests to run, and the phases of scaling up.
  * Source: "Cluster API Scaling: Known Solutions, Fixes & Best Practices".
  */
-export function buildChecklists(plan: Plan, tables: OperationsTables, catalog: Catalog): Checklist[] {
+export function buildScalingChecklists(plan: Plan, tables: OperationsTables, catalog: Catalog): Checklist[] {
   const resolveValue = createChecklistValueResolver(plan, tables, catalog);
   const findQuery = (id: ChecklistStepRow["query"]) => {
     const row = tables.queries.find((query) => query.id === id);

@@ -3,7 +3,7 @@
 import type {ProviderLimitRow, providerLimitQuantities} from "../../catalog/operations-schemas.js";
 import type {NkpEditionRow} from "../../catalog/schemas.js";
 import type {Catalog, OperationsPageTables} from "../../catalog/tables.js";
-import {getProviderFacts} from "../../catalog/vocabulary.js";
+import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {classifyUtilization, getTightUtilizationThreshold} from "../../sizing/base/limits.js";
@@ -50,7 +50,7 @@ export function checkProviderLimits(
   const limits = catalog.providerLimits.filter((row) => row.provider === provider && !row.remedy);
   const checks = [
     ...limits.filter((row) => isUsed(row, plan, valueAt)).map((row) => checkLimit(row, plan, evaluate)),
-    ...(getProviderFacts(provider).isInGuide ? [checkPrismSize(plan, prismSizes, evaluate, catalog)] : []),
+    ...(getProviderMetadata(provider).isInGuide ? [checkPrismSize(plan, prismSizes, evaluate, catalog)] : []),
     ...catalog.editions.filter(({id}) => id === edition).map((row) => checkEdition(row, plan, evaluate, catalog))
   ];
   return checks.sort((a, b) => statusOrder.indexOf(a.status) - statusOrder.indexOf(b.status));

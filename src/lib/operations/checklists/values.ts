@@ -2,7 +2,7 @@
 
 import type {Catalog, OperationsTables} from "../../catalog/tables.js";
 import type {BomRole} from "../../catalog/vocabulary.js";
-import {isCloudManagedRole} from "../../cost/cloud.js";
+import {isReplaceableByManagedControlPlane} from "../../cost/cloud.js";
 import {memoize} from "../../engine/memoize.js";
 import {buildBomLineSelector, selectMatchingBomLines} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
@@ -73,7 +73,7 @@ function buildNamedValues(
 function expandPath(template: string, plan: Plan): string {
   const {ladder, binding, bill, scenario} = plan;
   const clusterId = ladder.largestManagementCluster;
-  const isBought = (role: BomRole) => !scenario.managedControlPlane || !isCloudManagedRole({role});
+  const isBought = (role: BomRole) => !scenario.managedControlPlane || !isReplaceableByManagedControlPlane({role});
   const roles = bill.filter(({managementCluster}) => managementCluster === clusterId).map(({role}) => role);
   const replacements = {
     "{mc}": clusterId,

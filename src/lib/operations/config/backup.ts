@@ -1,15 +1,15 @@
 // Generates the backup and restore scripts for a management cluster, and their README.
 
-import {getBundledFile, getConfigParameterRow} from "../../catalog/flags.js";
+import {getBundledScriptOrManifest, getConfigParameterRow} from "../../catalog/flags.js";
 import {compareVersions} from "../../catalog/versions.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBashArray} from "./config-file.js";
 import {
-  type FleetConfigContext,
+  type ConfigInputsWithAlerts,
   formatShardControllerNamespace,
   hasStackedEtcd,
-  isSmallFleet,
+  isFleetTooSmallToNeedTuning,
   listShardNumbers,
   listWorkloadClusterNamespaces
 } from "./context.js";
@@ -17,13 +17,13 @@ import {listControllerDeployments} from "./providers.js";
 import {renderScriptFile, renderTextTemplate} from "./template-renderer.js";
 
 /** Returns whether the fleet is small enough to verify a restore manually, without backup/compare-clusters.sh. */
-const isVerifiedManually = (context: FleetConfigContext) =>
-  isSmallFleet(context) &&
+const isVerifiedManually = (context: ConfigInputsWithAlerts) =>
+  isFleetTooSmallToNeedTuning(context) &&
   context.plan.scenario.clusters <= getModelParameterRow(context.catalog, "small-fleet-clusters").value;
 
 /** Generates the files in backup/. The script that verifies a restore is omitted by default for very small fleets. */
 export function generateBackupFiles(
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   includeComparison = !isVerifiedManually(context)
 ): ConfigFile[] {
   const namespaces = `(${listWorkloadClusterNamespaces(context).join(" ")})`;
@@ -40,14 +40,14 @@ export function generateBackupFiles(
  * Returns the program that restores an etcd snapshot: etcdctl up to etcd v3.4, and etcdutl from v3.5 on. Source: etcd,
  * disaster recovery.
  */
-const restoreProgram = ({versions}: FleetConfigContext) =>
+const restoreProgram = ({versions}: ConfigInputsWithAlerts) =>
   compareVersions(versions.etcd, "v3.5") < 0 ? "etcdctl" : "etcdutl";
 
 /**
  * Generates the snapshot and restore scripts for self-managed etcd. The restore script rebuilds the etcd cluster on all
  * members, and raises the etcd revision above any that a client has seen.
  */
-function generateEtcdBackup(context: FleetConfigContext): ConfigFile[] {
+function generateEtcdBackup(context: ConfigInputsWithAlerts): ConfigFile[] {
   const {value, why, source} = getConfigParameterRow(context, "restore-revisions");
   return [
     ...(hasStackedEtcd(context) ? [] : [renderScriptFile("backup/snapshot.sh", context)]),
@@ -68,7 +68,7 @@ const CHARTS_LEASE = "caaph-system/controller-leader-election-caaph";
  * With sharded controllers, the instance that only serves webhooks is omitted, because it reconciles nothing. Source:
  * client-go, tools/leaderelection.
  */
-function listLeases(context: FleetConfigContext): string[] {
+function listLeases(context: ConfigInputsWithAlerts): string[] {
   const shardNamespaces = listShardNumbers(context).map(formatShardControllerNamespace);
   const controllerLeases = listControllerDeployments(context).flatMap(({row}) => [
     ...(row.shardable && shardNamespaces.length ? shardNamespaces : [row.namespace]).map(
@@ -87,7 +87,7 @@ function listLeases(context: FleetConfigContext): string[] {
  * plane controller removes etcd members that have no Machine. Source: Cluster API, reconcileEtcdMembers; the Cluster
  * API book, contracts.
  */
-function generateBackupReadme(context: FleetConfigContext, includeComparison: boolean): ConfigFile {
+function generateBackupReadme(context: ConfigInputsWithAlerts, includeComparison: boolean): ConfigFile {
   const params = {
     compares: includeComparison,
     hasHosts: context.versions.bmo,
@@ -99,7 +99,7 @@ function generateBackupReadme(context: FleetConfigContext, includeComparison: bo
   };
   return createConfigFile({
     path: "backup/README.md",
-    text: renderTextTemplate(getBundledFile(context.tables.scripts, "backup/README.md"), params),
+    text: renderTextTemplate(getBundledScriptOrManifest(context.tables.scripts, "backup/README.md"), params),
     about: "What is backed up, how to restore it and how to test a restore."
   });
 }

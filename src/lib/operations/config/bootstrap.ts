@@ -2,16 +2,16 @@
 
 import {max, sum} from "d3-array";
 import {listRequiredAddons} from "./clusters/addons.js";
-import {type ClusterSize, MANAGEMENT_CLUSTER_SIZE_ID} from "./clusters/sizes.js";
+import {type ClusterReplicaCounts, MANAGEMENT_CLUSTER_TEMPLATE_ID} from "./clusters/sizes.js";
 import {
-  findUpstreamTemplate,
+  findUpstreamClusterTemplate,
   generateUpstreamTemplatePatches,
   resolveInfrastructureTemplate
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
-  type ConfigContext,
-  type FleetConfigContext,
+  type ConfigGenerationInputs,
+  type ConfigInputsWithAlerts,
   findPlatformInstaller,
   hasStackedEtcd,
   listLargestClusterBomLines,
@@ -19,7 +19,7 @@ import {
 } from "./context.js";
 import {buildKubeadmExtraArgs, computeStackedControlPlaneFlags} from "./control-plane.js";
 import {needsClusterTemplates} from "./providers.js";
-import {findVariableReferences, renderObjectTemplatesById, renderScriptFile} from "./template-renderer.js";
+import {findVariableReferences, renderKubernetesObjectsByTemplateId, renderScriptFile} from "./template-renderer.js";
 import {resolveCapiObjectApiVersion} from "./versions.js";
 
 /** The template parameters for the node counts and node sizes of a management cluster. */
@@ -32,7 +32,7 @@ type ManagementMachineParams = Record<
  * Returns the node counts and node sizes of the largest management cluster as template parameters, for a control plane
  * and a single worker group. If the BOM has several node sizes for a group, the largest is used.
  */
-export function buildManagementNodeSizeParams(context: ConfigContext): ManagementMachineParams {
+export function buildManagementNodeSizeParams(context: ConfigGenerationInputs): ManagementMachineParams {
   const allLines = listLargestClusterBomLines(context);
   const control = allLines.filter(({role}) => role === "control-plane");
   const workers = allLines.filter((line) => !control.includes(line));
@@ -61,10 +61,10 @@ export function buildManagementNodeSizeParams(context: ConfigContext): Managemen
  * Returns `undefined` if the script cannot create the planned cluster, as with sharded controllers (which `clusterctl
  * move` does not support) or external etcd (which provider templates do not support).
  */
-export function findBootstrapClusterSize(context: ConfigContext): ClusterSize | undefined {
+export function findManagementClusterReplicaCounts(context: ConfigGenerationInputs): ClusterReplicaCounts | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = buildManagementNodeSizeParams(context);
   const size = {
-    id: MANAGEMENT_CLUSTER_SIZE_ID,
+    id: MANAGEMENT_CLUSTER_TEMPLATE_ID,
     title: "a management cluster",
     controlPlaneMachines,
     workers: [workerCount]
@@ -77,27 +77,29 @@ export function findBootstrapClusterSize(context: ConfigContext): ClusterSize | 
     hasStackedEtcd(context) &&
     management.shards === 1 &&
     needsClusterTemplates(context);
-  return hasSizePatches && isSupported && findUpstreamTemplate(size, context) ? {...size, values: []} : undefined;
+  return hasSizePatches && isSupported && findUpstreamClusterTemplate(size, context)
+    ? {...size, values: []}
+    : undefined;
 }
 
 /**
  * Generates the bootstrap script, and the patches that apply the planned nodes and flags to the provider's template.
  */
-export function generateBootstrapFiles(context: FleetConfigContext): ConfigFile[] {
-  const size = findBootstrapClusterSize(context);
+export function generateBootstrapFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
+  const size = findManagementClusterReplicaCounts(context);
   if (!size) return [];
   const {plan, tables} = context;
   const machines = buildManagementNodeSizeParams(context);
   const values = computeStackedControlPlaneFlags(context);
   const {controllerManagerArgs: providerArgs, storage, manager} = resolveInfrastructureTemplate(context) ?? {};
   const flags = [...new Set(["v1beta1", resolveCapiObjectApiVersion(context).version])].flatMap((api) =>
-    renderObjectTemplatesById(tables, "bootstrap", {
+    renderKubernetesObjectsByTemplateId(tables, "bootstrap", {
       ...machines,
       ...buildKubeadmExtraArgs(values, api !== "v1beta1", providerArgs),
       api
     })
   );
-  const sizes = renderObjectTemplatesById(tables, `bootstrap/${plan.scenario.provider}`, machines);
+  const sizes = renderKubernetesObjectsByTemplateId(tables, `bootstrap/${plan.scenario.provider}`, machines);
 
   const hasTypes = findVariableReferences(JSON.stringify(sizes)).length > 0;
   const params = {

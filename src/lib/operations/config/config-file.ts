@@ -1,6 +1,6 @@
 // Defines a generated configuration file and the settings that it contains.
 
-import type {ConfigComponent} from "../../catalog/flags.js";
+import type {ConfigurableComponentId} from "../../catalog/flags.js";
 
 /** A generated manifest, script or document, with the settings that went into it. */
 export interface ConfigFile {
@@ -11,7 +11,7 @@ export interface ConfigFile {
   /** A short description of the file and how to apply it. */
   readonly about: string;
   /** The settings in the file, including those omitted from its text because they equal the default. */
-  readonly values: readonly ConfigSetting[];
+  readonly values: readonly ExplainedConfigSetting[];
   /** Whether only the owner may read the file, because it can contain secrets. */
   readonly isPrivate?: boolean;
 }
@@ -49,10 +49,10 @@ export const formatBashArray = (items: readonly string[]): string =>
   `(${items.map((word) => `\n  ${word}`).join("")}\n)`;
 
 /** A flag or field with its planned value, its default in the target version, and the reason for the value. */
-export interface ConfigSetting {
+export interface ExplainedConfigSetting {
   /** The flag or field path, such as --kube-api-qps or spec.limited.nominalConcurrencyShares. */
   readonly name: string;
-  readonly component: ConfigComponent;
+  readonly component: ConfigurableComponentId;
   /** The Deployment or object that the setting belongs to, if several have a setting with this name. */
   readonly of?: string;
   readonly value: string | number | boolean;
@@ -73,7 +73,7 @@ export const createSettingWithoutDefault = ({
   component,
   value,
   ...rest
-}: Omit<ConfigSetting, "default" | "isDefault">): ConfigSetting => ({
+}: Omit<ExplainedConfigSetting, "default" | "isDefault">): ExplainedConfigSetting => ({
   name,
   component,
   value,

@@ -2,20 +2,20 @@
 
 import {range} from "d3-array";
 import {getConfigParameterValue} from "../../catalog/flags.js";
-import type {Catalog, ConfigTables, OperationsTables} from "../../catalog/tables.js";
-import type {CapiComponent} from "../../catalog/vocabulary.js";
+import type {Catalog, DeploymentConfigTables, OperationsTables} from "../../catalog/tables.js";
+import type {CapiControllerId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
-import {findLargestClusterDemand, listAllClusterDemands, type Plan} from "../../plan/plan.js";
-import {getLimitRow, listProviderObjectKinds} from "../../sizing/base/context.js";
-import {findResourceTypeClosestToLimit} from "../../sizing/cluster/limit-usage.js";
+import {findLargestManagementClusterDemand, listManagementClusterDemands, type Plan} from "../../plan/plan.js";
+import {getCapacityLimitRow, listProviderObjectKinds} from "../../sizing/base/context.js";
+import {findCrdClosestToLimit} from "../../sizing/cluster/limit-usage.js";
 import {resolvePlatformId} from "../../sizing/demand/platform.js";
 
 /** The plan, data tables and component versions that configuration files are generated from. */
-export interface ConfigContext {
+export interface ConfigGenerationInputs {
   readonly plan: Plan;
   readonly catalog: Catalog;
-  readonly tables: ConfigTables;
-  readonly versions: ConfigVersions;
+  readonly tables: DeploymentConfigTables;
+  readonly versions: TargetComponentVersions;
   /** Extra labels to add to every object rendered from data/manifests. */
   readonly labels?: Readonly<Record<string, string>>;
   /**
@@ -29,7 +29,7 @@ export interface ConfigContext {
  * The minor or patch versions of the components to generate configuration for. `provider` is the infrastructure
  * provider's version, or "" if the catalog lists no versions of that provider.
  */
-export interface ConfigVersions {
+export interface TargetComponentVersions {
   readonly capi: string;
   readonly provider: string;
   readonly etcd: string;
@@ -38,7 +38,7 @@ export interface ConfigVersions {
    * The infrastructure controller, such as CAPX, that the `provider` version belongs to. If this field is omitted, that
    * version is assumed for every infrastructure controller.
    */
-  readonly infrastructure?: CapiComponent;
+  readonly infrastructure?: CapiControllerId;
   /** The version of the Bare Metal Operator, which runs alongside CAPM3. */
   readonly bmo?: string;
   /** The Thanos version, which defaults to the newest in the catalog. */
@@ -46,17 +46,20 @@ export interface ConfigVersions {
   readonly stateMetrics?: string;
 }
 
-/** The inputs for generating the complete set of files: `ConfigContext` plus the alert and query tables. */
-export interface FleetConfigContext extends ConfigContext {
+/** The inputs for generating the complete set of files: `ConfigGenerationInputs` plus the alert and query tables. */
+export interface ConfigInputsWithAlerts extends ConfigGenerationInputs {
   readonly operations: Pick<OperationsTables, "alerts" | "queries">;
   /** Sentences for the generated README that say what to do, and by when, as the fleet grows. */
   readonly actions?: readonly string[];
 }
 
-type PlatformSetup = ConfigTables["platformSetups"][number];
+type PlatformSetup = DeploymentConfigTables["platformSetups"][number];
 
 /** Returns the setup instructions for the plan's platform, or `undefined` if it needs none. */
-export const findPlatformSetup = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">): PlatformSetup | undefined =>
+export const findPlatformSetupInstructions = ({
+  plan,
+  tables
+}: Pick<ConfigGenerationInputs, "plan" | "tables">): PlatformSetup | undefined =>
   tables.platformSetups.find(({id}) => id === resolvePlatformId(plan.scenario));
 
 /**
@@ -64,27 +67,28 @@ export const findPlatformSetup = ({plan, tables}: Pick<ConfigContext, "plan" | "
  * itself. Returns `undefined` for other platforms. Headroom generates no files for components that the installer sets
  * up.
  */
-export const findPlatformInstaller = (context: Pick<ConfigContext, "plan" | "tables">): PlatformSetup["installer"] =>
-  findPlatformSetup(context)?.installer;
+export const findPlatformInstaller = (
+  context: Pick<ConfigGenerationInputs, "plan" | "tables">
+): PlatformSetup["installer"] => findPlatformSetupInstructions(context)?.installer;
 
 /** Returns the BOM lines of the largest management cluster that have at least one node. */
-export const listLargestClusterBomLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
+export const listLargestClusterBomLines = ({plan}: Pick<ConfigGenerationInputs, "plan">): Plan["bill"][number][] =>
   plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
 
 /**
  * Returns the estimated load on the largest management cluster. Throws if the plan has no estimate for that cluster.
  */
-export function requireLargestClusterDemand({
+export function getLargestManagementClusterLoad({
   plan
-}: Pick<ConfigContext, "plan">): Plan["demand"]["managementClusters"][number] {
+}: Pick<ConfigGenerationInputs, "plan">): Plan["demand"]["managementClusters"][number] {
   const {largestManagementCluster: id} = plan.ladder;
-  const demand = findLargestClusterDemand(plan);
+  const demand = findLargestManagementClusterDemand(plan);
   if (!demand) throw new Error(`the plan has no management cluster ${id}`);
   return demand;
 }
 
 /** Returns whether the fleet is too small to need controller tuning or the alerts for large fleets. */
-export const isSmallFleet = (context: Pick<ConfigContext, "plan" | "tables">): boolean =>
+export const isFleetTooSmallToNeedTuning = (context: Pick<ConfigGenerationInputs, "plan" | "tables">): boolean =>
   context.plan.scenario.machines <= getConfigParameterValue(context, "small-fleet") &&
   !context.plan.scenario.centraliseMetrics;
 
@@ -96,7 +100,9 @@ const DEFAULT_NAMESPACE = "fleet-clusters";
  * A platform such as NKP has its own namespace, and each controller shard adds one. Without such a platform or shards,
  * the clusters are spread over enough namespaces to stay within the Kubernetes scalability thresholds.
  */
-export function listWorkloadClusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog" | "tables">): string[] {
+export function listWorkloadClusterNamespaces(
+  context: Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables">
+): string[] {
   const shards = listShardNumbers(context).map(formatShardWatchNamespace);
   const installer = findPlatformInstaller(context);
   if (installer) return [installer.namespace, ...shards];
@@ -106,17 +112,17 @@ export function listWorkloadClusterNamespaces(context: Pick<ConfigContext, "plan
 }
 
 /** Returns the controller shard numbers, starting at 1, or an empty list if the controllers are not sharded. */
-export const listShardNumbers = ({plan}: Pick<ConfigContext, "plan">): number[] =>
+export const listShardNumbers = ({plan}: Pick<ConfigGenerationInputs, "plan">): number[] =>
   plan.management.shards > 1 ? range(1, plan.management.shards + 1) : [];
 
-function countNamespaces({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
-  const load = requireLargestClusterDemand({plan});
+function countNamespaces({plan, catalog}: Pick<ConfigGenerationInputs, "plan" | "catalog">): number {
+  const load = getLargestManagementClusterLoad({plan});
   const limits = {
-    count: getLimitRow("objects-per-namespace", catalog).value,
-    megabytes: getLimitRow("bytes-per-namespace", catalog).value
+    count: getCapacityLimitRow("objects-per-namespace", catalog).value,
+    megabytes: getCapacityLimitRow("bytes-per-namespace", catalog).value
   };
   const {by, all} = evaluateAsNumbers(() =>
-    findResourceTypeClosestToLimit(load, limits, listProviderObjectKinds(catalog, plan.scenario.provider))
+    findCrdClosestToLimit(load, limits, listProviderObjectKinds(catalog, plan.scenario.provider))
   );
   // A cluster cannot span namespaces.
   return Math.min(load.clusters, Math.ceil(all / limits[by]));
@@ -144,9 +150,9 @@ export interface ManagementClusterLocation {
 
 /** Returns each management cluster with its region and output directory. */
 export function listManagementClusterLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
-  const regions = [...new Set(listAllClusterDemands(plan).map(({region}) => region))];
+  const regions = [...new Set(listManagementClusterDemands(plan).map(({region}) => region))];
   const regionSlugs = new Map(toUniqueSlugs(regions).map((name, index) => [regions[index], name]));
-  return listAllClusterDemands(plan).map(({id, region, clusters}) => {
+  return listManagementClusterDemands(plan).map(({id, region, clusters}) => {
     const regionSlug = regionSlugs.get(region) ?? toKubernetesSlug(region);
     return {id, region, regionSlug, path: `regions/${regionSlug}/${toKubernetesSlug(id)}`, clusters};
   });
@@ -203,18 +209,18 @@ export const ETCD_METRICS_PORT = 2381;
 /** The name of the manifest that configures Prometheus to scrape external etcd. */
 export const ETCD_METRICS_FILE_NAME = "etcd-metrics.yaml";
 
-export function hasStackedEtcd({plan}: Pick<ConfigContext, "plan">): boolean {
+export function hasStackedEtcd({plan}: Pick<ConfigGenerationInputs, "plan">): boolean {
   return (
     !plan.scenario.managedControlPlane && plan.bill.some(({role, hostsEtcd}) => role === "control-plane" && hostsEtcd)
   );
 }
 
 /** Returns whether etcd runs on dedicated machines, where a PodMonitor or ServiceMonitor cannot discover it. */
-export const hasExternalEtcd = (context: Pick<ConfigContext, "plan">): boolean =>
+export const hasExternalEtcd = (context: Pick<ConfigGenerationInputs, "plan">): boolean =>
   !context.plan.scenario.managedControlPlane && !hasStackedEtcd(context);
 
 /** Returns a placeholder host name for each etcd member of a management cluster, whether stacked or external. */
-export function listEtcdPlaceholderHosts({plan}: Pick<ConfigContext, "plan">, id: string): string[] {
+export function listEtcdPlaceholderHosts({plan}: Pick<ConfigGenerationInputs, "plan">, id: string): string[] {
   const line = plan.bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === id);
   if (!line) throw new Error(`the BOM has no etcd nodes for ${id}`);
   return Array.from({length: line.nodes.plan}, (_, index) => `etcd-${index}.example.com`);

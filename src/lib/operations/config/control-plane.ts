@@ -3,20 +3,20 @@
 
 import {sum} from "d3-array";
 import {getConfigParameterRow, getConfigParameterValue} from "../../catalog/flags.js";
-import type {TargetMetricId} from "../../catalog/vocabulary.js";
+import type {ControlPlaneTargetId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {getModelParameterValue} from "../../model/catalog-lookup.js";
 import type {PerformanceTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity} from "../../text/format.js";
 import {
   type ConfigFile,
-  type ConfigSetting,
   createConfigFile,
   createSettingWithoutDefault,
+  type ExplainedConfigSetting,
   formatBashArray
 } from "./config-file.js";
 import {
-  type ConfigContext,
+  type ConfigGenerationInputs,
   ETCD_METRICS_PORT,
   formatShardControllerNamespace,
   formatShardNameSuffix,
@@ -30,9 +30,9 @@ import {createFlagSetting, findFlagDefault, formatFlagArgument, omitDefaultSetti
 import {type ControllerDeployment, countControllerInstances, listControllerDeployments} from "./providers.js";
 import {renderComponentSettings, renderManifestFile, renderScriptFile, toYaml} from "./template-renderer.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
-import {findNewestApiVersion} from "./versions.js";
+import {findNewestComponentConfigApiVersion} from "./versions.js";
 
-export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[] {
+export function generateExternalEtcdScripts(context: ConfigGenerationInputs): ConfigFile[] {
   const values = computeEtcdFlags(context);
   const planned = {flags: formatBashArray(omitDefaultSettings(values).map(formatFlagArgument))};
   return [
@@ -47,7 +47,7 @@ export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[
  * Generates the etcd defragmentation script. Unlike the script in the NKP scaling guide, it supports TLS certificates
  * and recovers from a full quota. Source: etcd, maintenance.
  */
-export function generateEtcdMaintenanceScript(context: ConfigContext): ConfigFile {
+export function generateEtcdMaintenanceScript(context: ConfigGenerationInputs): ConfigFile {
   const rule = (id: string) => getConfigParameterRow(context, id);
   const share = rule("defrag-free-share");
   const free = rule("defrag-free-mb");
@@ -63,7 +63,7 @@ export function generateEtcdMaintenanceScript(context: ConfigContext): ConfigFil
 const BYTES_PER_GIB = 1_073_741_824;
 
 const QUOTA = "--quota-backend-bytes";
-const etcdFlags: readonly (readonly [name: string, metric: TargetMetricId])[] = [
+const etcdFlags: readonly (readonly [name: string, metric: ControlPlaneTargetId])[] = [
   [QUOTA, "quota"],
   ["--snapshot-count", "snapshot-count"],
   ["--heartbeat-interval", "heartbeat"],
@@ -73,7 +73,7 @@ const etcdFlags: readonly (readonly [name: string, metric: TargetMetricId])[] = 
 /**
  * Returns the etcd flags that implement the plan's targets. Auto-compaction stays off, because the API server compacts.
  */
-export function computeEtcdFlags(context: ConfigContext): ConfigSetting[] {
+export function computeEtcdFlags(context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const {targets} = context.plan;
   const fromTargets = etcdFlags.flatMap(([name, metric]) => {
     const target = targets.find((candidate) => candidate.metric === metric);
@@ -86,8 +86,8 @@ function targetToSetting(
   name: string,
   target: PerformanceTarget,
   amount: number,
-  context: ConfigContext
-): ConfigSetting {
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting {
   const isTwoGib = name === QUOTA && amount === 2;
   const value = name === QUOTA ? amount * BYTES_PER_GIB : amount;
   const formula = name === QUOTA ? `${amount} GiB in bytes` : "";
@@ -101,7 +101,10 @@ function targetToSetting(
   });
 }
 
-function compactionSetting(targets: readonly PerformanceTarget[], context: ConfigContext): ConfigSetting {
+function compactionSetting(
+  targets: readonly PerformanceTarget[],
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting {
   const reason = targets.find(({metric}) => metric === "compaction")?.reason;
   const why = reason || "kube-apiserver compacts every 5 minutes, so etcd auto-compaction is not needed";
   const name = "--auto-compaction-retention";
@@ -112,7 +115,7 @@ function compactionSetting(targets: readonly PerformanceTarget[], context: Confi
  * Returns the flags for stacked etcd. They account for kubeadm, which sets its own snapshot count and serves etcd
  * metrics only on localhost.
  */
-function stackedEtcdSettings(context: ConfigContext): ConfigSetting[] {
+function stackedEtcdSettings(context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const etcdValues = computeEtcdFlags(context).map((value) => {
     if (value.name !== "--snapshot-count") return value;
     const why = `${value.why}. You do not need to set this flag, because kubeadm adds it`;
@@ -123,7 +126,7 @@ function stackedEtcdSettings(context: ConfigContext): ConfigSetting[] {
   return [...etcdValues, ...renderComponentSettings("etcd", context, {port: ETCD_METRICS_PORT})];
 }
 
-export function generateKubeadmConfig(etcd: "stacked" | "external", context: ConfigContext): ConfigFile {
+export function generateKubeadmConfig(etcd: "stacked" | "external", context: ConfigGenerationInputs): ConfigFile {
   const {plan, tables, versions} = context;
   const placeholders = listEtcdPlaceholderHosts(context, plan.ladder.largestManagementCluster).map(
     (host) => `https://${host}:2379`
@@ -134,7 +137,7 @@ export function generateKubeadmConfig(etcd: "stacked" | "external", context: Con
       ? computeStackedControlPlaneFlags(context)
       : [...renderComponentSettings("kubeadm", context, {endpoints: String(endpoints)}), ...programSettings(context)];
 
-  const api = findNewestApiVersion(tables, "kubeadm", versions.kubernetes);
+  const api = findNewestComponentConfigApiVersion(tables, "kubeadm", versions.kubernetes);
   const params = {
     ...buildKubeadmExtraArgs(values, api !== "kubeadm.k8s.io/v1beta3"),
     api,
@@ -153,7 +156,7 @@ type KubeadmExtraArgs = Record<"etcd" | "apiServer" | "controllerManager" | "sch
  * ones.
  */
 export function buildKubeadmExtraArgs(
-  values: readonly ConfigSetting[],
+  values: readonly ExplainedConfigSetting[],
   asLists: boolean,
   controllerManagerArgs: object = {}
 ): KubeadmExtraArgs {
@@ -174,7 +177,7 @@ export function buildKubeadmExtraArgs(
 }
 
 /** Returns the flags of etcd, the API server, the controller manager and the scheduler for a stacked control plane. */
-export function computeStackedControlPlaneFlags(context: ConfigContext): ConfigSetting[] {
+export function computeStackedControlPlaneFlags(context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   return [...stackedEtcdSettings(context), ...programSettings(context)];
 }
 
@@ -182,14 +185,14 @@ export function computeStackedControlPlaneFlags(context: ConfigContext): ConfigS
  * Returns the flags of the Kubernetes control plane components. kubeadm binds metrics to 127.0.0.1, so the bind address
  * must be set even though it equals the component's default.
  */
-function programSettings(context: ConfigContext): ConfigSetting[] {
+function programSettings(context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const metricsFlags = (["kube-controller-manager", "kube-scheduler"] as const).flatMap((program) =>
     renderComponentSettings(program, context, {isFlag: true, isLarge: false, isSmall: false})
   );
   return [...computeApiServerFlags(context), ...metricsFlags.map((value) => ({...value, isDefault: false}))];
 }
 
-export function computeApiServerFlags(context: ConfigContext): ConfigSetting[] {
+export function computeApiServerFlags(context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const {total, mutating, whyTotal} = allocateApfSeats(context);
   return renderComponentSettings("kube-apiserver", context, {total, mutating, whyTotal, reading: total - mutating});
 }
@@ -205,7 +208,7 @@ const programs = {
 /**
  * Generates kubeadm patches for an existing control plane. They append flags, which override those that kubeadm sets.
  */
-export function generateKubeadmPatches(context: ConfigContext): ConfigFile[] {
+export function generateKubeadmPatches(context: ConfigGenerationInputs): ConfigFile[] {
   // External etcd has no static pod to patch.
   const hasEtcd = hasStackedEtcd(context);
   const settings = computeStackedControlPlaneFlags(context).filter(({component}) => hasEtcd || component !== "etcd");
@@ -230,7 +233,7 @@ export function generateKubeadmPatches(context: ConfigContext): ConfigFile[] {
 
 /** Generates the kube-scheduler configuration for a given node count. Below 1,000 nodes, it keeps the defaults. */
 export function generateSchedulerConfig(
-  context: ConfigContext,
+  context: ConfigGenerationInputs,
   nodes = sum(listLargestClusterBomLines(context), (line) => line.nodes.plan)
 ): ConfigFile {
   const from = getConfigParameterValue(context, "scheduler-large-cluster");
@@ -247,13 +250,13 @@ export function generateSchedulerConfig(
   const values = renderComponentSettings("kube-scheduler", context, {...size, ...toParams(guideValues), isFlag: false});
 
   const set = toParams(values.map(({value, isDefault}) => (isDefault ? undefined : value)));
-  const api = findNewestApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
+  const api = findNewestComponentConfigApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
   const params = {...set, api, nodes, needless: set.percentage === undefined};
   return renderManifestFile("scheduler/kube-scheduler-config.yaml", context, {params, values});
 }
 
 /** Generates the API Priority and Fairness objects that give the Cluster API controllers their own priority level. */
-export function generateApfManifest(context: ConfigContext): ConfigFile {
+export function generateApfManifest(context: ConfigGenerationInputs): ConfigFile {
   const {tables, versions, plan} = context;
   const seats = allocateApfSeats(context);
   const values = renderComponentSettings("flowcontrol", context, seats);
@@ -266,7 +269,7 @@ export function generateApfManifest(context: ConfigContext): ConfigFile {
   );
   const params = {
     ...seats,
-    api: findNewestApiVersion(tables, "flowcontrol", versions.kubernetes),
+    api: findNewestComponentConfigApiVersion(tables, "flowcontrol", versions.kubernetes),
     enough: seats.wanted <= seats.before,
     managed,
     ownControlPlane: !managed,
@@ -282,7 +285,7 @@ export function generateApfManifest(context: ConfigContext): ConfigFile {
 /** Returns the service accounts that a controller runs as, including those of its shards. */
 export function listControllerServiceAccounts(
   {row}: ControllerDeployment,
-  context: ConfigContext
+  context: ConfigGenerationInputs
 ): {name: string; namespace: string}[] {
   const {serviceAccount: name, namespace} = row;
   const shardAccounts = (row.shardable ? listShardNumbers(context) : []).map((shard) => ({
@@ -341,7 +344,7 @@ type ApfSeatAllocation = {
  * Sizes a dedicated API Priority and Fairness level for the Cluster API controllers, with more seats than they get by
  * default. Also returns the API server's in-flight request limit (`total`) at which no other level loses seats.
  */
-export function allocateApfSeats(context: ConfigContext): ApfSeatAllocation {
+export function allocateApfSeats(context: ConfigGenerationInputs): ApfSeatAllocation {
   const {priorityLevels} = context.tables;
   const defaultShares = sum(priorityLevels, ({shares}) => shares);
   const sharedLevelShares = priorityLevels.find(({id}) => id === SHARED_LEVEL)?.shares ?? 0;
@@ -370,14 +373,14 @@ export function allocateApfSeats(context: ConfigContext): ApfSeatAllocation {
   };
 }
 
-function getDefaultInflightLimit(context: ConfigContext): number {
+function getDefaultInflightLimit(context: ConfigGenerationInputs): number {
   const flagDefault = (name: string) =>
     Number(findFlagDefault(context, "kube-apiserver", name, context.versions.kubernetes) ?? 0);
   return flagDefault("--max-requests-inflight") + flagDefault("--max-mutating-requests-inflight");
 }
 
 /** Returns the API Priority and Fairness seats that the controllers need, which is twice their requests per second. */
-function computeRequiredSeats(context: ConfigContext): number {
+function computeRequiredSeats(context: ConfigGenerationInputs): number {
   // The Kubernetes latency objective lets each request hold a seat for up to one second. Client QPS limits do not
   // predict the request rate, because controller-runtime creates a client for each kind.
   const calls = sum(

@@ -11,17 +11,17 @@ import {generateScaleTestScript} from "./clusters/creation.js";
 import {
   appendCredentialsFile,
   generateClusterTemplates,
-  generateSharedClusterResources,
+  generateNamespaceSharedManifest,
   generateUpstreamTemplatePatches,
   generateUpstreamVariablesFile,
-  listSizesWithoutUpstreamTemplate
+  listClusterSizesNeedingCustomTemplate
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
-  type ConfigContext,
-  type FleetConfigContext,
+  type ConfigGenerationInputs,
+  type ConfigInputsWithAlerts,
   findPlatformInstaller,
-  findPlatformSetup,
+  findPlatformSetupInstructions,
   hasExternalEtcd,
   hasStackedEtcd,
   listWorkloadClusterNamespaces
@@ -35,17 +35,17 @@ import {
   generateSchedulerConfig
 } from "./control-plane.js";
 import {
+  generateCapiOperatorProviderManifest,
   generateControllerInstallFiles,
-  generateControllerPatchScriptIfNeeded,
-  generateOperatorProviderManifest
+  generateControllerPatchScriptIfNeeded
 } from "./controllers/install.js";
 import {generateShardOverlays} from "./controllers/kustomize.js";
 import {generateMemoryLimitScript} from "./controllers/memory-limits.js";
 import {tuneControllers} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
 import {
-  generateManagementObjectsManifest,
   generateMonitorAlertAndDashboardFiles,
+  generateMonitoringBackupAndApfManifest,
   generateMonitoringKustomization,
   generateMonitoringStackFiles
 } from "./monitoring/objects.js";
@@ -56,15 +56,15 @@ import {
 } from "./monitoring/prometheus.js";
 import {generateThanosFiles, generateThanosKustomizeTree, hasKeylessObjectStore} from "./monitoring/thanos.js";
 import {OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files.js";
-import {usesClusterApiForWorkloads} from "./providers.js";
+import {isAnyClusterCreatedByClusterApi} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
-import {findShellVariablesInFiles, generateSetupScripts, type ShellVariable} from "./setup.js";
+import {findShellVariablesInFiles, generateDeploymentScripts, type ShellVariable} from "./setup.js";
 import {renderManifestFile, renderScriptFile} from "./template-renderer.js";
 import {formatVersionQueryString} from "./versions.js";
 
-type FileGenerator = (context: FleetConfigContext) => ConfigFile[];
+type FileGenerator = (context: ConfigInputsWithAlerts) => ConfigFile[];
 
-const isSharded = ({plan}: FleetConfigContext) => plan.management.shards > 1;
+const isSharded = ({plan}: ConfigInputsWithAlerts) => plan.management.shards > 1;
 
 /** Wraps a generator so that it produces no files for a managed control plane, which the user cannot configure. */
 const unlessManagedControlPlane =
@@ -91,7 +91,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
   thanos: (context) => [...generateThanosFiles(context), ...generateRemoteWriteFiles(context)],
   shards: (context) => (isSharded(context) ? generateShardOverlays(tuneControllers(context), context) : []),
   kustomize: generateControllerInstallFiles,
-  operator: (context) => (isSharded(context) ? [] : [generateOperatorProviderManifest(context)]),
+  operator: (context) => (isSharded(context) ? [] : [generateCapiOperatorProviderManifest(context)]),
   templates: (context) => [
     ...clusterFiles(context),
     ...appendCredentialsFile(generateClusterTemplates(context), context),
@@ -100,7 +100,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
   clusterclass: (context) => appendCredentialsFile(generateClusterClassFiles(context), context),
   "scale-test": (context) => [
     renderScriptFile("clusters/label-clusters.sh", context),
-    ...(usesClusterApiForWorkloads(context) ? [generateScaleTestScript(context)] : [])
+    ...(isAnyClusterCreatedByClusterApi(context) ? [generateScaleTestScript(context)] : [])
   ],
   compare: (context) => generateBackupFiles(context, true),
   velero: (context) => [
@@ -121,8 +121,8 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
 };
 
 const clusterFiles: FileGenerator = (context) => [
-  ...appendCredentialsFile(generateClusterTemplates(context, listSizesWithoutUpstreamTemplate(context)), context),
-  ...generateSharedClusterResources(context),
+  ...appendCredentialsFile(generateClusterTemplates(context, listClusterSizesNeedingCustomTemplate(context)), context),
+  ...generateNamespaceSharedManifest(context),
   ...generateUpstreamTemplatePatches(context),
   ...generateAddonFiles(context)
 ];
@@ -131,12 +131,12 @@ const clusterFiles: FileGenerator = (context) => [
  * Generates the files that the plan requires, other than the README and setup scripts. For a platform with its own
  * installer, such as NKP, these are only the management cluster manifest and the backup files.
  */
-function generateRequiredFiles(context: FleetConfigContext): ConfigFile[] {
+function generateRequiredFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
   if (findPlatformInstaller(context))
-    return [generateManagementObjectsManifest(context), ...generateBackupFiles(context)];
-  const delivery = findPlatformSetup(context)?.delivery?.file;
+    return [generateMonitoringBackupAndApfManifest(context), ...generateBackupFiles(context)];
+  const delivery = findPlatformSetupInstructions(context)?.delivery?.file;
   return [
-    generateManagementObjectsManifest(context),
+    generateMonitoringBackupAndApfManifest(context),
     ...(isSharded(context)
       ? [...generateControllerInstallFiles(context), ...generators.shards(context)]
       : generateControllerPatchScriptIfNeeded(context)),
@@ -156,7 +156,7 @@ function generateRequiredFiles(context: FleetConfigContext): ConfigFile[] {
  * one wins.
  */
 export function generateConfigFiles(
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   requestedGroups: readonly string[] = []
 ): ConfigFile[] {
   const added = OPTIONAL_FILE_GROUPS.map(({name}) => name).filter(
@@ -165,7 +165,7 @@ export function generateConfigFiles(
   const planned = generateRequiredFiles(context);
   const variables = context.addresses ? listShellVariables(context) : findShellVariablesInFiles(planned, context);
   const all = [
-    ...generateSetupScripts(variables, added, context),
+    ...generateDeploymentScripts(variables, added, context),
     ...planned,
     ...added.flatMap((name) => generators[name](context))
   ];
@@ -181,7 +181,7 @@ export function generateConfigFiles(
  * Returns the shell variables that the generated variables.sh declares. Variable references inside the user's own
  * endpoints and URLs are ignored.
  */
-export function listShellVariables(context: FleetConfigContext): ShellVariable[] {
+export function listShellVariables(context: ConfigInputsWithAlerts): ShellVariable[] {
   return findShellVariablesInFiles(generateRequiredFiles({...context, addresses: new Map()}), context);
 }
 
@@ -191,7 +191,7 @@ export function listShellVariables(context: FleetConfigContext): ShellVariable[]
  */
 export function detectOptionalFileGroups(
   paths: Pick<ReadonlySet<string>, "has">,
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ): OptionalFileGroupName[] {
   const planned = new Set(generateRequiredFiles(context).map(({path}) => path));
   const extraFiles = (name: OptionalFileGroupName) => generators[name](context).filter(({path}) => !planned.has(path));
@@ -214,7 +214,7 @@ export const hasGeneratedHeader = (text: string): boolean => text.split("\n").so
 /**
  * Adds a comment header to a manifest or script, with its description and the share link of the plan that generated it.
  */
-function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigContext): ConfigFile {
+function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigGenerationInputs): ConfigFile {
   if (file.language !== "yaml" && file.language !== "shell") return file;
   const {scenario} = plan;
   const fleet = `${formatCount(scenario.clusters, "clusters")} with ${formatCount(scenario.machines, "machines")}`;

@@ -2,36 +2,45 @@
 
 import {group} from "d3-array";
 import type {ComponentFlagRow} from "../../catalog/flag-schemas.js";
-import type {ConfigComponent} from "../../catalog/flags.js";
-import type {Catalog, ConfigTables} from "../../catalog/tables.js";
+import type {ConfigurableComponentId} from "../../catalog/flags.js";
+import type {Catalog, DeploymentConfigTables} from "../../catalog/tables.js";
 import {isActiveInVersion, isVersionAtLeast} from "../../catalog/versions.js";
 import {memoize} from "../../engine/memoize.js";
 import {capiVersions} from "../../scenario/fields.js";
 import {isInfrastructureProviderComponent, isVersionedSeparatelyFromCapi} from "../../sizing/demand/controllers.js";
-import type {ConfigSetting} from "./config-file.js";
-import type {ConfigContext, ConfigVersions} from "./context.js";
+import type {ExplainedConfigSetting} from "./config-file.js";
+import type {ConfigGenerationInputs, TargetComponentVersions} from "./context.js";
 
-type Flags = Pick<ConfigTables, "flags">;
+type Flags = Pick<DeploymentConfigTables, "flags">;
 
 /**
  * Returns the catalog row of a flag or field, or `undefined` if the version lacks it. A minor version such as v1.7
  * means its newest patch.
  */
-export function findFlagAtVersion(
+export function findFlagDefinitionForVersion(
   tables: Flags,
-  component: ConfigComponent,
+  component: ConfigurableComponentId,
   name: string,
   version: string
 ): ComponentFlagRow | undefined {
-  return listFlagHistory(tables, component, name).find((flag) => flagExistsInVersion(flag, version));
+  return listFlagHistory(tables, component, name).find((flag) => isVersionInFlagLifetime(flag, version));
 }
 
-export function isFlagSupported(tables: Flags, component: ConfigComponent, name: string, version: string): boolean {
-  return findFlagAtVersion(tables, component, name, version) !== undefined;
+export function isFlagSupportedInVersion(
+  tables: Flags,
+  component: ConfigurableComponentId,
+  name: string,
+  version: string
+): boolean {
+  return findFlagDefinitionForVersion(tables, component, name, version) !== undefined;
 }
 
 /** Returns a flag's catalog rows, one for each range of versions in which it exists. */
-export function listFlagHistory({flags}: Flags, component: ConfigComponent, name: string): readonly ComponentFlagRow[] {
+export function listFlagHistory(
+  {flags}: Flags,
+  component: ConfigurableComponentId,
+  name: string
+): readonly ComponentFlagRow[] {
   return indexFlags(flags).get(`${component} ${name}`) ?? [];
 }
 
@@ -42,7 +51,7 @@ export function isFlagDeprecated({deprecated}: ComponentFlagRow, version: string
   return deprecated !== null && isVersionAtLeast(version, deprecated);
 }
 
-export function flagExistsInVersion(
+export function isVersionInFlagLifetime(
   {since, removed}: Pick<ComponentFlagRow, "since" | "removed">,
   version: string
 ): boolean {
@@ -50,15 +59,15 @@ export function flagExistsInVersion(
 }
 
 /** The minimum and maximum, or the list of choices, that a flag accepts in a range of versions. */
-export type FlagValueConstraint = ConfigTables["flagRanges"][number];
+export type FlagValueConstraint = DeploymentConfigTables["flagRanges"][number];
 
 /**
  * Returns the ranges or choices that limit a flag's value in a component version. If no version is given, returns only
  * the constraints that apply in every version.
  */
 export const listFlagValueConstraints = (
-  {component, name, version}: {component: ConfigComponent; name: string; version?: string | undefined},
-  {flagRanges}: Pick<ConfigTables, "flagRanges">
+  {component, name, version}: {component: ConfigurableComponentId; name: string; version?: string | undefined},
+  {flagRanges}: Pick<DeploymentConfigTables, "flagRanges">
 ): FlagValueConstraint[] =>
   flagRanges.filter((row) => row.name === name && row.components.includes(component) && appliesToVersion(row, version));
 
@@ -73,12 +82,12 @@ type FlagValue = string | number | boolean;
 
 /** Returns a flag's default in a version, or `null` if the flag does not exist there or has no default. */
 export function findFlagDefault(
-  {catalog, tables}: {readonly catalog: Pick<Catalog, "capiDefaults">; readonly tables: ConfigTables},
-  component: ConfigComponent,
+  {catalog, tables}: {readonly catalog: Pick<Catalog, "capiDefaults">; readonly tables: DeploymentConfigTables},
+  component: ConfigurableComponentId,
   name: string,
   version: string
 ): FlagValue | null {
-  const flag = findFlagAtVersion(tables, component, name, version);
+  const flag = findFlagDefinitionForVersion(tables, component, name, version);
   return flag
     ? (managerDefault(flag, version, catalog) ?? parseFlagValue(flag, findDefaultText(tables, flag, version)))
     : null;
@@ -98,7 +107,7 @@ function managerDefault(
   return row.what.endsWith("-ms") ? `${row.value}ms` : row.value;
 }
 
-function findDefaultText({changedDefaults}: ConfigTables, flag: ComponentFlagRow, version: string): string {
+function findDefaultText({changedDefaults}: DeploymentConfigTables, flag: ComponentFlagRow, version: string): string {
   const rows = changedDefaults.filter(
     ({component, name, since}) => component === flag.component && name === flag.name && isVersionAtLeast(version, since)
   );
@@ -112,24 +121,24 @@ function parseFlagValue({type}: ComponentFlagRow, text: string): FlagValue | nul
 }
 
 /** Cluster API raised the defaults of these controllers after scale tests. */
-const SCALE_TESTED_COMPONENTS: readonly ConfigComponent[] = ["core", "kcp", "cabpk", "capd"];
+const SCALE_TESTED_COMPONENTS: readonly ConfigurableComponentId[] = ["core", "kcp", "cabpk", "capd"];
 
 /**
  * Returns a controller flag's default in the newest Cluster API version, for use on older versions, because upstream
  * raised those defaults after scale tests. Returns `undefined` for a fleet in the Small scale tier, and for controllers
  * that upstream did not test.
  */
-export function findScaleTestedDefault(
-  {component}: {readonly component: ConfigComponent},
+export function findScaleTestedFlagDefault(
+  {component}: {readonly component: ConfigurableComponentId},
   name: string,
-  context: ConfigContext
+  context: ConfigGenerationInputs
 ): number | undefined {
   if (!SCALE_TESTED_COMPONENTS.includes(component) || context.plan.tier.id === "small") return undefined;
   const value = findFlagDefault(context, component, name, capiVersions.at(-1) ?? "");
   return typeof value === "number" ? value : undefined;
 }
 
-interface SettingInput extends Omit<ConfigSetting, "default" | "isDefault" | "explain"> {
+interface SettingInput extends Omit<ExplainedConfigSetting, "default" | "isDefault" | "explain"> {
   readonly explain?: string | undefined;
 }
 
@@ -140,12 +149,12 @@ interface SettingInput extends Omit<ConfigSetting, "default" | "isDefault" | "ex
  * @throws Error if the flag catalog does not list the flag for the component and version
  */
 export function createFlagSetting(
-  {catalog, tables, versions}: Omit<ConfigContext, "plan">,
+  {catalog, tables, versions}: Omit<ConfigGenerationInputs, "plan">,
   {explain, ...input}: SettingInput
-): ConfigSetting {
+): ExplainedConfigSetting {
   const {component, name, value} = input;
   const version = getComponentVersion(component, versions) ?? "";
-  if (!version || !isFlagSupported(tables, component, name, version))
+  if (!version || !isFlagSupportedInVersion(tables, component, name, version))
     throw new Error(`the flag catalog does not list ${name} for ${component} ${version}`);
 
   const defaultValue = findFlagDefault({catalog, tables}, component, name, version);
@@ -153,10 +162,11 @@ export function createFlagSetting(
   return {...input, default: defaultValue, isDefault, ...(explain === undefined ? {} : {explain})};
 }
 
-export const omitDefaultSettings = (values: readonly ConfigSetting[]): ConfigSetting[] =>
+export const omitDefaultSettings = (values: readonly ExplainedConfigSetting[]): ExplainedConfigSetting[] =>
   values.filter(({isDefault}) => !isDefault);
 
-export const formatFlagArgument = ({name, value}: Pick<ConfigSetting, "name" | "value">): string => `${name}=${value}`;
+export const formatFlagArgument = ({name, value}: Pick<ExplainedConfigSetting, "name" | "value">): string =>
+  `${name}=${value}`;
 
 /**
  * The newest Thanos version in the flag catalog. A test keeps it and `LATEST_KUBE_STATE_METRICS_VERSION` up to date.
@@ -168,7 +178,10 @@ export const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
  * Returns the version of a component to generate configuration for. Returns `undefined` if there is none, as for the
  * controller of an infrastructure provider that the plan does not use.
  */
-export function getComponentVersion(component: ConfigComponent, versions: ConfigVersions): string | undefined {
+export function getComponentVersion(
+  component: ConfigurableComponentId,
+  versions: TargetComponentVersions
+): string | undefined {
   const key = getComponentVersionKey(component, versions);
   if (key === "thanos") return versions.thanos ?? LATEST_THANOS_VERSION;
   if (key === "stateMetrics") return versions.stateMetrics ?? LATEST_KUBE_STATE_METRICS_VERSION;
@@ -176,13 +189,13 @@ export function getComponentVersion(component: ConfigComponent, versions: Config
 }
 
 /**
- * Returns the key of `ConfigVersions` that holds a component's version. Returns `undefined` for the controller of an
+ * Returns the key of `TargetComponentVersions` that holds a component's version. Returns `undefined` for the controller of an
  * infrastructure provider that the plan does not use.
  */
 export function getComponentVersionKey(
-  component: ConfigComponent,
-  {infrastructure}: ConfigVersions
-): Exclude<keyof ConfigVersions, "infrastructure"> | undefined {
+  component: ConfigurableComponentId,
+  {infrastructure}: TargetComponentVersions
+): Exclude<keyof TargetComponentVersions, "infrastructure"> | undefined {
   if (isInfrastructureProviderComponent(component)) {
     if (infrastructure !== undefined && infrastructure !== component) return undefined;
     return isVersionedSeparatelyFromCapi(component) ? "provider" : "capi";

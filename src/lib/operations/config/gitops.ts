@@ -3,8 +3,8 @@
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "./config-file.js";
 import {
+  type ConfigInputsWithAlerts,
   ETCD_METRICS_FILE_NAME,
-  type FleetConfigContext,
   hasExternalEtcd,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
@@ -18,7 +18,7 @@ import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
  * Generates the Argo CD AppProject and ApplicationSet. `hasTree` is whether a GitOps directory tree is generated too.
  * Without one, Argo CD runs in a management cluster, and targets "in-cluster" if there is no other management cluster.
  */
-function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] {
+function argoFiles(context: ConfigInputsWithAlerts, hasTree: boolean): ConfigFile[] {
   const allSites = listManagementClusterLocations(context.plan);
   const isInCluster = !hasTree && allSites.length === 1;
   const sites = allSites.map(({id, regionSlug, path}) => ({
@@ -37,7 +37,7 @@ function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] 
  *
  * @param includeObjectStore whether to include the object store Secret, which is safe only if it contains no keys
  */
-export function generateGitOpsTree(context: FleetConfigContext, includeObjectStore: boolean): ConfigFile[] {
+export function generateGitOpsTree(context: ConfigInputsWithAlerts, includeObjectStore: boolean): ConfigFile[] {
   const shared = ["../priority", "../monitoring", ...(includeObjectStore ? ["../object-store"] : [])];
   return [
     ...argoFiles(context, true),
@@ -53,7 +53,7 @@ export function generateGitOpsTree(context: FleetConfigContext, includeObjectSto
 
 const SIDECARS = "thanos-sidecar.yaml";
 
-function siteFiles(site: ManagementClusterLocation, context: FleetConfigContext): ConfigFile[] {
+function siteFiles(site: ManagementClusterLocation, context: ConfigInputsWithAlerts): ConfigFile[] {
   const optionalFiles = [
     ...(hasExternalEtcd(context) ? [ETCD_METRICS_FILE_NAME] : []),
     ...(usesThanos(context.plan) ? [SIDECARS] : [])
@@ -79,7 +79,7 @@ function siteFiles(site: ManagementClusterLocation, context: FleetConfigContext)
  */
 export function generateGitOpsSyncManifest(
   path: "argo-cd.yaml" | "flux.yaml",
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ): ConfigFile {
   const sites = listManagementClusterLocations(context.plan).map(({id, path}) => ({name: id, path}));
   if (path === "flux.yaml")

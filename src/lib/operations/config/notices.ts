@@ -1,24 +1,24 @@
 // Produces the warnings, notes and summary that accompany the generated configuration.
 
 import {compareVersions} from "../../catalog/versions.js";
-import {getProviderFacts, getProviderManager} from "../../catalog/vocabulary.js";
+import {getProviderControllerId, getProviderMetadata} from "../../catalog/vocabulary.js";
 import {prependInfeasibilityReason} from "../../plan/headline.js";
-import {listAllClusterDemands, type Plan} from "../../plan/plan.js";
-import {COMPACT_NOTICE_CODE} from "../../plan/topology-notices.js";
+import {listManagementClusterDemands, type Plan} from "../../plan/plan.js";
+import {COMPACT_CLUSTER_NOTICE_CODE} from "../../plan/topology-notices.js";
 import {formatLongDate} from "../../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../text/format.js";
-import {findBootstrapClusterSize} from "./bootstrap.js";
-import type {ConfigFile, ConfigSetting} from "./config-file.js";
-import {type ConfigContext, type ConfigVersions, listLargestClusterBomLines} from "./context.js";
-import {findExceededSyncPeriodMaximum} from "./controllers/settings.js";
+import {findManagementClusterReplicaCounts} from "./bootstrap.js";
+import type {ConfigFile, ExplainedConfigSetting} from "./config-file.js";
+import {type ConfigGenerationInputs, listLargestClusterBomLines, type TargetComponentVersions} from "./context.js";
+import {findSyncPeriodCapIfExceeded} from "./controllers/settings.js";
 import {
-  detectControlPlaneKinds,
+  detectControlPlaneHosting,
   findHostedControlPlaneProvider,
   listControllerDeployments,
   needsClusterTemplates
 } from "./providers.js";
-import {type ManifestTemplateParams, renderObjectTemplatesById} from "./template-renderer.js";
-import {findKubernetesVersionRow, getClusterApiSupport, VERSION_SELECTABLE_COMPONENTS} from "./versions.js";
+import {type ManifestTemplateParams, renderKubernetesObjectsByTemplateId} from "./template-renderer.js";
+import {findKubernetesVersionRow, getClusterApiSupportWindow, VERSION_SELECTABLE_COMPONENTS} from "./versions.js";
 
 /** A warning or note that is shown to the user together with the generated configuration. */
 export interface ConfigNotice {
@@ -29,15 +29,15 @@ export interface ConfigNotice {
 }
 
 /** Returns the warnings and notes about the generated configuration that apply to the plan and its versions. */
-export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
+export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice[] {
   const {plan, tables} = context;
   const {scenario, management} = plan;
   const managers = listControllerDeployments(context);
-  const {own: hasSelfManaged, without: hasHosted} = detectControlPlaneKinds(scenario);
+  const {own: hasSelfManaged, without: hasHosted} = detectControlPlaneHosting(scenario);
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
-  const {name, isUnknown} = getProviderFacts(scenario.provider);
+  const {name, isUnknown} = getProviderMetadata(scenario.provider);
 
-  return renderObjectTemplatesById(tables, "notices", {
+  return renderKubernetesObjectsByTemplateId(tables, "notices", {
     ...scenario,
     ...buildVersionParams(context),
     ...buildTopologyParams(context),
@@ -46,9 +46,9 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
     isUnknown,
     uncovered: !isUnknown && !managers.some(({manager}) => manager === "infrastructure") && name,
     syncLimits: managers.flatMap((controller) =>
-      [findExceededSyncPeriodMaximum(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
+      [findSyncPeriodCapIfExceeded(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
     ),
-    several: listAllClusterDemands(plan).length > 1 && formatNumber(listAllClusterDemands(plan).length),
+    several: listManagementClusterDemands(plan).length > 1 && formatNumber(listManagementClusterDemands(plan).length),
     largest: plan.ladder.largestManagementCluster,
     hasPools: needsClusterTemplates(context) && plan.demand.managementClusters.some(({pools}) => pools),
     hasOwn: hasSelfManaged,
@@ -61,14 +61,14 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
  * Returns the message parameters for the compact management cluster topology: whether the plan uses it, whether the
  * generated files or the user must set it up, and whether it was requested but is unavailable.
  */
-function buildTopologyParams(context: ConfigContext): ManifestTemplateParams {
+function buildTopologyParams(context: ConfigGenerationInputs): ManifestTemplateParams {
   const {scenario, notices} = context.plan;
   const isRequested = scenario.managementTopology === "compact";
   const isCompact =
     isRequested &&
-    notices.some(({code}) => code === COMPACT_NOTICE_CODE) &&
+    notices.some(({code}) => code === COMPACT_CLUSTER_NOTICE_CODE) &&
     listLargestClusterBomLines(context).length === 1;
-  const isBuilt = isCompact && findBootstrapClusterSize(context) !== undefined;
+  const isBuilt = isCompact && findManagementClusterReplicaCounts(context) !== undefined;
   return {
     isCompact,
     isCompactBuilt: isBuilt,
@@ -77,8 +77,8 @@ function buildTopologyParams(context: ConfigContext): ManifestTemplateParams {
   };
 }
 
-function buildVersionParams({plan, tables, versions}: ConfigContext): ManifestTemplateParams {
-  const {managementFrom, managementTo, laterTo, ...support} = getClusterApiSupport(tables, versions.capi);
+function buildVersionParams({plan, tables, versions}: ConfigGenerationInputs): ManifestTemplateParams {
+  const {managementFrom, managementTo, laterTo, ...support} = getClusterApiSupportWindow(tables, versions.capi);
   const {kubernetes} = versions;
   const newest = laterTo ?? managementTo;
   const isManaged = plan.scenario.managedControlPlane;
@@ -110,13 +110,20 @@ function buildVersionParams({plan, tables, versions}: ConfigContext): ManifestTe
  * Formats the summary above the generated files: why the plan is infeasible, if it is, then where to start and how many
  * settings the files override.
  */
-export function formatConfigHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {
+export function formatConfigHeadline(
+  files: readonly ConfigFile[],
+  {plan, versions, catalog}: ConfigGenerationInputs
+): string {
   const instruction = "Follow the steps in README.md.";
   return prependInfeasibilityReason(plan, `${instruction} ${formatSettingsSummary(files, versions, plan)}`, catalog);
 }
 
 /** Formats a summary of how many settings the files override, and which component versions they target. */
-export function formatSettingsSummary(files: readonly ConfigFile[], versions: ConfigVersions, plan: Plan): string {
+export function formatSettingsSummary(
+  files: readonly ConfigFile[],
+  versions: TargetComponentVersions,
+  plan: Plan
+): string {
   const values = listDistinctSettings(files);
   const overridden = values.filter(({isDefault}) => !isDefault).length;
   const unchanged = values.length - overridden;
@@ -127,8 +134,8 @@ export function formatSettingsSummary(files: readonly ConfigFile[], versions: Co
 }
 
 /** Formats the versions as a list, such as "Cluster API v1.14, CAPX v1.10, etcd v3.7 and Kubernetes v1.36". */
-function formatVersionList({capi, provider, bmo, etcd, kubernetes}: ConfigVersions, {scenario}: Plan): string {
-  const name = getProviderManager(scenario.provider)?.toUpperCase();
+function formatVersionList({capi, provider, bmo, etcd, kubernetes}: TargetComponentVersions, {scenario}: Plan): string {
+  const name = getProviderControllerId(scenario.provider)?.toUpperCase();
   const providerVersion = name && provider ? [`${name} ${provider}`] : [];
   const operator = bmo ? [`BMO ${bmo}`] : [];
   const etcdVersion = scenario.managedControlPlane ? [] : [`etcd ${etcd}`];
@@ -141,7 +148,7 @@ function formatVersionList({capi, provider, bmo, etcd, kubernetes}: ConfigVersio
   ]);
 }
 
-type SettingWithPath = ConfigSetting & Pick<ConfigFile, "path">;
+type SettingWithPath = ExplainedConfigSetting & Pick<ConfigFile, "path">;
 
 /**
  * Returns each distinct setting once, with the path of the first file that contains it. Settings of different
@@ -149,7 +156,7 @@ type SettingWithPath = ConfigSetting & Pick<ConfigFile, "path">;
  */
 export function listDistinctSettings(files: readonly ConfigFile[]): SettingWithPath[] {
   const known = new Map<string, SettingWithPath>();
-  const seen = new Set<ConfigSetting>();
+  const seen = new Set<ExplainedConfigSetting>();
   for (const {path, values} of files) {
     for (const value of values) {
       const key = [value.component, value.of, value.name, value.value, value.explain ?? value.why].join("\n");

@@ -1,26 +1,26 @@
 // Determines which Cluster API controllers run for a plan, and which provider creates the workload clusters' control
 // planes.
 
-import type {ManagerDeploymentRow} from "../../catalog/flag-schemas.js";
-import type {ConfigTables} from "../../catalog/tables.js";
+import type {ControllerDeploymentRow} from "../../catalog/flag-schemas.js";
+import type {DeploymentConfigTables} from "../../catalog/tables.js";
 import {isActiveInVersion} from "../../catalog/versions.js";
 import {
-  type CapiComponent,
+  type CapiControllerId,
   type ControllerManagerId,
   controllerManagerIds,
-  getProviderFacts
+  getProviderMetadata
 } from "../../catalog/vocabulary.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {getControllerManagerComponentId, resolveComponentVersion} from "../../sizing/demand/controllers.js";
-import type {ConfigContext} from "./context.js";
+import type {ConfigGenerationInputs} from "./context.js";
 import {getComponentVersion} from "./flags.js";
 
 /** A Cluster API controller in a specific version, with the catalog row that describes its upstream Deployment. */
 export interface ControllerDeployment {
   readonly manager: ControllerManagerId;
-  readonly component: CapiComponent;
+  readonly component: CapiControllerId;
   readonly version: string;
-  readonly row: ManagerDeploymentRow;
+  readonly row: ControllerDeploymentRow;
 }
 
 /** Returns the plan's Cluster API controllers, except those whose flags and manifests are not in the catalog. */
@@ -28,13 +28,13 @@ export function listControllerDeployments({
   plan,
   tables,
   versions
-}: Omit<ConfigContext, "catalog">): ControllerDeployment[] {
+}: Omit<ConfigGenerationInputs, "catalog">): ControllerDeployment[] {
   const scenario = {provider: plan.scenario.provider, capiVersion: versions.capi};
   const standard = controllerManagerIds.map((manager) => ({
     manager,
     component: getControllerManagerComponentId(manager, scenario)
   }));
-  const all = getProviderFacts(scenario.provider).hostOperator ? [...standard, bareMetalOperator] : standard;
+  const all = getProviderMetadata(scenario.provider).hostOperator ? [...standard, bareMetalOperator] : standard;
   return all.flatMap(({manager, component}) => {
     const version = component && getComponentVersion(component, versions);
     const row =
@@ -53,7 +53,7 @@ const bareMetalOperator = {manager: "infrastructure", component: "bmo"} as const
 /** Returns the number of active instances of a controller: one per shard, or 1 if it cannot be sharded. */
 export function countControllerInstances(
   {row}: Pick<ControllerDeployment, "row">,
-  {plan}: Pick<ConfigContext, "plan">
+  {plan}: Pick<ConfigGenerationInputs, "plan">
 ): number {
   return row.shardable ? plan.management.shards : 1;
 }
@@ -62,7 +62,10 @@ export function countControllerInstances(
  * Returns whether the plan's tuning values apply unchanged to a controller, which requires that it is not sharded and
  * runs the version that the plan assumed.
  */
-export function isPlannedTuningApplicable(deployment: ControllerDeployment, context: ConfigContext): boolean {
+export function isUnshardedAtPlannedVersion(
+  deployment: ControllerDeployment,
+  context: ConfigGenerationInputs
+): boolean {
   const {component, version} = deployment;
   const isSame = component !== "bmo" && version === resolveComponentVersion(component, context.plan.scenario);
   return isSame && countControllerInstances(deployment, context) === 1;
@@ -72,14 +75,14 @@ export function isPlannedTuningApplicable(deployment: ControllerDeployment, cont
  * Returns which kinds of control plane the workload clusters have. `own` is true if any cluster has control plane
  * machines, and `without` is true if any has a hosted or managed control plane.
  */
-export function detectControlPlaneKinds({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
+export function detectControlPlaneHosting({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
   const machines = classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
   return {own: machines.some((count) => count > 0), without: machines.includes(0)};
 }
 
-type Fleet = Pick<ConfigContext, "plan" | "tables">;
+type Fleet = Pick<ConfigGenerationInputs, "plan" | "tables">;
 
-type ControlPlaneProvider = ConfigTables["controlPlaneProviders"][number];
+type ControlPlaneProvider = DeploymentConfigTables["controlPlaneProviders"][number];
 
 /**
  * Returns the provider, such as HyperShift or EKS, that creates the workload clusters with hosted or managed control
@@ -88,7 +91,7 @@ type ControlPlaneProvider = ConfigTables["controlPlaneProviders"][number];
 export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
   const {hostedControlPlanes: host, provider, workersIn} = scenario;
   const row = tables.controlPlaneProviders.find(({id}) => id === (host === "managed" ? provider : host));
-  return row && detectControlPlaneKinds(scenario).without
+  return row && detectControlPlaneHosting(scenario).without
     ? {...row, flavor: row.flavors[workersIn] ?? row.flavor}
     : undefined;
 }
@@ -97,10 +100,10 @@ export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet
  * Returns whether any workload cluster is created from a generated template rather than by a control plane provider.
  */
 export const needsClusterTemplates = (fleet: Fleet): boolean =>
-  !findHostedControlPlaneProvider(fleet) || detectControlPlaneKinds(fleet.plan.scenario).own;
+  !findHostedControlPlaneProvider(fleet) || detectControlPlaneHosting(fleet.plan.scenario).own;
 
 /**
  * Returns whether Cluster API creates any workload cluster, from either a generated template or a clusterctl flavor.
  */
-export const usesClusterApiForWorkloads = (fleet: Fleet): boolean =>
+export const isAnyClusterCreatedByClusterApi = (fleet: Fleet): boolean =>
   needsClusterTemplates(fleet) || !!findHostedControlPlaneProvider(fleet)?.flavor;

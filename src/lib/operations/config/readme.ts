@@ -1,23 +1,23 @@
 // Generates the README that explains how to deploy the generated configuration.
 
 import {sum} from "d3-array";
-import {getBundledFile, getConfigParameterValue} from "../../catalog/flags.js";
-import {getProviderFacts} from "../../catalog/vocabulary.js";
+import {getBundledScriptOrManifest, getConfigParameterValue} from "../../catalog/flags.js";
+import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {prependInfeasibilityReason} from "../../plan/headline.js";
 import {describeUpgradeStages} from "../../rollout/upgrade-order.js";
 import {resolvePlatformId} from "../../sizing/demand/platform.js";
 import {escapeMarkdown, formatCount, formatList, upperFirst} from "../../text/format.js";
-import {findBootstrapClusterSize} from "./bootstrap.js";
+import {findManagementClusterReplicaCounts} from "./bootstrap.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {countClusterWorkers, listWorkloadClusterSizes} from "./clusters/sizes.js";
-import {listSizesWithoutUpstreamTemplate, resolveInfrastructureTemplate} from "./clusters/templates.js";
+import {listClusterSizesNeedingCustomTemplate, resolveInfrastructureTemplate} from "./clusters/templates.js";
 import {type ConfigFile, createConfigFile} from "./config-file.js";
 import {
-  type FleetConfigContext,
+  type ConfigInputsWithAlerts,
   findPlatformInstaller,
-  findPlatformSetup,
+  findPlatformSetupInstructions,
   hasExternalEtcd,
-  isSmallFleet,
+  isFleetTooSmallToNeedTuning,
   listEtcdPlaceholderHosts,
   listLargestClusterBomLines,
   listManagementClusterLocations
@@ -30,13 +30,13 @@ import {listCreatableClusterSizes} from "./setup.js";
 import {
   findVariableReferences,
   type ManifestTemplateParams,
-  renderObjectTemplate,
+  renderParsedYamlTemplate,
   renderTextTemplate
 } from "./template-renderer.js";
 import {formatEtcdTargetsVariableName, formatThanosSidecarsVariableName} from "./user-values/address-names.js";
 
 /** Generates the README for a set of generated files, with the prerequisites, deployment steps and follow-up tasks. */
-export function generateConfigReadme(paths: ReadonlySet<string>, context: FleetConfigContext): ConfigFile {
+export function generateConfigReadme(paths: ReadonlySet<string>, context: ConfigInputsWithAlerts): ConfigFile {
   const {plan, versions, tables, actions = []} = context;
   const {scenario, management} = plan;
   const fleet = `${formatCount(scenario.clusters, "workload clusters")} with ${formatCount(scenario.machines, "machines")}`;
@@ -56,14 +56,14 @@ export function generateConfigReadme(paths: ReadonlySet<string>, context: FleetC
     growth: actions.length ? ["## As the fleet grows", "", ...bullets(actions.map(escapeMarkdown))] : []
   };
 
-  const text = renderTextTemplate(getBundledFile(tables.scripts, "readme/README.md"), params);
+  const text = renderTextTemplate(getBundledScriptOrManifest(tables.scripts, "readme/README.md"), params);
   return createConfigFile({path: "README.md", text, about: "Prerequisites and the three deployment steps."});
 }
 
 const bullets = (lines: readonly string[]) => lines.map((line) => `- ${line}`);
 
 /** Returns the template parameters for the README's prerequisites. */
-function buildPrerequisiteParams(paths: ReadonlySet<string>, context: FleetConfigContext): ManifestTemplateParams {
+function buildPrerequisiteParams(paths: ReadonlySet<string>, context: ConfigInputsWithAlerts): ManifestTemplateParams {
   const {plan, catalog, tables} = context;
   const {scenario} = plan;
   const isInstaller = findPlatformInstaller(context) !== undefined;
@@ -88,14 +88,14 @@ function buildPrerequisiteParams(paths: ReadonlySet<string>, context: FleetConfi
     isTuned:
       !isInstaller &&
       (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
-    isSmall: isSmallFleet(context),
+    isSmall: isFleetTooSmallToNeedTuning(context),
     smallFleet: getConfigParameterValue(context, "small-fleet"),
     nodes: formatList(nodes),
     storageDriver: tables.addons.find(({id, by}) => id === `${hostingProvider}/csi` && by !== "nothing")?.name,
     tools: formatList(
       ["kubectl", "helm", "envsubst", "clusterctl", ...tools, ...(provider?.tools ?? [])].map((tool) => `\`${tool}\``)
     ),
-    ownMaker: plan.management.clusters > 1 && getProviderFacts(scenario.provider).maker?.name,
+    ownMaker: plan.management.clusters > 1 && getProviderMetadata(scenario.provider).maker?.name,
     hasThanos: paths.has("thanos.yaml"),
     thanosNodes:
       thanos.length &&
@@ -110,13 +110,13 @@ function buildPrerequisiteParams(paths: ReadonlySet<string>, context: FleetConfi
   };
 }
 
-function buildControlPlaneParams(paths: ReadonlySet<string>, context: FleetConfigContext): ManifestTemplateParams {
+function buildControlPlaneParams(paths: ReadonlySet<string>, context: ConfigInputsWithAlerts): ManifestTemplateParams {
   const {plan, catalog, versions} = context;
   const isManaged = plan.scenario.managedControlPlane;
   const isSelfManaged = !isManaged && !findPlatformInstaller(context);
   const hasEtcdSteps = hasExternalEtcd(context) && paths.has("etcd/certificates.sh");
   const members = hasEtcdSteps ? listEtcdPlaceholderHosts(context, plan.ladder.largestManagementCluster) : [];
-  const canBootstrap = findBootstrapClusterSize(context) !== undefined;
+  const canBootstrap = findManagementClusterReplicaCounts(context) !== undefined;
   return {
     isManaged,
     canBootstrap,
@@ -131,13 +131,13 @@ function buildControlPlaneParams(paths: ReadonlySet<string>, context: FleetConfi
   };
 }
 
-function buildClusterParams(paths: ReadonlySet<string>, context: FleetConfigContext): ManifestTemplateParams {
+function buildClusterParams(paths: ReadonlySet<string>, context: ConfigInputsWithAlerts): ManifestTemplateParams {
   const {plan} = context;
   const installer = findPlatformInstaller(context);
   const infrastructure = resolveInfrastructureTemplate(context);
   const host = "CONTROL_PLANE_ENDPOINT_HOST";
   // Kubelets wait for a cloud controller manager, which only the provider's upstream template installs.
-  const needsCloudProvider = !installer && listSizesWithoutUpstreamTemplate(context).length > 0;
+  const needsCloudProvider = !installer && listClusterSizesNeedingCustomTemplate(context).length > 0;
   const cloudProvider = listRequiredAddons(context).find(
     ({addon, by}) => needsCloudProvider && addon === "ccm" && by === "yourself"
   );
@@ -164,7 +164,7 @@ function buildClusterParams(paths: ReadonlySet<string>, context: FleetConfigCont
   };
 }
 
-function buildSiteParams(context: FleetConfigContext): ManifestTemplateParams {
+function buildSiteParams(context: ConfigInputsWithAlerts): ManifestTemplateParams {
   const {plan} = context;
   const sites = listManagementClusterLocations(plan);
   const firstSite = sites[0]?.id;
@@ -190,7 +190,7 @@ function buildSiteParams(context: FleetConfigContext): ManifestTemplateParams {
         ? []
         : `Clusters in ${escapeMarkdown(name)} are managed from ${escapeMarkdown(String(managedFrom))}.`
     ),
-    delivery: renderObjectTemplate(findPlatformSetup(context)?.delivery?.how, {
+    delivery: renderParsedYamlTemplate(findPlatformSetupInstructions(context)?.delivery?.how, {
       firstSite,
       severalSites: sites.length > 1
     })

@@ -1,34 +1,34 @@
 // Generates the scripts for the three deployment steps: variables.sh, up.sh and cluster.sh.
 
-import {getBundledFile} from "../../catalog/flags.js";
-import type {ConfigTables} from "../../catalog/tables.js";
+import {getBundledScriptOrManifest} from "../../catalog/flags.js";
+import type {DeploymentConfigTables} from "../../catalog/tables.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
-import {buildManagementNodeSizeParams, findBootstrapClusterSize} from "./bootstrap.js";
+import {buildManagementNodeSizeParams, findManagementClusterReplicaCounts} from "./bootstrap.js";
 import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {
-  type ClusterSize,
+  type ClusterReplicaCounts,
   countClusterWorkers,
   listClusterSizesNeedingTemplates,
   listWorkloadClusterSizes
 } from "./clusters/sizes.js";
 import {
-  findUpstreamTemplate,
-  listSizesWithoutUpstreamTemplate,
+  findUpstreamClusterTemplate,
+  listClusterSizesNeedingCustomTemplate,
   resolveInfrastructureTemplate
 } from "./clusters/templates.js";
 import {type ConfigFile, formatBashArray} from "./config-file.js";
 import {
-  type FleetConfigContext,
+  type ConfigInputsWithAlerts,
   findPlatformInstaller,
-  findPlatformSetup,
+  findPlatformSetupInstructions,
   hasExternalEtcd,
   listManagementClusterLocations,
   listWorkloadClusterNamespaces
 } from "./context.js";
 import {listControllerServiceAccounts} from "./control-plane.js";
 import {
-  findCompanionOperatorManifestUrl,
   findControllerCredentials,
+  findPrerequisiteOperatorManifestUrl,
   listProvidersToInstall,
   resolveControllerRelease
 } from "./controllers/installed.js";
@@ -38,12 +38,12 @@ import type {OptionalFileGroupName} from "./optional-files.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import {
   findVariableReferences,
-  renderObjectTemplate,
+  renderParsedYamlTemplate,
   renderScriptFile,
   renderTextTemplate
 } from "./template-renderer.js";
 import {formatShellExport} from "./user-values/assignments.js";
-import {getClusterApiSupport, resolveCapiObjectApiVersion} from "./versions.js";
+import {getClusterApiSupportWindow, resolveCapiObjectApiVersion} from "./versions.js";
 
 /** A variable that the user sets in values.sh or in the environment. */
 export interface ShellVariable {
@@ -60,10 +60,10 @@ export interface ShellVariable {
  * Generates the deployment scripts variables.sh and up.sh, plus cluster.sh if it can create any of the workload
  * clusters.
  */
-export function generateSetupScripts(
+export function generateDeploymentScripts(
   variables: readonly ShellVariable[],
   groups: readonly OptionalFileGroupName[],
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ): ConfigFile[] {
   return [
     variablesFile(variables, groups, context),
@@ -73,14 +73,14 @@ export function generateSetupScripts(
 }
 
 /** Returns the workload cluster sizes that cluster.sh can create. */
-export function listCreatableClusterSizes(context: FleetConfigContext): ClusterSize[] {
+export function listCreatableClusterSizes(context: ConfigInputsWithAlerts): ClusterReplicaCounts[] {
   if (!resolveInfrastructureTemplate(context)) return [];
   return findHostedControlPlaneProvider(context)?.flavor
     ? listWorkloadClusterSizes(context.plan)
     : listClusterSizesNeedingTemplates(context);
 }
 
-function upScript(context: FleetConfigContext): ConfigFile {
+function upScript(context: ConfigInputsWithAlerts): ConfigFile {
   const {plan, tables} = context;
   const managers = tuneControllers(context);
   const {
@@ -111,14 +111,14 @@ function upScript(context: FleetConfigContext): ConfigFile {
     tools: tools.join(" "),
     accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
     hostOperator: bareMetalOperator && `${bareMetalOperator.namespace} wait deployment ${bareMetalOperator.deployment}`,
-    resourceController: findCompanionOperatorManifestUrl(managers, context),
+    resourceController: findPrerequisiteOperatorManifestUrl(managers, context),
     isSharded: plan.management.shards > 1,
     severalSites,
-    platform: renderObjectTemplate(findPlatformSetup(context)?.install, {severalSites}),
+    platform: renderParsedYamlTemplate(findPlatformSetupInstructions(context)?.install, {severalSites}),
     ownPrometheus: BUNDLED_PROMETHEUS_LABEL,
     snapshotTarget: plan.scenario.managedControlPlane
       ? undefined
-      : getBundledFile(tables.scripts, "backup/snapshot-target.sh").trimEnd(),
+      : getBundledScriptOrManifest(tables.scripts, "backup/snapshot-target.sh").trimEnd(),
     hasClusterScript: listCreatableClusterSizes(context).length > 0
   };
   return renderScriptFile(findPlatformInstaller(context) ? "up-nkp.sh" : "up.sh", context, {
@@ -127,22 +127,25 @@ function upScript(context: FleetConfigContext): ConfigFile {
   });
 }
 
-function clusterScript(context: FleetConfigContext): ConfigFile {
+function clusterScript(context: ConfigInputsWithAlerts): ConfigFile {
   const {upstream, room: capacityCheck, beforeCluster} = resolveInfrastructureTemplate(context) ?? {};
   const {flavor, edit: flavorEdit, poolMachines} = findHostedControlPlaneProvider(context) ?? {};
   const capacityParams = {room: capacityCheck?.test, noRoom: capacityCheck?.otherwise};
   const hasOneNamespace = listWorkloadClusterNamespaces(context).length === 1;
 
   const params = {
-    size: getBundledFile(context.tables.scripts, "size.sh").trimEnd(),
+    size: getBundledScriptOrManifest(context.tables.scripts, "size.sh").trimEnd(),
     optional: Object.values(upstream?.optional ?? {}).join("|"),
     ...capacityParams,
     choice: hasOneNamespace
       ? undefined
-      : renderTextTemplate(getBundledFile(context.tables.scripts, "choose-namespace.sh"), capacityParams).trimEnd(),
+      : renderTextTemplate(
+          getBundledScriptOrManifest(context.tables.scripts, "choose-namespace.sh"),
+          capacityParams
+        ).trimEnd(),
     roomInOne: hasOneNamespace && capacityCheck,
     beforeCluster,
-    sizesWithOwnTemplate: listSizesWithoutUpstreamTemplate(context)
+    sizesWithOwnTemplate: listClusterSizesNeedingCustomTemplate(context)
       .map(({id}) => `"${id}"`)
       .join(" | "),
     sendsMetrics: context.plan.scenario.centraliseMetrics && usesThanos(context.plan),
@@ -159,7 +162,7 @@ function clusterScript(context: FleetConfigContext): ConfigFile {
 function variablesFile(
   variables: readonly ShellVariable[],
   groups: readonly OptionalFileGroupName[],
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ): ConfigFile {
   const {plan, catalog} = context;
   const installer = findPlatformInstaller(context);
@@ -169,7 +172,7 @@ function variablesFile(
     ({kind, flag, name, manager, release = manager && resolveControllerRelease(manager, catalog)}) =>
       `"${kind} ${flag} ${name}${release ? `:${release}` : ""}"`
   );
-  const bootstrapSize = groups.includes("bootstrap") ? findBootstrapClusterSize(context) : undefined;
+  const bootstrapSize = groups.includes("bootstrap") ? findManagementClusterReplicaCounts(context) : undefined;
   const sizes = [...listCreatableClusterSizes(context), ...(bootstrapSize ? [bootstrapSize] : [])];
 
   const params = {
@@ -178,7 +181,7 @@ function variablesFile(
       formatShellExport(name, defaultValue)
     ]),
     gates: installer ? "" : listFeatureGates(groups, context).join(" "),
-    ofInstaller: renderObjectTemplate(installer?.variables, buildManagementNodeSizeParams(context)),
+    ofInstaller: renderParsedYamlTemplate(installer?.variables, buildManagementNodeSizeParams(context)),
     provider: plan.scenario.provider,
     providerVersion: providerController ? resolveControllerRelease(providerController, catalog) : "",
     providers: formatBashArray(plan.management.shards > 1 ? [] : providers),
@@ -198,7 +201,7 @@ function variablesFile(
  * Returns the shell assignments that enable the feature gates that the generated files need, which can be off by
  * default.
  */
-function listFeatureGates(groups: readonly OptionalFileGroupName[], context: FleetConfigContext): string[] {
+function listFeatureGates(groups: readonly OptionalFileGroupName[], context: ConfigInputsWithAlerts): string[] {
   const {workersIn} = context.plan.scenario;
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   return [
@@ -214,11 +217,11 @@ function listFeatureGates(groups: readonly OptionalFileGroupName[], context: Fle
  */
 export function findShellVariablesInFiles(
   planned: readonly ConfigFile[],
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ): ShellVariable[] {
   const {variables = [], others = []} = findControllerCredentials(context) ?? {};
   const upstream = listClusterSizesNeedingTemplates(context).flatMap(
-    (size) => findUpstreamTemplate(size, context) ?? []
+    (size) => findUpstreamClusterTemplate(size, context) ?? []
   );
   const providerVariables = [
     ...variables,
@@ -229,7 +232,7 @@ export function findShellVariablesInFiles(
     ...(resolveInfrastructureTemplate(context)?.asks ?? [])
   ];
   const names = new Set([
-    ...(findPlatformSetup(context)?.asks ?? []),
+    ...(findPlatformSetupInstructions(context)?.asks ?? []),
     ...(findPlatformInstaller(context) ? [] : providerVariables),
     ...(context.plan.scenario.managedControlPlane ? [] : ["ETCD_SNAPSHOT_TARGET"]),
     ...planned.flatMap(({text, language}) => (language === "yaml" ? findVariableReferences(text) : []))
@@ -241,8 +244,8 @@ export function findShellVariablesInFiles(
 }
 
 function describeVariable(
-  row: ConfigTables["variables"][number],
-  {tables, versions}: FleetConfigContext
+  row: DeploymentConfigTables["variables"][number],
+  {tables, versions}: ConfigInputsWithAlerts
 ): ShellVariable {
   const {id, about, example, find, secret, optional} = row;
   const value = row.value ?? tables.addons.find(({versionVariable}) => versionVariable === id)?.version ?? "";
@@ -253,8 +256,8 @@ function describeVariable(
     find && `Find it with \`${find}\`.`,
     value && `Default: ${value}`
   ];
-  const comment = renderObjectTemplate(sentences.filter(Boolean).join(" "), {
-    ...getClusterApiSupport(tables, versions.capi)
+  const comment = renderParsedYamlTemplate(sentences.filter(Boolean).join(" "), {
+    ...getClusterApiSupportWindow(tables, versions.capi)
   });
   return {name: id, comment: String(comment), defaultValue: value, isRequired: !optional, isSecret: Boolean(secret)};
 }

@@ -12,7 +12,7 @@
 //   ((name as text))    Inserts a parameter as a string, even if it is the entire string.
 //   ((if name: text))   Inserts the text if the parameter is truthy.
 //
-// As a key in an object template (`renderObjectTemplate`):
+// As a key in an object template (`renderParsedYamlTemplate`):
 //
 //   ((if name)):        Merges the nested fields into the enclosing object if the parameter is truthy.
 //   ((since v1.8)):     Merges the nested fields if the `version` parameter is v1.8 or later. An empty version counts
@@ -45,17 +45,17 @@
 // renders as `{paused: false, targets: [{name: "prometheus-a"}, {name: "prometheus-b"}]}`.
 
 import {Document, isCollection, isNode, isPair, isScalar, Scalar, visit, type YAMLSeq} from "yaml";
-import {type ConfigComponent, getBundledFile, getConfigParameterRow} from "../../catalog/flags.js";
-import type {ConfigTables} from "../../catalog/tables.js";
+import {type ConfigurableComponentId, getBundledScriptOrManifest, getConfigParameterRow} from "../../catalog/flags.js";
+import type {DeploymentConfigTables} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
   type ConfigFile,
-  type ConfigSetting,
   createConfigFile,
   createSettingWithoutDefault,
+  type ExplainedConfigSetting,
   setScriptVariables
 } from "./config-file.js";
-import type {ConfigContext} from "./context.js";
+import type {ConfigGenerationInputs} from "./context.js";
 import {createFlagSetting} from "./flags.js";
 
 /**
@@ -160,7 +160,7 @@ export function createKustomizationFile(
   folder: string,
   fields: object,
   about: string,
-  values: ConfigSetting[] = []
+  values: ExplainedConfigSetting[] = []
 ): ConfigFile {
   const text = toYaml({apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization", ...fields});
   return createConfigFile({path: `${folder}/kustomization.yaml`, text, about, values});
@@ -173,12 +173,12 @@ interface RenderOptions extends Partial<Pick<ConfigFile, "path" | "values">> {
   readonly params?: ManifestTemplateParams;
 }
 
-type TemplateSource = Pick<ConfigContext, "tables" | "labels">;
+type TemplateSource = Pick<ConfigGenerationInputs, "tables" | "labels">;
 
 /** Renders a template from data/manifests as a generated file. The output path defaults to the template's name. */
 export function renderManifestFile(name: string, context: TemplateSource, options: RenderOptions = {}): ConfigFile {
   const {path = name, params = {}, values = []} = options;
-  const about = renderDescription(getBundledFile(context.tables.manifests, name).about, params);
+  const about = renderDescription(getBundledScriptOrManifest(context.tables.manifests, name).about, params);
   return createConfigFile({path, text: renderManifestText(name, context, params), about, values});
 }
 
@@ -187,7 +187,7 @@ export function renderManifestText(
   {tables, labels}: TemplateSource,
   params: ManifestTemplateParams
 ): string {
-  const objects = renderObjectTemplate(getBundledFile(tables.manifests, name).documents, params) as {
+  const objects = renderParsedYamlTemplate(getBundledScriptOrManifest(tables.manifests, name).documents, params) as {
     metadata?: {labels?: object};
   }[];
   const withLabels = (object: (typeof objects)[number]) => ({
@@ -200,7 +200,7 @@ export function renderManifestText(
 }
 
 const renderDescription = (comment: string, params: ManifestTemplateParams) =>
-  String(renderObjectTemplate(comment, params)).replace(/\s+/g, " ").trim();
+  String(renderParsedYamlTemplate(comment, params)).replace(/\s+/g, " ").trim();
 
 /**
  * Renders a script from data/scripts as a generated file, whose description is the script's opening comment. The
@@ -217,20 +217,20 @@ export function renderScriptFile(
   }: RenderOptions & {planned?: Parameters<typeof setScriptVariables>[1]} = {}
 ): ConfigFile {
   const [, first = "", comment = "", rest = ""] =
-    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(getBundledFile(tables.scripts, name)) ?? [];
+    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(getBundledScriptOrManifest(tables.scripts, name)) ?? [];
   const text = setScriptVariables(first + (params ? renderTextTemplate(rest, params) : rest), planned);
   return createConfigFile({path, text, about: renderDescription(comment.replace(/^# /gm, ""), params ?? {}), values});
 }
 
 /** Renders the Kubernetes objects of the template named `id` in data/flags/objects.yaml. Throws if there is none. */
-export function renderObjectTemplatesById(
-  {objects}: Pick<ConfigTables, "objects">,
+export function renderKubernetesObjectsByTemplateId(
+  {objects}: Pick<DeploymentConfigTables, "objects">,
   id: string,
   params: ManifestTemplateParams
 ): object[] {
   const row = objects.find((candidate) => candidate.id === id);
   if (!row) throw new Error(`flags/objects.yaml: no row ${id}`);
-  return renderObjectTemplate(row.objects, params) as object[];
+  return renderParsedYamlTemplate(row.objects, params) as object[];
 }
 
 /**
@@ -241,17 +241,19 @@ export const renderSettingsWithoutDefaults = (
   {tables}: TemplateSource,
   id: string,
   params: ManifestTemplateParams
-): ConfigSetting[] =>
-  (renderObjectTemplatesById(tables, `planned/${id}`, params) as ConfigSetting[]).map(createSettingWithoutDefault);
+): ExplainedConfigSetting[] =>
+  (renderKubernetesObjectsByTemplateId(tables, `planned/${id}`, params) as ExplainedConfigSetting[]).map(
+    createSettingWithoutDefault
+  );
 
 /**
  * Renders a component's settings from data/flags/settings.yaml, and compares each with the target version's default.
  */
 export function renderComponentSettings(
-  component: ConfigComponent,
-  context: ConfigContext,
+  component: ConfigurableComponentId,
+  context: ConfigGenerationInputs,
   params: ManifestTemplateParams = {}
-): ConfigSetting[] {
+): ExplainedConfigSetting[] {
   const rows = context.tables.settings.filter((row) => row.component === component);
   return rows
     .filter(({when}) => !when || getParameter(when, params))
@@ -261,8 +263,8 @@ export function renderComponentSettings(
       return createFlagSetting(context, {
         ...row,
         ...(owner ? {of: owner} : {}),
-        value: renderObjectTemplate(value, rowParams) as ConfigSetting["value"],
-        why: String(renderObjectTemplate(why, rowParams))
+        value: renderParsedYamlTemplate(value, rowParams) as ExplainedConfigSetting["value"],
+        why: String(renderParsedYamlTemplate(why, rowParams))
       });
     });
 }
@@ -274,20 +276,20 @@ const EACH = /^\(\(each (\w+)\)\)$/;
 const CONDITIONAL_TEXT = /\(\(if (!?\w+): (.*?)\)\)/gs;
 
 /** Renders a parsed YAML template by applying its `((…))` directives: substitutions, conditions and loops. */
-export function renderObjectTemplate(template: unknown, params: ManifestTemplateParams): unknown {
+export function renderParsedYamlTemplate(template: unknown, params: ManifestTemplateParams): unknown {
   if (typeof template === "string") return renderString(template, params);
   if (Array.isArray(template))
     return template.flatMap(
-      (item) => expandEach(item, params) ?? toListItems(item, renderObjectTemplate(item, params))
+      (item) => expandEach(item, params) ?? toListItems(item, renderParsedYamlTemplate(item, params))
     );
   if (typeof template !== "object" || template === null) return template;
 
   const fields = Object.entries(template).flatMap(([key, value]) => {
     const [, keyword, condition = ""] = CONDITION.exec(key) ?? [];
-    if (!keyword && key !== "<<") return [[key, renderObjectTemplate(value, params)] as const];
+    if (!keyword && key !== "<<") return [[key, renderParsedYamlTemplate(value, params)] as const];
     return keyword && !evaluateCondition(keyword, condition, params)
       ? []
-      : Object.entries(renderObjectTemplate(value, params) ?? {});
+      : Object.entries(renderParsedYamlTemplate(value, params) ?? {});
   });
   const isOmitted = !fields.length && Object.keys(template).length > 0;
   return isOmitted ? undefined : Object.fromEntries(fields.filter(([, value]) => value !== undefined));
@@ -298,7 +300,7 @@ function expandEach(item: unknown, params: ManifestTemplateParams): unknown[] | 
   const [, name] = EACH.exec(key) ?? [];
   if (!name) return undefined;
   return (getParameter(name, params) as ManifestTemplateParams[]).map((element) =>
-    renderObjectTemplate(body, {...params, ...element})
+    renderParsedYamlTemplate(body, {...params, ...element})
   );
 }
 

@@ -2,7 +2,7 @@
 
 import {joinParagraphs, upperFirst} from "../../text/format.js";
 import {formatTerminalTable, wrapText} from "../../text/terminal.js";
-import {type ConfigCheckResult, formatCheckCoverage} from "./check/check.js";
+import {type FlagValidationResult, formatCheckedAndSkippedSummary} from "./check/check.js";
 import type {ConfigFile} from "./config-file.js";
 import type {ConfigFileChange} from "./files.js";
 import type {ConfigNotice} from "./notices.js";
@@ -45,7 +45,7 @@ export function formatConfigDiffReport(
 }
 
 /** Formats the report of `config --check`: a summary, followed by a table of the invalid flags and settings. */
-export function formatFlagValidationReport(checked: ConfigCheckResult): string {
+export function formatFlagValidationReport(checked: FlagValidationResult): string {
   const {findings, sentence} = checked;
   const rows = findings.map(({line, name, problem, replacement, message}) => [
     String(line),
@@ -56,7 +56,7 @@ export function formatFlagValidationReport(checked: ConfigCheckResult): string {
   ]);
   return joinParagraphs(
     wrapText(sentence),
-    formatCheckCoverage(checked)
+    formatCheckedAndSkippedSummary(checked)
       .map((line) => wrapText(line, "", "  "))
       .join("\n"),
     formatTerminalTable(["LINE", "NAME", "PROBLEM", "REPLACEMENT", "DETAILS"], rows)

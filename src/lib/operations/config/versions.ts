@@ -1,10 +1,10 @@
 // Selects, parses and formats the component versions that configuration is generated for.
 
-import type {CapiSupportRow} from "../../catalog/flag-schemas.js";
-import type {ConfigComponent} from "../../catalog/flags.js";
-import type {ConfigTables} from "../../catalog/tables.js";
+import type {CapiKubernetesSupportRow} from "../../catalog/flag-schemas.js";
+import type {ConfigurableComponentId} from "../../catalog/flags.js";
+import type {DeploymentConfigTables} from "../../catalog/tables.js";
 import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
-import {getProviderFacts} from "../../catalog/vocabulary.js";
+import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
 import {
   getControllerManagerComponentId,
@@ -12,8 +12,8 @@ import {
   resolveComponentVersion
 } from "../../sizing/demand/controllers.js";
 import {findMatchingVersion} from "../../text/parse.js";
-import type {ConfigContext, ConfigVersions} from "./context.js";
-import {isFlagSupported} from "./flags.js";
+import type {ConfigGenerationInputs, TargetComponentVersions} from "./context.js";
+import {isFlagSupportedInVersion} from "./flags.js";
 
 /**
  * The components whose versions the user selects when generating configuration, because a scenario does not set them.
@@ -24,7 +24,7 @@ export type VersionSelectableComponent = (typeof VERSION_SELECTABLE_COMPONENTS)[
 export type SelectedComponentVersions = Readonly<Partial<Record<VersionSelectableComponent, string>>>;
 
 export function listSelectableVersions(
-  {configVersions}: ConfigTables,
+  {configVersions}: DeploymentConfigTables,
   component: VersionSelectableComponent
 ): string[] {
   const rows = configVersions.filter((row) => row.component === component);
@@ -38,7 +38,7 @@ export const DEFAULT_VERSION_DESCRIPTIONS: Readonly<Record<VersionSelectableComp
 };
 
 export function getDefaultComponentVersion(
-  tables: ConfigTables,
+  tables: DeploymentConfigTables,
   component: VersionSelectableComponent,
   selected: SelectedComponentVersions,
   capi: string = capiVersions.at(-1) ?? ""
@@ -53,9 +53,9 @@ export function getDefaultComponentVersion(
  * version that kubeadm installs.
  */
 export function findKubernetesVersionRow(
-  {configVersions}: ConfigTables,
+  {configVersions}: DeploymentConfigTables,
   kubernetes: string
-): ConfigTables["configVersions"][number] | undefined {
+): DeploymentConfigTables["configVersions"][number] | undefined {
   return configVersions.find(({component, version}) => component === "kubernetes" && version === kubernetes);
 }
 
@@ -64,7 +64,7 @@ export function findKubernetesVersionRow(
  * `must be one of v3.4, v3.5, got "v9"`.
  */
 export function parseComponentVersion(
-  tables: ConfigTables,
+  tables: DeploymentConfigTables,
   component: VersionSelectableComponent,
   text: string
 ): {readonly version: string} | {readonly problem: string} {
@@ -79,8 +79,8 @@ export function parseComponentVersion(
 export function resolveConfigVersions(
   scenario: Scenario,
   selected: SelectedComponentVersions,
-  tables: ConfigTables
-): ConfigVersions {
+  tables: DeploymentConfigTables
+): TargetComponentVersions {
   const infrastructure = getControllerManagerComponentId("infrastructure", scenario);
   const provider =
     infrastructure && isVersionedSeparatelyFromCapi(infrastructure)
@@ -88,8 +88,8 @@ export function resolveConfigVersions(
       : "";
   const operator =
     infrastructure &&
-    getProviderFacts(scenario.provider).hostOperator &&
-    findCompanionOperatorVersion(infrastructure, provider, tables);
+    getProviderMetadata(scenario.provider).hostOperator &&
+    findPrerequisiteOperatorVersion(infrastructure, provider, tables);
   return {
     capi: scenario.capiVersion,
     provider,
@@ -104,10 +104,10 @@ export function resolveConfigVersions(
  * Returns the version of the operator that a provider version depends on, such as the Bare Metal Operator, or
  * `undefined`.
  */
-export const findCompanionOperatorVersion = (
+export const findPrerequisiteOperatorVersion = (
   component: string,
   version: string,
-  {operators}: Pick<ConfigTables, "operators">
+  {operators}: Pick<DeploymentConfigTables, "operators">
 ): string | undefined =>
   operators.find((row) => row.component === component && row.version === toMinorVersion(version))?.operator;
 
@@ -117,7 +117,7 @@ export const findCompanionOperatorVersion = (
  */
 export function formatVersionQueryString(
   selected: SelectedComponentVersions,
-  tables: ConfigTables,
+  tables: DeploymentConfigTables,
   capi?: string
 ): string {
   return VERSION_SELECTABLE_COMPONENTS.filter(
@@ -135,7 +135,10 @@ const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 37)}...`
  * Returns the supported Kubernetes versions and end-of-life date of a Cluster API minor version. Throws if it is
  * unknown.
  */
-export function getClusterApiSupport({capiSupport}: ConfigTables, capi: string): CapiSupportRow {
+export function getClusterApiSupportWindow(
+  {capiSupport}: DeploymentConfigTables,
+  capi: string
+): CapiKubernetesSupportRow {
   const row = capiSupport.find((candidate) => candidate.capi === capi);
   if (!row) throw new Error(`flags/capi-support.csv: no row for ${capi}`);
   return row;
@@ -145,8 +148,8 @@ export function getClusterApiSupport({capiSupport}: ConfigTables, capi: string):
  * Returns the newest Kubernetes version in the catalog that a Cluster API version supports. If it supports none of
  * them, returns the oldest.
  */
-function newestKubernetes(tables: ConfigTables, capi: string): string {
-  const {managementTo} = getClusterApiSupport(tables, capi);
+function newestKubernetes(tables: DeploymentConfigTables, capi: string): string {
+  const {managementTo} = getClusterApiSupportWindow(tables, capi);
   const known = listSelectableVersions(tables, "kubernetes");
   return known.findLast((version) => compareVersions(version, managementTo) <= 0) ?? known[0] ?? "";
 }
@@ -156,10 +159,14 @@ function newestKubernetes(tables: ConfigTables, capi: string): string {
  *
  * @throws Error if the catalog has none
  */
-export function findNewestApiVersion(tables: ConfigTables, component: ConfigComponent, kubernetes: string): string {
+export function findNewestComponentConfigApiVersion(
+  tables: DeploymentConfigTables,
+  component: ConfigurableComponentId,
+  kubernetes: string
+): string {
   const [newest] = tables.flags
     .filter((flag) => flag.component === component && flag.type === "api-version")
-    .filter(({name}) => isFlagSupported(tables, component, name, kubernetes))
+    .filter(({name}) => isFlagSupportedInVersion(tables, component, name, kubernetes))
     .sort((a, b) => compareVersions(b.since, a.since));
   if (!newest) throw new Error(`${component}: no API version is known for Kubernetes ${kubernetes}`);
   return newest.name;
@@ -180,8 +187,8 @@ interface ClusterApiVersion {
 export function resolveCapiObjectApiVersion({
   tables,
   versions
-}: Pick<ConfigContext, "tables" | "versions">): ClusterApiVersion {
-  const [, version = ""] = findNewestApiVersion(tables, "cluster", versions.capi).split("/");
+}: Pick<ConfigGenerationInputs, "tables" | "versions">): ClusterApiVersion {
+  const [, version = ""] = findNewestComponentConfigApiVersion(tables, "cluster", versions.capi).split("/");
   const isV1beta2 = version === "v1beta2";
   return {version, isV1beta2, condition: isV1beta2 ? "Available" : "Ready"};
 }

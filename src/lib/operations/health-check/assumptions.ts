@@ -1,9 +1,9 @@
 // Reports which inputs of a running cluster's plan were assumed, so that nobody mistakes them for measurements.
 
-import {getProviderFacts} from "../../catalog/vocabulary.js";
+import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario, ScenarioInput} from "../../scenario/fields.js";
-import {CLUSTER_API_GROUP, type ClusterSnapshot} from "./snapshot.js";
+import {CLUSTER_API_GROUP, type ManagementClusterSnapshot} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 /**
@@ -12,18 +12,18 @@ import type {HealthCheckMessages} from "./tables.js";
  * @param known the inputs that were measured or that the user set
  * @param scenario the complete scenario that is planned
  */
-export function describeAssumedInputs(
+export function describeAssumedScenarioSettings(
   known: ScenarioInput,
   scenario: Scenario,
   texts: HealthCheckMessages,
-  snapshot?: ClusterSnapshot
+  snapshot?: ManagementClusterSnapshot
 ): string[] {
   const pools = snapshot?.pools.count ?? 0;
   const deployments = snapshot?.objects.get(`machinedeployments.${CLUSTER_API_GROUP}`) ?? 0;
   const sentences: string[] = [];
 
   if (!known.provider)
-    sentences.push(formatMessage(texts, "assumed/provider", {provider: getProviderFacts(scenario.provider).name}));
+    sentences.push(formatMessage(texts, "assumed/provider", {provider: getProviderMetadata(scenario.provider).name}));
   if (known.clusters && !known.machines && !known.classes?.length)
     sentences.push(formatMessage(texts, "assumed/machines", {machines: scenario.machines, pools}));
   if (pools && deployments) {

@@ -1,23 +1,23 @@
 // Compares measurements of a management cluster with the plan's estimates, limits and targets.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
-import {findLargestClusterDemand, type Plan} from "../../plan/plan.js";
-import type {PlanLimit} from "../../sizing/base/limits.js";
+import {createZeroWidthEstimate, type Estimate} from "../../engine/estimates.js";
+import {findLargestManagementClusterDemand, type Plan} from "../../plan/plan.js";
+import type {EvaluatedCapacityLimit} from "../../sizing/base/limits.js";
 import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
 import {
   checkMeasuredThresholds,
-  evaluateMeasuredLimits,
+  evaluateLimitsWithMeasuredUsage,
   type MeasuredValue,
   resolveMeasuredValues,
-  type TargetCheck
+  type ThresholdCheckResult
 } from "./limits.js";
 import {convertObjectCountsToQueryResults, estimateStorageByKind, type ObjectListSummary} from "./objects.js";
 import type {PrometheusResultsByQuery} from "./prometheus.js";
-import type {HealthCheckData} from "./tables.js";
+import type {HealthCheckDefinitions} from "./tables.js";
 
 /** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
-export interface PlanComparisonOptions extends Pick<HealthCheckData, "queries" | "sentences"> {
+export interface MeasuredVsPlannedOptions extends Pick<HealthCheckDefinitions, "queries" | "sentences"> {
   readonly catalog: Catalog;
   /**
    * The id of the management cluster that was measured, such as "mc1". It defaults to the largest one, for which the
@@ -27,17 +27,17 @@ export interface PlanComparisonOptions extends Pick<HealthCheckData, "queries" |
 }
 
 /** The result of comparing a management cluster's measurements with its plan. */
-export interface PlanComparison {
+export interface MeasuredVsPlannedComparison {
   managementCluster: string;
   values: MeasuredValue[];
   demand: MetricComparison[];
   reconcilers: MetricComparison[];
   /** The plan's capacity limits, evaluated with measured instead of estimated usage. */
-  limits: PlanLimit[];
+  limits: EvaluatedCapacityLimit[];
   /** The measurements checked against the plan's performance targets and the alert thresholds. */
-  targets: TargetCheck[];
+  targets: ThresholdCheckResult[];
   /** The measurements checked against the thresholds at which the user should pause adding clusters. */
-  checks: TargetCheck[];
+  checks: ThresholdCheckResult[];
   /** The count and size of each Kubernetes kind in the supplied object lists, with the largest total size first. */
   kinds: ObjectKindComparison[];
 }
@@ -76,14 +76,14 @@ export interface ObjectKindComparison {
 export function compareMeasurementsWithPlan(
   plan: Plan,
   answers: readonly PrometheusResultsByQuery[],
-  context: PlanComparisonOptions,
+  context: MeasuredVsPlannedOptions,
   list?: ObjectListSummary
-): PlanComparison {
+): MeasuredVsPlannedComparison {
   const {catalog, queries, managementCluster: requestedId} = context;
   const ids = plan.demand.managementClusters.map(({id}) => id);
   const demand =
     requestedId === undefined
-      ? findLargestClusterDemand(plan)
+      ? findLargestManagementClusterDemand(plan)
       : plan.demand.managementClusters[ids.indexOf(requestedId)];
   const known = `${ids.slice(0, 5).join(", ")}${ids.length > 5 ? " and others" : ""}`;
   if (!demand)
@@ -99,7 +99,7 @@ export function compareMeasurementsWithPlan(
     values,
     demand: compareDemand(values, demand),
     reconcilers: compareReconcilers(values, demand),
-    limits: evaluateMeasuredLimits(plan, demand, values, catalog, context),
+    limits: evaluateLimitsWithMeasuredUsage(plan, demand, values, catalog, context),
     ...checkMeasuredThresholds(values, plan, catalog, context),
     kinds: (list?.kinds ?? []).map(({kind, count, bytes}) => {
       const estimate = stored.find(({type}) => type === kind);
@@ -116,8 +116,10 @@ function compareMetric(
   path: string
 ): MetricComparison {
   const isCertain = typeof figure === "number";
-  const modeled = isCertain ? fixedEstimate(figure) : figure;
-  const paths = isCertain ? fixedEstimate(path) : {low: `${path}.low`, likely: `${path}.likely`, high: `${path}.high`};
+  const modeled = isCertain ? createZeroWidthEstimate(figure) : figure;
+  const paths = isCertain
+    ? createZeroWidthEstimate(path)
+    : {low: `${path}.low`, likely: `${path}.likely`, high: `${path}.high`};
   const locate = (value: number) => (value < modeled.low ? "below" : value > modeled.high ? "above" : "inside");
   const position = measured === null ? null : locate(measured);
   return {id, label, unit, measured, modelled: modeled, paths, place: position, problem, why};

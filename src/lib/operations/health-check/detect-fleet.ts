@@ -1,7 +1,7 @@
 // Detects a fleet's infrastructure provider and MachinePools from a snapshot of its management cluster.
 
 import {greatest, sum} from "d3-array";
-import {fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../../scenario/fields.js";
 
 /** Object counts by resource type, such as "machines.cluster.x-k8s.io". */
 type ObjectCounts = ReadonlyMap<string, number>;
@@ -13,7 +13,7 @@ export interface MachinePoolCounts {
   readonly replicas: number | undefined;
 }
 
-export interface SnapshotFleetCounts {
+export interface ObservedObjectAndReplicaCounts {
   readonly objects: ObjectCounts;
   readonly pools: MachinePoolCounts;
   /** The replicas of all KubeadmControlPlanes, or `undefined` if the snapshot lists none. */
@@ -31,7 +31,10 @@ const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
  *
  * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
  */
-export function findProviderResourceTypes(objects: ObjectCounts, controllers: readonly string[]): [string, number][] {
+export function findProviderIdentifyingApiResources(
+  objects: ObjectCounts,
+  controllers: readonly string[]
+): [string, number][] {
   const machines = infrastructureTypes(objects, "machines");
   if (machines.some(([, count]) => count > 0)) return machines;
 
@@ -54,7 +57,10 @@ export function findProviderResourceTypes(objects: ObjectCounts, controllers: re
  *
  * The machine count is omitted if it cannot be determined, because a MachinePool need not have a Machine per worker.
  */
-export function adjustInputsForMachinePools(fleet: ScenarioInput, counts: SnapshotFleetCounts): ScenarioInput {
+export function adjustScenarioForMachinePools(
+  fleet: ScenarioInput,
+  counts: ObservedObjectAndReplicaCounts
+): ScenarioInput {
   const {objects, pools} = counts;
   const {clusters} = fleet;
   if (!clusters || !pools.count) return fleet;
@@ -64,13 +70,13 @@ export function adjustInputsForMachinePools(fleet: ScenarioInput, counts: Snapsh
   const hasMachines = poolsHaveMachines(counts, clusters, deployments);
   const machineObjects = objects.get(`machines.${CORE_GROUP}`) ?? 0;
   const machines = hasMachines ? machineObjects : machineObjects + (pools.replicas ?? Number.NaN);
-  const isCounted = machines >= clusters && machines <= fields.machines.max;
+  const isCounted = machines >= clusters && machines <= scenarioFields.machines.max;
 
   const {machines: _, ...rest} = fleet;
   return {
     ...rest,
     ...(isCounted && {machines}),
-    machineDeployments: Math.min(groupsPerCluster, fields.machineDeployments.max),
+    machineDeployments: Math.min(groupsPerCluster, scenarioFields.machineDeployments.max),
     ...(pools.count >= deployments && {workersIn: poolKind(objects, hasMachines)})
   };
 }
@@ -82,7 +88,7 @@ function poolKind(objects: ObjectCounts, hasMachines: boolean): Scenario["worker
 }
 
 /** Returns whether MachinePool workers have their own Machine objects. */
-function poolsHaveMachines(counts: SnapshotFleetCounts, clusters: number, deployments: number): boolean {
+function poolsHaveMachines(counts: ObservedObjectAndReplicaCounts, clusters: number, deployments: number): boolean {
   // Azure and Oracle have a resource type for these machines. On AWS, the only sign is that there are more Machines
   // than the control planes account for.
   const {objects, controlPlaneMachines} = counts;
@@ -90,7 +96,8 @@ function poolsHaveMachines(counts: SnapshotFleetCounts, clusters: number, deploy
   if (deployments > 0) return false;
 
   // A rolling upgrade adds one control plane machine to a cluster.
-  const maxControlPlaneMachines = (controlPlaneMachines ?? fields.controlPlaneMachines.max * clusters) + clusters;
+  const maxControlPlaneMachines =
+    (controlPlaneMachines ?? scenarioFields.controlPlaneMachines.max * clusters) + clusters;
   return (objects.get(`machines.${CORE_GROUP}`) ?? 0) > maxControlPlaneMachines;
 }
 

@@ -3,13 +3,13 @@
 
 import {greatest, groups, least} from "d3-array";
 import type {FioOption} from "../../catalog/operations-schemas.js";
-import {targetMetricLabels} from "../../catalog/vocabulary.js";
+import {controlPlaneTargetLabels} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {buildTargetExplanationPath, findNumericTarget} from "../../sizing/demand/targets.js";
 import {formatList} from "../../text/format.js";
 import {isObject, withErrorPrefix} from "../../text/parse.js";
-import {checkAgainstTarget, type TargetCheck} from "./limits.js";
+import {checkMeasurementAgainstThreshold, type ThresholdCheckResult} from "./limits.js";
 import {coerceJsonNumber, type JsonDocument, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckMessages} from "./tables.js";
 
@@ -276,7 +276,7 @@ function readFlushes({sync, write}: JsonSection, options: JsonSection) {
 
 /** The result of checking fio benchmarks against the plan's etcd disk targets. */
 export interface FioCheckResult {
-  rows: TargetCheck[];
+  rows: ThresholdCheckResult[];
   /** Sentences that describe how the benchmark ran and any reasons to doubt it. */
   notes: string[];
 }
@@ -304,8 +304,10 @@ export function checkFioAgainstTargets(
     const found = targets.find((candidate) => candidate.metric === metric);
     const target = findNumericTarget(targets, metric);
     if (!found || target === undefined) return [];
-    const row = {id: metric, label: targetMetricLabels[metric], unit: "IOPS", atLeast: true, ...overrides};
-    return [checkAgainstTarget({...row, measured, why, target, explain: buildTargetExplanationPath(found)})];
+    const row = {id: metric, label: controlPlaneTargetLabels[metric], unit: "IOPS", atLeast: true, ...overrides};
+    return [
+      checkMeasurementAgainstThreshold({...row, measured, why, target, explain: buildTargetExplanationPath(found)})
+    ];
   };
   const describeWorst = (count: number, name = "") =>
     count > 1 ? formatMessage(texts, "fio/worst", {count, name}) : "";

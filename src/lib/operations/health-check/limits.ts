@@ -4,17 +4,17 @@ import {greatest, least, sum} from "d3-array";
 import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import type {ControllerManagerId} from "../../catalog/vocabulary.js";
-import {fixedEstimate} from "../../engine/estimates.js";
+import {createZeroWidthEstimate} from "../../engine/estimates.js";
 import {evaluateAsNumbers, figure} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan, PlanValues} from "../../plan/plan.js";
 import {createSizingContext, type SizingContext} from "../../sizing/base/context.js";
 import {
   createLimitUsage,
+  type EvaluatedCapacityLimit,
   type LimitUsage,
-  type PlanLimit,
   summarizeFleetLimits,
-  withFixedNodeSizes
+  withLimitsAtPlannedNodeSize
 } from "../../sizing/base/limits.js";
 import {
   compareObjectCountWithBenchmark,
@@ -39,13 +39,13 @@ const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-reso
  * Limits with no measurement are omitted. If a limit covers two values, such as API server and etcd memory on one node,
  * and only one was measured, the other is estimated.
  */
-export function evaluateMeasuredLimits(
+export function evaluateLimitsWithMeasuredUsage(
   plan: Plan,
   demand: ManagementClusterDemand,
   values: readonly MeasuredValue[],
   catalog: Catalog,
   texts: HealthCheckMessages
-): PlanLimit[] {
+): EvaluatedCapacityLimit[] {
   const {layout, shards} = plan.management;
   const existingNodes = listExistingNodeGroups(plan.scenario).map(convertExistingNodeGroupToBomLine);
   const rows = existingNodes.length ? existingNodes : listPlannedNodes(plan, demand.id);
@@ -53,7 +53,7 @@ export function evaluateMeasuredLimits(
   const known = new Set(values.flatMap(({query, value}) => (value !== null && query.limit ? [query.limit] : [])));
 
   return evaluateAsNumbers(() => {
-    const context = createSizingContext(withFixedNodeSizes(plan.scenario), catalog);
+    const context = createSizingContext(withLimitsAtPlannedNodeSize(plan.scenario), catalog);
     const planned = computeLimitUsage({demand: measuredDemand, rows, layout, shards, fleetTier: plan.tier.id, context});
     const uses = planned
       .filter(({row}) => known.has(row.id))
@@ -76,7 +76,7 @@ function measuredUse(use: LimitUsage, values: readonly MeasuredValue[], context:
     id === "objects-per-type" && compareObjectCountWithBenchmark(seriesName, value, seriesName, context);
   return [
     benchmarkUsage ||
-      createLimitUsage(id, fixedEstimate(value), context.limit(id), "objects", context, {of: seriesName})
+      createLimitUsage(id, createZeroWidthEstimate(value), context.limit(id), "objects", context, {of: seriesName})
   ];
 }
 
@@ -109,7 +109,7 @@ function evaluateQuotaUsage({demand, row}: LimitUsage, {quota, by}: EtcdQuota, c
 
 function withMeasured(demand: ManagementClusterDemand, values: readonly MeasuredValue[]): ManagementClusterDemand {
   const figures = values.flatMap(({query: {figure}, value}) =>
-    value === null || !figure || typeof demand[figure] === "number" ? [] : [[figure, fixedEstimate(value)]]
+    value === null || !figure || typeof demand[figure] === "number" ? [] : [[figure, createZeroWidthEstimate(value)]]
   );
   const [clusters, machines, writes] = ["clusters", "machines", "etcd-writes"].map((id) =>
     findMeasuredValue(values, id)
@@ -119,8 +119,8 @@ function withMeasured(demand: ManagementClusterDemand, values: readonly Measured
     ...Object.fromEntries(figures),
     clusters: clusters ?? demand.clusters,
     machines: machines ?? demand.machines,
-    prismVms: fixedEstimate(machines ?? demand.machines),
-    ...(writes != null && {peakWritesPerSecond: fixedEstimate(writes)}),
+    prismVms: createZeroWidthEstimate(machines ?? demand.machines),
+    ...(writes != null && {peakWritesPerSecond: createZeroWidthEstimate(writes)}),
     controllers: withMeasuredRates(demand, values.find(({query}) => query.id === "controller-calls")?.each ?? [])
   };
 }
@@ -134,7 +134,9 @@ function withMeasuredRates(
     const rates = series.filter(({name}) => managerForNamespace(name) === controller.id);
     const calls = sum(rates, ({value}) => value);
     // The controller's actual flags are unknown, so its default QPS limit applies.
-    return rates.length ? [{...controller, callsPerSecond: fixedEstimate(calls), tunedQps: controller.defaultQps}] : [];
+    return rates.length
+      ? [{...controller, callsPerSecond: createZeroWidthEstimate(calls), tunedQps: controller.defaultQps}]
+      : [];
   });
 }
 
@@ -151,8 +153,8 @@ function managerForNamespace(namespace: string): ControllerManagerId {
 const MB_PER_GIB = 2 ** 30 / 1e6;
 
 interface ThresholdChecks {
-  targets: TargetCheck[];
-  checks: TargetCheck[];
+  targets: ThresholdCheckResult[];
+  checks: ThresholdCheckResult[];
 }
 
 /**
@@ -170,13 +172,13 @@ export function checkMeasuredThresholds(
   catalog: Catalog,
   texts: HealthCheckMessages
 ): ThresholdChecks {
-  const targets: TargetCheck[] = [];
-  const alerts: TargetCheck[] = [];
-  const checks: TargetCheck[] = [];
+  const targets: ThresholdCheckResult[] = [];
+  const alerts: ThresholdCheckResult[] = [];
+  const checks: ThresholdCheckResult[] = [];
 
   for (const {query, value, of: seriesName, problem} of values) {
     const checkAgainst = (row: Pick<TargetCheckInput, "target"> & Partial<TargetCheckInput>, why: string) =>
-      checkAgainstTarget({
+      checkMeasurementAgainstThreshold({
         id: query.id,
         label: query.label,
         unit: query.unit,
@@ -296,7 +298,7 @@ export function listPlannedNodes({bill, bought}: PlanValues, managementCluster: 
 }
 
 /** The result of comparing one measured value with its target. */
-export interface TargetCheck {
+export interface ThresholdCheckResult {
   readonly id: string;
   readonly label: string;
   /** The measured value, or `null` if there is none, in which case `why` gives the reason. */
@@ -317,10 +319,11 @@ export interface TargetCheck {
   readonly explain?: string;
 }
 
-type TargetCheckInput = Omit<TargetCheck, "margin" | "status" | "atLeast" | "decides" | "why"> & Partial<TargetCheck>;
+type TargetCheckInput = Omit<ThresholdCheckResult, "margin" | "status" | "atLeast" | "decides" | "why"> &
+  Partial<ThresholdCheckResult>;
 
 /** Compares a measured value with its target, which is a maximum by default, and adds the margin and status. */
-export function checkAgainstTarget(row: TargetCheckInput): TargetCheck {
+export function checkMeasurementAgainstThreshold(row: TargetCheckInput): ThresholdCheckResult {
   const {atLeast = false, decides = true, why = "", measured, target, ...rest} = row;
   const margin = measured === null ? null : computeMargin(measured, target, atLeast);
   const status = margin === null ? "not measured" : margin >= 0 ? "pass" : "fail";
@@ -334,6 +337,6 @@ function computeMargin(measured: number, target: number, atLeast: boolean): numb
 }
 
 /** Returns the checks that missed their target, excluding informational ones. */
-export function listFailedTargetChecks(rows: readonly TargetCheck[]): TargetCheck[] {
+export function listFailedThresholdChecks(rows: readonly ThresholdCheckResult[]): ThresholdCheckResult[] {
   return rows.filter(({decides, status}) => decides && status === "fail");
 }

@@ -5,24 +5,24 @@ import type {Plan} from "../../plan/plan.js";
 import type {ScenarioInput} from "../../scenario/fields.js";
 import {parseScenarioFile} from "../../scenario/file.js";
 import {getErrorMessage} from "../../text/parse.js";
-import {compareMeasurementsWithPlan, type PlanComparisonOptions} from "./compare.js";
+import {compareMeasurementsWithPlan, type MeasuredVsPlannedOptions} from "./compare.js";
 import {checkFioAgainstTargets, type FioResult, parseFioResults} from "./fio.js";
 import {type ParsedObjectList, parseObjectLists, summarizeObjectLists} from "./objects.js";
 import {type PrometheusResultsByQuery, parsePrometheusResults} from "./prometheus.js";
-import type {ClusterSnapshot} from "./snapshot.js";
+import type {ManagementClusterSnapshot} from "./snapshot.js";
 import {
   buildSnapshotHistory,
   type NamedTextFile,
   parseSnapshotFile,
   type SnapshotWithFileName
 } from "./snapshot-history.js";
-import type {HealthCheckData} from "./tables.js";
+import type {HealthCheckDefinitions} from "./tables.js";
 import type {HealthCheckResults} from "./verdict.js";
 
 /** The measurements of a running management cluster. A field is `undefined` if that kind of file was not supplied. */
 export interface ClusterMeasurements {
   /** The newest snapshot of the management cluster. */
-  readonly own?: ClusterSnapshot | undefined;
+  readonly own?: ManagementClusterSnapshot | undefined;
   readonly fio?: readonly FioResult[] | undefined;
   readonly answers?: readonly PrometheusResultsByQuery[] | undefined;
   readonly lists?: readonly ParsedObjectList[] | undefined;
@@ -48,7 +48,7 @@ type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "for
 export function runHealthCheck(
   {own: snapshot, fio, answers, lists}: ClusterMeasurements,
   plan: Plan,
-  context: PlanComparisonOptions
+  context: MeasuredVsPlannedOptions
 ): HealthCheckResults {
   const queryResults = snapshot || answers ? [...(snapshot ? [snapshot.answers] : []), ...(answers ?? [])] : undefined;
   const list = lists && summarizeObjectLists(lists);
@@ -67,13 +67,13 @@ export function runHealthCheck(
  */
 export function parseMeasurementFiles(
   files: readonly NamedTextFile[],
-  tables: Pick<HealthCheckData, "queries" | "sentences">
+  tables: Pick<HealthCheckDefinitions, "queries" | "sentences">
 ): ParsedHealthCheckFiles {
   const problems: string[] = [];
   const read = <T>(kind: MeasurementFileKind, parse: (file: NamedTextFile) => readonly T[]) => {
     const parsed = files.flatMap((file) => {
       try {
-        return detectMeasurementFileKind(file) === kind ? parse(file) : [];
+        return detectMeasurementFileFormat(file) === kind ? parse(file) : [];
       } catch (error) {
         problems.push(`${file.name}: ${getErrorMessage(error)}`);
         return [];
@@ -97,7 +97,7 @@ export function parseMeasurementFiles(
   };
 }
 
-export function detectMeasurementFileKind({text}: NamedTextFile): MeasurementFileKind {
+export function detectMeasurementFileFormat({text}: NamedTextFile): MeasurementFileKind {
   if (/^\ufeff?\s*headroom-cluster /.test(text)) return "looks";
   if (/"schema":\s*"headroom[.](?:scenario|plan)\//.test(text)) return "plan";
   if (text.includes('"fio version"')) return "fio";

@@ -3,7 +3,7 @@
 import {flatGroup, groups, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import type {Provider} from "../../catalog/vocabulary.js";
-import {type Evaluated, evaluateAsNumbers} from "../../engine/value.js";
+import {evaluateAsNumbers, type WithPlainNumbers} from "../../engine/value.js";
 import type {ManagedMachineCounts} from "../../sizing/base/context.js";
 import {
   computeObjectKindBytes,
@@ -13,7 +13,7 @@ import {
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
 import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
-import {type JsonDocument, parseJsonDocuments, validateResultText} from "./result-file.js";
+import {type JsonDocument, parseJsonDocuments, trimAndValidateToolOutput} from "./result-file.js";
 
 /**
  * The maximum size of a file that lists Kubernetes objects. One object takes about 100 bytes in the output of
@@ -45,7 +45,7 @@ const CONTROL_PLANE = `${GROUP}/control-plane`;
  * @throws Error with a one-line description of the problem and how to fix it
  */
 export function parseObjectLists(text: string): ListedObject[][] {
-  const content = validateResultText(text, MAX_OBJECT_LIST_BYTES, FIX_HINT);
+  const content = trimAndValidateToolOutput(text, MAX_OBJECT_LIST_BYTES, FIX_HINT);
   return /^[[{]/.test(content) || !SCRIPT_LIST_START.test(content)
     ? parseKubectlLists(content)
     : parseScriptLists(content);
@@ -214,7 +214,7 @@ interface StoredKind {
 
 /** Estimates the count and size in MB of each kind in a management cluster's etcd, with the largest kind first. */
 export function estimateStorageByKind(
-  load: Evaluated<ManagedMachineCounts>,
+  load: WithPlainNumbers<ManagedMachineCounts>,
   provider: Provider,
   catalog: Pick<Catalog, "objectKinds">
 ): StoredKind[] {

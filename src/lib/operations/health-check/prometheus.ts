@@ -6,20 +6,20 @@ import type {Plan} from "../../plan/plan.js";
 import {widenPromqlRangeWindows} from "../../sizing/demand/targets.js";
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
-import {addLabelMatcher, LOCAL_SERIES_MATCHER} from "../../text/promql.js";
+import {addLabelMatcher, MANAGEMENT_CLUSTER_SERIES_MATCHER} from "../../text/promql.js";
 import {type JsonDocument, parseJsonDocuments} from "./result-file.js";
-import type {HealthCheckData} from "./tables.js";
+import type {HealthCheckDefinitions} from "./tables.js";
 
 /**
  * Restricts a PromQL query to the management cluster's own series, excluding those that workload clusters forward. This
  * applies to every plan, because the query script is often generated before the fleet is known.
  */
-const localQuery = (query: string): string => addLabelMatcher(query, LOCAL_SERIES_MATCHER);
+const localQuery = (query: string): string => addLabelMatcher(query, MANAGEMENT_CLUSTER_SERIES_MATCHER);
 
 /** Builds a shell script that runs every health check query against Prometheus and writes the results to one file. */
 export function buildPromqlScript(
   {scenario}: Plan,
-  {queries, promqlScript: script}: Pick<HealthCheckData, "queries" | "promqlScript">,
+  {queries, promqlScript: script}: Pick<HealthCheckDefinitions, "queries" | "promqlScript">,
   catalog: Catalog
 ): string {
   const fleet = `${formatCount(scenario.clusters, "clusters")} and ${formatCount(scenario.machines, "machines")}`;

@@ -25,7 +25,7 @@ export function parseJsonDocuments(
   text: string,
   {most: maxBytes = MAX_FILE_BYTES, hint, key}: JsonReadOptions
 ): JsonDocument[] {
-  const trimmed = validateResultText(text, maxBytes, hint);
+  const trimmed = trimAndValidateToolOutput(text, maxBytes, hint);
   const found = extractJsonDocuments(trimmed);
   if (found.length < 2) return [readDocument(found[0] ?? trimmed, hint)];
 
@@ -43,7 +43,7 @@ export function parseJsonDocuments(
 }
 
 /** Returns a file's text without its byte order mark and outer whitespace. Throws if it is too large or empty. */
-export function validateResultText(text: string, maxBytes: number, hint: string): string {
+export function trimAndValidateToolOutput(text: string, maxBytes: number, hint: string): string {
   const problem = findFileSizeProblem(text.length, maxBytes);
   if (problem) throw new Error(problem);
   const trimmed = text.replace(/^\ufeff/, "").trim();

@@ -3,7 +3,7 @@
 import {sort} from "d3-array";
 import {formatMessage} from "../../model/messages.js";
 import {withErrorPrefix} from "../../text/parse.js";
-import {type ClusterSnapshot, parseClusterSnapshot} from "./snapshot.js";
+import {type ManagementClusterSnapshot, parseClusterSnapshot} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 export interface NamedTextFile {
@@ -12,7 +12,7 @@ export interface NamedTextFile {
 }
 
 /** A management cluster snapshot with the name of the file that it came from. */
-export interface SnapshotWithFileName extends ClusterSnapshot {
+export interface SnapshotWithFileName extends ManagementClusterSnapshot {
   file: string;
 }
 

@@ -4,19 +4,23 @@ import {greatest, least, sum} from "d3-array";
 import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {toMinorVersion} from "../../catalog/versions.js";
-import {directlyMeasurableMetricKeys, getProviderFacts, type PlatformId} from "../../catalog/vocabulary.js";
+import {directlyMeasurableMetricKeys, getProviderMetadata, type PlatformId} from "../../catalog/vocabulary.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
-import {findLargestClusterDemand, plan} from "../../plan/plan.js";
-import {capiVersions, fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
+import {findLargestManagementClusterDemand, plan} from "../../plan/plan.js";
+import {capiVersions, type Scenario, type ScenarioInput, scenarioFields} from "../../scenario/fields.js";
 import {findScenarioProblem} from "../../scenario/scenario.js";
 import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
-import {adjustInputsForMachinePools, findProviderResourceTypes, type MachinePoolCounts} from "./detect-fleet.js";
+import {
+  adjustScenarioForMachinePools,
+  findProviderIdentifyingApiResources,
+  type MachinePoolCounts
+} from "./detect-fleet.js";
 import {resolveMeasuredValues} from "./limits.js";
 import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
-import {applyMeasuredInputs} from "./verdict.js";
+import {applyMeasurementsToScenario} from "./verdict.js";
 
 /** A Cluster API controller Deployment that is running in a management cluster. */
-export interface SnapshotController {
+export interface ObservedControllerDeployment {
   /** The Cluster API provider label, such as cluster-api, control-plane-kubeadm or infrastructure-aws. */
   provider: string;
   version: string;
@@ -26,7 +30,7 @@ export interface SnapshotController {
 }
 
 /** The counts, sizes and versions that headroom-cluster.sh collected from a management cluster at one time. */
-export interface ClusterSnapshot {
+export interface ManagementClusterSnapshot {
   /** The time of collection in ISO format, or "" if the file does not record it. */
   taken: string;
   /** An identifier that distinguishes this management cluster from others, or `undefined` if it was not recorded. */
@@ -38,7 +42,7 @@ export interface ClusterSnapshot {
   databaseBytes: number | undefined;
   kubernetes: string | undefined;
   nodes: ExistingNodeGroup[];
-  managers: SnapshotController[];
+  managers: ObservedControllerDeployment[];
   /** The flags of the etcd member with the smallest quota, or `undefined` if etcd is not visible, as on EKS. */
   etcd: ReadonlyMap<string, string> | undefined;
   platform: PlatformId | undefined;
@@ -85,7 +89,7 @@ const LINE_FORMATS = new Map(
  *
  * @throws Error with a one-line description of the problem and how to fix it
  */
-export function parseClusterSnapshot(text: string): ClusterSnapshot {
+export function parseClusterSnapshot(text: string): ManagementClusterSnapshot {
   const lines = text
     .replace(/^\ufeff/, "")
     .trim()
@@ -246,7 +250,7 @@ function toQueryResults(
     "custom-resources": sum(custom, ([, count]) => count),
     "largest-type": largest && [largest],
     namespaces: objects.get("namespaces"),
-    provider: findProviderResourceTypes(objects, controllers),
+    provider: findProviderIdentifyingApiResources(objects, controllers),
     "etcd-size": database,
     "etcd-quota": quota,
     "etcd-quota-share": quota && database ? database / quota : undefined,
@@ -284,15 +288,15 @@ export function inferFleetFromMetrics(
   queries: readonly HealthCheckQuery[],
   catalog: Catalog
 ): ScenarioInput {
-  return applyMeasuredInputs(resolveMeasuredValues(queries, answers), plan({}, catalog), {});
+  return applyMeasurementsToScenario(resolveMeasuredValues(queries, answers), plan({}, catalog), {});
 }
 
 /** Returns the scenario inputs adjusted for the MachinePools in a snapshot, or unchanged if there is no snapshot. */
-export function adjustInputsForSnapshotPools(
+export function applySnapshotMachinePoolsToScenario(
   fleet: ScenarioInput,
-  snapshot: ClusterSnapshot | undefined
+  snapshot: ManagementClusterSnapshot | undefined
 ): ScenarioInput {
-  return snapshot ? adjustInputsForMachinePools(fleet, snapshot) : fleet;
+  return snapshot ? adjustScenarioForMachinePools(fleet, snapshot) : fleet;
 }
 
 /**
@@ -300,21 +304,21 @@ export function adjustInputsForSnapshotPools(
  * factors, each of which is a measured resource usage divided by the model's estimate.
  */
 export function inferScenarioFromSnapshot(
-  snapshot: ClusterSnapshot,
+  snapshot: ManagementClusterSnapshot,
   queries: readonly HealthCheckQuery[],
   catalog: Catalog
 ): ScenarioInput {
   const values = resolveMeasuredValues(queries, [snapshot.answers]);
-  const input = adjustInputsForMachinePools(inferFleetFromMetrics([snapshot.answers], queries, catalog), snapshot);
+  const input = adjustScenarioForMachinePools(inferFleetFromMetrics([snapshot.answers], queries, catalog), snapshot);
   const quota = getEtcdQuotaBytes(snapshot);
   const ownNodes = {
     ...summarizeExistingNodes(snapshot.nodes, catalog),
     ...(quota && {etcdQuotaGiB: Number((quota / BYTES_PER_GIBIBYTE).toFixed(2))}),
-    ...(input.clusters && {workloadClusters: Math.min(input.clusters, fields.ownNodes.max)})
+    ...(input.clusters && {workloadClusters: Math.min(input.clusters, scenarioFields.ownNodes.max)})
   };
   const found = {...input, ...detectSoftware(snapshot, input), ...(Object.keys(ownNodes).length && {ownNodes})};
 
-  const modeled = findLargestClusterDemand(plan(found, catalog));
+  const modeled = findLargestManagementClusterDemand(plan(found, catalog));
   const measured = directlyMeasurableMetricKeys.flatMap((key): [string, number][] => {
     const value = values.find(({query}) => query.figure === key)?.value;
     return value && modeled ? [[key, Number((value / modeled[key].likely).toPrecision(5))]] : [];
@@ -362,11 +366,11 @@ function roundToNominalMemory(reported: number, reservedShare: number): number {
   return Math.ceil(reported / step) * step || 0;
 }
 
-function detectSoftware({managers, platform}: ClusterSnapshot, input: ScenarioInput): ScenarioInput {
+function detectSoftware({managers, platform}: ManagementClusterSnapshot, input: ScenarioInput): ScenarioInput {
   const isRunning = (label: RegExp) => (minor: string) =>
     managers.some(({provider, version}) => label.test(provider) && toMinorVersion(version) === minor);
   const capiVersion = capiVersions.find(isRunning(/^cluster-api$/));
-  const providerVersion = getProviderFacts(input.provider ?? fields.provider.default).versions.find(
+  const providerVersion = getProviderMetadata(input.provider ?? scenarioFields.provider.default).versions.find(
     isRunning(/^infrastructure-/)
   );
   const found = {...(platform && {platform}), ...(capiVersion && {capiVersion})};

@@ -19,12 +19,12 @@ import {
   textCellSchema
 } from "../../catalog/read-table.js";
 import {messageTemplateSchema} from "../../catalog/schemas.js";
-import {type Catalog, operationsTables} from "../../catalog/tables.js";
+import {type Catalog, operationsTableDefinitions} from "../../catalog/tables.js";
 import {providersByAlias} from "../../catalog/vocabulary.js";
 import {fieldKeys} from "../../scenario/fields.js";
 
 /** The queries, parameters, messages and scripts of the health check. Only its page and `headroom verify` load them. */
-export interface HealthCheckData {
+export interface HealthCheckDefinitions {
   queries: readonly HealthCheckQuery[];
   fioOptions: readonly FioOption[];
   /** The metrics whose growth is tracked across snapshots. */
@@ -60,7 +60,7 @@ const verifyTables = {
     row: createRowWithNoteSchema({value: quantityCellSchema, unit: optionalTextCellSchema})
   },
   sentences: {file: "verify/sentences.csv", row: messageTemplateSchema},
-  alerts: operationsTables.alerts
+  alerts: operationsTableDefinitions.alerts
 } as const;
 
 /**
@@ -71,7 +71,7 @@ const verifyTables = {
 export function loadHealthCheckTables(
   read: DataFileReader,
   {sources: source, limits: limit, rolloutChecks: check}: Catalog
-): HealthCheckData {
+): HealthCheckDefinitions {
   const {queries, fioOptions, trends, rules, sentences, alerts} = loadDataTables(verifyTables, read);
 
   const input = fieldKeys.map((id) => ({id}));

@@ -3,11 +3,11 @@
 import {formatLimitName, terminalLimitStatusLabels, terminalLimitTypeLabels} from "../../export/terminal-sections.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
-import type {PlanLimit} from "../../sizing/base/limits.js";
+import type {EvaluatedCapacityLimit} from "../../sizing/base/limits.js";
 import {formatPercent, formatRoundedNumber, joinParagraphs} from "../../text/format.js";
 import {formatTerminalTable, formatTitledSection, preventLineBreaks, wrapText} from "../../text/terminal.js";
-import type {MetricComparison, ObjectKindComparison, PlanComparison} from "./compare.js";
-import type {TargetCheck} from "./limits.js";
+import type {MeasuredVsPlannedComparison, MetricComparison, ObjectKindComparison} from "./compare.js";
+import type {ThresholdCheckResult} from "./limits.js";
 import type {HealthCheckMessages} from "./tables.js";
 import {describeFilesRead, formatHealthCheckVerdict, type HealthCheckResults} from "./verdict.js";
 
@@ -33,7 +33,7 @@ export function formatHealthCheckTerminalReport(
  * Formats the tables of measurements. If only a snapshot was supplied, unmeasured rows are hidden, because a snapshot
  * covers few of the metrics.
  */
-function formatMeasurements(comparison: PlanComparison, isSnapshotOnly = false): string {
+function formatMeasurements(comparison: MeasuredVsPlannedComparison, isSnapshotOnly = false): string {
   const {managementCluster, demand, reconcilers, kinds, limits, targets, checks} = comparison;
   const isShown = ({measured}: {readonly measured: number | null}) => measured !== null || !isSnapshotOnly;
   return joinParagraphs(
@@ -48,7 +48,7 @@ function formatMeasurements(comparison: PlanComparison, isSnapshotOnly = false):
   );
 }
 
-function formatTargetsTable(rows: readonly TargetCheck[]): string {
+function formatTargetsTable(rows: readonly ThresholdCheckResult[]): string {
   const cells = rows.map(({label, measured, target, unit, atLeast, margin, status, decides, why}) => [
     label,
     formatOptionalNumber(measured),
@@ -81,7 +81,7 @@ function formatKindsTable(rows: readonly ObjectKindComparison[]): string {
   return formatTerminalTable(["KIND", "COUNT", "PLANNED COUNT", "MEAN SIZE (kB)", "PLANNED SIZE (kB)"], cells);
 }
 
-function formatLimitsTable(rows: readonly PlanLimit[]): string {
+function formatLimitsTable(rows: readonly EvaluatedCapacityLimit[]): string {
   const cells = rows.map((limit) => [
     formatLimitName(limit),
     formatOptionalNumber(limit.demand),

@@ -3,21 +3,21 @@
 import {genericProviderId, providersByAlias} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
-import {type FieldKey, fields, type ScenarioInput} from "../../scenario/fields.js";
+import {type FieldKey, type ScenarioInput, scenarioFields} from "../../scenario/fields.js";
 import {validateFieldValue} from "../../scenario/parse.js";
 import {findScenarioProblem} from "../../scenario/scenario.js";
-import {formatLimitUsage, type PlanLimit} from "../../sizing/base/limits.js";
+import {type EvaluatedCapacityLimit, formatLimitUsage} from "../../sizing/base/limits.js";
 import {findNumericTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity, formatRoundedNumber} from "../../text/format.js";
-import type {PlanComparison} from "./compare.js";
+import type {MeasuredVsPlannedComparison} from "./compare.js";
 import type {FioCheckResult} from "./fio.js";
-import {findMeasuredValue, listFailedTargetChecks, type MeasuredValue, type TargetCheck} from "./limits.js";
+import {findMeasuredValue, listFailedThresholdChecks, type MeasuredValue, type ThresholdCheckResult} from "./limits.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 /** The results of a health check. A field is `undefined` if no file of that kind was supplied. */
 export interface HealthCheckResults {
   readonly fio?: FioCheckResult | undefined;
-  readonly measured?: PlanComparison | undefined;
+  readonly measured?: MeasuredVsPlannedComparison | undefined;
   readonly read?: InputCounts | undefined;
 }
 
@@ -41,7 +41,7 @@ export function describeFilesRead(read: InputCounts, texts: HealthCheckMessages)
 
 /** Returns a description of each missed target and each exceeded hard limit. The list is empty if the check passes. */
 export function listHealthCheckFailures({fio, measured}: HealthCheckResults, texts: HealthCheckMessages): string[] {
-  const targets = listFailedTargetChecks([
+  const targets = listFailedThresholdChecks([
     ...(fio?.rows ?? []),
     ...omitDuplicateEtcdChecks(measured?.targets, measured)
   ]);
@@ -53,7 +53,7 @@ export function listHealthCheckFailures({fio, measured}: HealthCheckResults, tex
  * Removes the etcd size checks from a list if etcd already exceeds its size limit, so that the problem is reported
  * once.
  */
-function omitDuplicateEtcdChecks(rows: readonly TargetCheck[] = [], measured: HealthCheckResults["measured"]) {
+function omitDuplicateEtcdChecks(rows: readonly ThresholdCheckResult[] = [], measured: HealthCheckResults["measured"]) {
   const isOver = measured?.limits.some(({id, status}) => id === "etcd-db" && status === "over");
   return rows.filter(({id}) => !isOver || (id !== "quota-alarm" && id !== "etcd-database"));
 }
@@ -88,7 +88,7 @@ export function hasNoComparableMeasurements(results: HealthCheckResults): boolea
 /** Describes the exceeded soft limits, user-defined caps and rollout thresholds, which do not fail the health check. */
 function describeWarnings({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const over = (measured?.limits ?? []).filter((limit) => limit.class !== "hard" && limit.status === "over");
-  const missed = new Set(listFailedTargetChecks(measured?.targets ?? []).map(({id}) => id));
+  const missed = new Set(listFailedThresholdChecks(measured?.targets ?? []).map(({id}) => id));
   const alreadyReported = (measured?.values ?? []).filter(
     ({query}) => missed.has(query.target) || missed.has(query.id)
   );
@@ -100,7 +100,7 @@ function describeWarnings({measured}: HealthCheckResults, texts: HealthCheckMess
   return beyond && formatMessage(texts, "beyond", {beyond});
 }
 
-function hardLimits({measured}: HealthCheckResults): readonly PlanLimit[] {
+function hardLimits({measured}: HealthCheckResults): readonly EvaluatedCapacityLimit[] {
   return (measured?.limits ?? []).filter((limit) => limit.class === "hard");
 }
 
@@ -111,7 +111,7 @@ function countDecidingTargets({fio, measured}: HealthCheckResults): readonly [nu
   return [rows.length - unmeasured, unmeasured];
 }
 
-const isMeasured = ({status}: TargetCheck) => status !== "not measured";
+const isMeasured = ({status}: ThresholdCheckResult) => status !== "not measured";
 
 /**
  * Returns the summary sentence for a health check that measured no pass-or-fail target. The sentence says how many
@@ -132,7 +132,10 @@ function describeTargets({targets}: Plan, texts: HealthCheckMessages): string {
   return formatMessage(texts, "goals", {fsync, sequential, iops});
 }
 
-function describeMiss({label, measured, target, unit, atLeast}: TargetCheck, texts: HealthCheckMessages): string {
+function describeMiss(
+  {label, measured, target, unit, atLeast}: ThresholdCheckResult,
+  texts: HealthCheckMessages
+): string {
   const withUnit = (value: number): string => formatQuantity(value, unit, formatRoundedNumber);
   return formatMessage(texts, "miss", {
     label,
@@ -147,7 +150,7 @@ function describeMiss({label, measured, target, unit, atLeast}: TargetCheck, tex
  * cluster. If the cluster count was measured, the result describes only that management cluster. Returns `input`
  * unchanged if the result would be an invalid scenario.
  */
-export function applyMeasuredInputs(
+export function applyMeasurementsToScenario(
   values: readonly MeasuredValue[],
   {scenario, management}: Plan,
   input: ScenarioInput
@@ -159,7 +162,7 @@ export function applyMeasuredInputs(
   const single = found.has("clusters") && (management.clusters > 1 || scenario.classes.length > 0);
 
   const read = [...found].flatMap(([key, value]) => {
-    const checked = validateFieldValue(fields[key], value);
+    const checked = validateFieldValue(scenarioFields[key], value);
     return "value" in checked ? [[key, checked.value]] : [];
   });
   const singleClusterInputs: ScenarioInput = single ? {managementClusters: 1, layout: "single", classes: []} : {};
@@ -192,7 +195,7 @@ function collectMeasuredFields(values: readonly MeasuredValue[]): Map<FieldKey, 
  * Rounds a value to a field's nearest allowed choice, to an integer if the field requires one, or else to two decimals.
  */
 function roundForField(key: FieldKey, value: number): unknown {
-  const field = fields[key];
+  const field = scenarioFields[key];
   if (field.type !== "number" || !Number.isFinite(value)) return undefined;
   const among = "among" in field ? field.among : undefined;
   if (among) return [...among].sort((a, b) => Math.abs(a - value) - Math.abs(b - value))[0];

@@ -3,10 +3,10 @@
 import {cross} from "d3-array";
 import type {PriceBook} from "../../catalog/price-books.js";
 import {formatQuantity} from "../../text/format.js";
-import type {AmountsField, NamedAmounts} from "../field-kinds.js";
-import {fields} from "../fields.js";
-import {getAmountBounds} from "../parse.js";
-import {amountLabels} from "./amount-labels.js";
+import type {NumberMap, NumberMapField} from "../field-kinds.js";
+import {scenarioFields} from "../fields.js";
+import {getNumberMapEntryBounds} from "../parse.js";
+import {numberMapEntryLabels} from "./amount-labels.js";
 import {
   createValidatedChange,
   type FormOption,
@@ -16,12 +16,12 @@ import {
   type SettingFormData
 } from "./form.js";
 
-type FixedAmountsKey = keyof typeof amountLabels;
+type FixedAmountsKey = keyof typeof numberMapEntryLabels;
 type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices";
 
 function createFixedForm(key: FixedAmountsKey, hint: string): SettingForm {
-  const field: AmountsField = fields[key];
-  const labels = Object.entries(amountLabels[key]);
+  const field: NumberMapField = scenarioFields[key];
+  const labels = Object.entries(numberMapEntryLabels[key]);
   return {
     label: field.label,
     layout: "cards",
@@ -31,7 +31,7 @@ function createFixedForm(key: FixedAmountsKey, hint: string): SettingForm {
     toChanges(rows) {
       const entries = labels.flatMap(([name, label]) => {
         const unit = field.unit ?? field.spoken?.[name]?.[0] ?? "";
-        const options = {...getAmountBounds(field, name), unit};
+        const options = {...getNumberMapEntryBounds(field, name), unit};
         const value = parseNumberCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
         return value === undefined ? [] : [[name, value] as const];
       });
@@ -55,7 +55,7 @@ function createListForm(
   key: ListKey,
   {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions
 ): SettingForm {
-  const field: AmountsField = fields[key];
+  const field: NumberMapField = scenarioFields[key];
   return {
     label: field.label,
     layout: "table",
@@ -70,10 +70,10 @@ function createListForm(
       ];
     },
     toRows: ({scenario}) =>
-      Object.entries(scenario[key] as NamedAmounts).map(([name, value]) => ({name, value: formatNumberCell(value)})),
+      Object.entries(scenario[key] as NumberMap).map(([name, value]) => ({name, value: formatNumberCell(value)})),
     toChanges(rows) {
       const entries = rows.flatMap(({name = ""}, row) => {
-        const options = {...getAmountBounds(field, name), unit: field.unit ?? ""};
+        const options = {...getNumberMapEntryBounds(field, name), unit: field.unit ?? ""};
         const value = parseNumberCell(
           rows,
           {row, column: "value"},
@@ -121,7 +121,7 @@ function listPriceOptions(book: PriceBook | undefined): FormOption[] {
 }
 
 /** The forms for the settings that map names to numbers, such as quotas and price overrides. */
-export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, SettingForm>> = {
+export const numberMapSettingForms: Readonly<Record<FixedAmountsKey | ListKey, SettingForm>> = {
   free: createFixedForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
   machineSizes: createFixedForm(
     "machineSizes",

@@ -3,7 +3,7 @@
 import {demandMetrics, directlyMeasurableMetricKeys} from "../../catalog/vocabulary.js";
 
 /** The display label of each entry in the settings that map a fixed set of names to numbers. */
-export const amountLabels = {
+export const numberMapEntryLabels = {
   free: {vcpu: "vCPU", memoryGiB: "RAM (GiB)", diskTB: "Disk (TB)", hosts: "Hosts"},
   machineSizes: {
     workerVcpu: "Worker vCPU",
@@ -64,7 +64,7 @@ export const amountLabels = {
 } satisfies Record<string, Readonly<Record<string, string>>>;
 
 /** Returns the display label of one entry in a name:number setting, or the entry's name if it has no label. */
-export function getAmountLabel(key: string, name: string): string {
-  const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = amountLabels;
+export function getNumberMapEntryLabel(key: string, name: string): string {
+  const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = numberMapEntryLabels;
   return Object.entries(labels[key] ?? {}).find(([other]) => other === name)?.[1] ?? name;
 }

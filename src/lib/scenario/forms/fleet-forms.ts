@@ -3,10 +3,10 @@
 import {formatCount} from "../../text/format.js";
 import {
   createProfileDraft,
-  type FleetPercentDraft,
-  findFleetPercentDraftProblem,
+  findPercentOfFleetProblem,
   findProfileDraftProblem,
   generateRowName,
+  type PercentOfFleetFormRow,
   type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
@@ -14,8 +14,8 @@ import {
   toProfileDrafts,
   toRegionDrafts
 } from "../drafts.js";
-import {getHostTypePropertyKey, type Milestone, type Region, splitAmountsByHostType} from "../field-kinds.js";
-import {fields, type Scenario} from "../fields.js";
+import {getHostTypePropertyKey, type Milestone, type Region, splitNumberMapByHostType} from "../field-kinds.js";
+import {type Scenario, scenarioFields} from "../fields.js";
 import {parseMilestoneRows as readMilestoneRows} from "../milestones.js";
 import {parseMilestonesTable} from "../milestones-table.js";
 import {allowedControlPlaneCounts, parseFieldText, sumProfileTotals} from "../parse.js";
@@ -34,7 +34,7 @@ import {
   toFormOptions
 } from "./form.js";
 
-const asShareDrafts = (rows: readonly FormRow[]): FleetPercentDraft[] =>
+const asShareDrafts = (rows: readonly FormRow[]): PercentOfFleetFormRow[] =>
   rows.map((row) => ({name: "", percent: "", ...row}));
 
 /** Rescales the rows' percentages to total 100%. A row without a percentage gets 100/n. */
@@ -42,12 +42,12 @@ const rebalance = (rows: readonly FormRow[]): FormRow[] =>
   rescaleTo100Percent(asShareDrafts(rows)).map((draft) => ({...draft}));
 
 const regionsForm: SettingForm = {
-  label: fields.regions.label,
+  label: scenarioFields.regions.label,
   layout: "table",
   list: {
     noun: "region",
     least: 1,
-    maxRows: fields.regions.most,
+    maxRows: scenarioFields.regions.most,
     add: (rows) => rebalance([...rows, {name: generateRowName("region", asShareDrafts(rows))}]),
     afterRemove: rebalance
   },
@@ -72,7 +72,7 @@ const regionsForm: SettingForm = {
   /** Expands a list that was pasted into the name input into one row per region. */
   afterEdit(rows, index) {
     const name = rows[index]?.name ?? "";
-    const parsed = /[,;]|^\d+$/.test(name) ? parseFieldText(fields.regions, name, "box") : undefined;
+    const parsed = /[,;]|^\d+$/.test(name) ? parseFieldText(scenarioFields.regions, name, "box") : undefined;
     const listed = parsed && "value" in parsed ? (parsed.value as readonly Region[]) : [];
     return listed.length > 1 ? rebalance(rows.toSpliced(index, 1, ...listed.map(({name}) => ({name})))) : rows;
   },
@@ -81,8 +81,8 @@ const regionsForm: SettingForm = {
       ...draft,
       ...(priceRegion?.trim() && {priceRegion: priceRegion.trim()})
     }));
-    const problem = findFleetPercentDraftProblem(drafts);
-    if (problem) throw new FormError(`${fields.regions.label}: ${problem}`);
+    const problem = findPercentOfFleetProblem(drafts);
+    if (problem) throw new FormError(`${scenarioFields.regions.label}: ${problem}`);
 
     const regions = parseRegionDrafts(drafts);
     return {...createValidatedChange("regions", regions), ...followRenames(scenario, "regions", regions)};
@@ -128,7 +128,7 @@ function createFirstProfile({clusters, machines, controlPlaneMachines, machineDe
 }
 
 const profilesForm: SettingForm = {
-  label: fields.classes.label,
+  label: scenarioFields.classes.label,
   layout: "cards",
   hint({scenario: {classes, clusters, machines}}) {
     if (!classes.length) return "Use profiles if your clusters differ in size, such as edge sites and data centers.";
@@ -136,7 +136,7 @@ const profilesForm: SettingForm = {
   },
   list: {
     noun: "profile",
-    maxRows: fields.classes.most,
+    maxRows: scenarioFields.classes.most,
     add: (rows, {scenario}) =>
       rows.length ? [...rows, createProfileDraft(rows as ProfileDraft[])] : createFirstProfile(scenario)
   },
@@ -160,7 +160,7 @@ const profilesForm: SettingForm = {
     if (!rows.length)
       return {classes: undefined, ...(scenario.classes.length > 0 && sumProfileTotals(scenario.classes))};
 
-    const {label} = fields.classes;
+    const {label} = scenarioFields.classes;
     const problem = findProfileDraftProblem(rows as ProfileDraft[]);
     if (problem) throw new FormError(problem.includes(label) ? problem : problem.replace(/^Row/, `${label}, row`));
     const classes = parseProfileDrafts(rows as ProfileDraft[]);
@@ -171,12 +171,12 @@ const profilesForm: SettingForm = {
 const isByShare = (rows: readonly FormRow[]): boolean => rows[0]?.unit !== "clusters";
 
 const environmentsForm: SettingForm = {
-  label: fields.environments.label,
+  label: scenarioFields.environments.label,
   layout: "cards",
   hint: () => "List production first. By default, each environment gets its own management clusters.",
   list: {
     noun: "environment",
-    maxRows: fields.environments.most,
+    maxRows: scenarioFields.environments.most,
     add(rows) {
       if (!rows.length)
         return [
@@ -231,10 +231,10 @@ const environmentsForm: SettingForm = {
   afterEdit: (rows, index) => rows.map((row) => ({...row, unit: rows[index]?.unit ?? "share"})),
   toChanges(rows) {
     const environments = rows.map(({name = "", sharesWith, regions, classes}, row) => {
-      const location = `${fields.environments.label}, row ${row + 1}`;
+      const location = `${scenarioFields.environments.label}, row ${row + 1}`;
       const size = isByShare(rows)
         ? parseNumberCell(rows, {row, column: "percent"}, `${location}: Share`, {min: 0, max: 100, unit: "%"})
-        : parseNumberCell(rows, {row, column: "clusters"}, `${location}: Clusters`, fields.clusters);
+        : parseNumberCell(rows, {row, column: "clusters"}, `${location}: Clusters`, scenarioFields.clusters);
       return {
         name,
         ...(size !== undefined && (isByShare(rows) ? {share: size / 100} : {clusters: size})),
@@ -252,11 +252,11 @@ function toMilestoneRow({date, clusters, machines}: Milestone): FormRow {
 }
 
 const milestonesForm: SettingForm = {
-  label: fields.milestones.label,
+  label: scenarioFields.milestones.label,
   layout: "table",
   hint: () =>
     "Enter a date and cluster count per milestone, in date order, or paste a table. If you omit the machine count, the average cluster size stays the same.",
-  list: {noun: "milestone", maxRows: fields.milestones.most, add: (rows) => [...rows, {}]},
+  list: {noun: "milestone", maxRows: scenarioFields.milestones.most, add: (rows) => [...rows, {}]},
   columns: () => [
     {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
     {name: "clusters", label: "Clusters"},
@@ -265,7 +265,7 @@ const milestonesForm: SettingForm = {
   toRows: ({scenario}) => scenario.milestones.map(toMilestoneRow),
   fromTable(text) {
     const parsed = parseMilestonesTable(text);
-    if ("problem" in parsed) throw new FormError(`${fields.milestones.label}, ${parsed.problem}.`);
+    if ("problem" in parsed) throw new FormError(`${scenarioFields.milestones.label}, ${parsed.problem}.`);
     return parsed.milestones.map(toMilestoneRow);
   },
   toChanges(rows) {
@@ -277,12 +277,12 @@ const milestonesForm: SettingForm = {
       tableRows.filter(({cells}) => cells.some(Boolean)),
       {written: "typed"}
     );
-    if ("problem" in parsed) throw new FormError(`${fields.milestones.label}, ${parsed.problem}.`);
+    if ("problem" in parsed) throw new FormError(`${scenarioFields.milestones.label}, ${parsed.problem}.`);
     return {milestones: parsed.milestones.length ? parsed.milestones : undefined};
   }
 };
 
-const {max} = fields.ownHosts;
+const {max} = scenarioFields.ownHosts;
 const hostColumns = [
   {name: "hosts", label: "Hosts", min: 1, max, whole: true},
   {name: "cores", label: "Cores per host", min: 0, max, unit: "cores"},
@@ -293,14 +293,14 @@ const hostColumns = [
 ];
 
 const hostsForm: SettingForm = {
-  label: fields.ownHosts.label,
+  label: scenarioFields.ownHosts.label,
   layout: "cards",
   hint: () =>
     "Enter the hosts of one region. Headroom assumes the same hosts in every region, and checks whether the plan fits and for how long.",
-  list: {noun: "host type", maxRows: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
+  list: {noun: "host type", maxRows: scenarioFields.ownHosts.sizes, add: (rows) => [...rows, {}]},
   columns: () => hostColumns.map(({name, label}) => ({name, label})),
   toRows: ({scenario}) =>
-    splitAmountsByHostType(scenario.ownHosts).map((size) =>
+    splitNumberMapByHostType(scenario.ownHosts).map((size) =>
       Object.fromEntries(hostColumns.map(({name}) => [name, formatNumberCell(size[name])]))
     ),
   toChanges(rows) {
@@ -308,7 +308,7 @@ const hostsForm: SettingForm = {
     const entries = nonEmptyRows.flatMap((row, size) =>
       hostColumns.flatMap(({name, label, ...options}) => {
         const cell = {row, column: name};
-        const subject = `${fields.ownHosts.label}, row ${row + 1}: ${label}`;
+        const subject = `${scenarioFields.ownHosts.label}, row ${row + 1}: ${label}`;
         const value = parseNumberCell(rows, cell, subject, options);
         if (value !== undefined) return [[getHostTypePropertyKey(name, size), value] as const];
 
@@ -323,7 +323,7 @@ const hostsForm: SettingForm = {
 };
 
 const residencyForm: SettingForm = {
-  label: fields.residency.label,
+  label: scenarioFields.residency.label,
   layout: "cards",
   columns: ({scenario}) => [
     {
@@ -338,7 +338,7 @@ const residencyForm: SettingForm = {
   toChanges: ([row]) => createValidatedChange("residency", splitCheckedValues(row?.regions))
 };
 
-export const fleetForms = {
+export const fleetCompositionForms = {
   regions: regionsForm,
   classes: profilesForm,
   environments: environmentsForm,

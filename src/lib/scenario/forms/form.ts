@@ -2,10 +2,10 @@
 // The site renders every form with one component. Links, files and flags use the text syntax in parse.ts instead.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {formatExact} from "../../text/format.js";
+import {formatUpToTenDecimals} from "../../text/format.js";
 import {type NumberParseOptions, parseLocalizedNumber} from "../../text/numbers.js";
 import type {FieldDefinition} from "../field-kinds.js";
-import {type FieldKey, fields, type Scenario, type ScenarioInput} from "../fields.js";
+import {type FieldKey, type Scenario, type ScenarioInput, scenarioFields} from "../fields.js";
 import {validateFieldValue} from "../parse.js";
 
 /** The settings to change. A value of `undefined` resets a setting to its default. */
@@ -116,7 +116,7 @@ export function parseNumberCell(
   if (!text) return undefined;
 
   const {whole, min, max} = options;
-  const requirement = `must be a ${whole ? "whole " : ""}number from ${formatExact(min)} to ${formatExact(max)}`;
+  const requirement = `must be a ${whole ? "whole " : ""}number from ${formatUpToTenDecimals(min)} to ${formatUpToTenDecimals(max)}`;
   const parsed = parseLocalizedNumber(text, {takes: requirement, ...options});
   if ("problem" in parsed) throw new FormError(`${subject} ${parsed.problem}.`, cell);
   return parsed.value;
@@ -131,7 +131,7 @@ export function parseNumberCell(
 export function createValidatedChange(key: FieldKey, value: object): ScenarioChanges {
   if (!Object.keys(value).length) return {[key]: undefined};
 
-  const field: FieldDefinition = fields[key];
+  const field: FieldDefinition = scenarioFields[key];
   const checked = validateFieldValue(field, value);
   if ("problem" in checked) throw new FormError(`${field.label} ${checked.problem}.`);
   return {[key]: checked.value};

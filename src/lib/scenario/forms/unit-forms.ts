@@ -2,7 +2,7 @@
 
 import {getDisplayCurrency, USD} from "../../text/currency.js";
 import {quoteForMessage} from "../../text/parse.js";
-import {fields} from "../fields.js";
+import {scenarioFields} from "../fields.js";
 import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
 import {
   type FormColumn,
@@ -35,7 +35,7 @@ export function convertDaysToLargestUnit(days: number): {count: number; unit: Du
 }
 
 function createRetentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): SettingForm {
-  const {label, min, max} = fields[key];
+  const {label, min, max} = scenarioFields[key];
   return {
     label,
     layout: "inline",
@@ -90,7 +90,7 @@ const growthRateForm: SettingForm = {
     return [{value: clustersPercent === "auto" ? "" : formatRate(clustersPercent), per}];
   },
   toChanges(rows) {
-    const rate = parseNumberCell(rows, VALUE_CELL, "Growth rate", {...fields.growthPercent, percents: true});
+    const rate = parseNumberCell(rows, VALUE_CELL, "Growth rate", {...scenarioFields.growthPercent, percents: true});
     if (rows[0]?.per === "year") return {growthPercent: rate, clustersPercent: undefined, per: undefined};
     if (rate === undefined) throw new FormError("Growth rate is required for monthly growth, such as 2.", VALUE_CELL);
     return {growthPercent: undefined, clustersPercent: rate, per: "month"};
@@ -103,7 +103,7 @@ const newClustersForm: SettingForm = {
   columns: () => [{name: "value", label: "New clusters"}, createPeriodColumn("New clusters")],
   toRows: ({scenario}) => [{value: formatNumberCell(scenario.clustersNumber), per: scenario.per}],
   toChanges: (rows) => ({
-    clustersNumber: parseNumberCell(rows, VALUE_CELL, "New clusters", fields.clustersNumber),
+    clustersNumber: parseNumberCell(rows, VALUE_CELL, "New clusters", scenarioFields.clustersNumber),
     per: rows[0]?.per === "month" ? "month" : undefined
   })
 };
@@ -111,7 +111,7 @@ const newClustersForm: SettingForm = {
 const commonCurrencies = ["USD", "EUR", "GBP", "CHF", "CAD", "AUD", "JPY", "INR", "SEK", "BRL"];
 
 const currencyForm: SettingForm = {
-  label: fields.currency.label,
+  label: scenarioFields.currency.label,
   layout: "cards",
   columns: (_, [row]) => [
     {name: "code", label: "Currency code", options: toFormOptions(commonCurrencies), placeholder: USD.code},
@@ -122,7 +122,7 @@ const currencyForm: SettingForm = {
     return [currency === USD ? {code: "", value: ""} : {code: currency.code, value: formatNumberCell(currency.rate)}];
   },
   toChanges(rows, {scenario}) {
-    const {label} = fields.currency;
+    const {label} = scenarioFields.currency;
     const typed = rows[0]?.code?.trim() ?? "";
     if (isUsd(typed)) return {currency: undefined};
 
@@ -132,7 +132,7 @@ const currencyForm: SettingForm = {
       const message = `${label} must be a three-letter code, such as EUR, got ${quoteForMessage(typed)}.`;
       throw new FormError(message, {row: 0, column: "code"});
     }
-    const {min, max} = fields.currency;
+    const {min, max} = scenarioFields.currency;
     const requirement = "must be a positive number, such as 0.92";
     const rate = parseNumberCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, takes: requirement});
     if (rate === undefined)

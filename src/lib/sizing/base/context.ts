@@ -1,13 +1,13 @@
 // Defines the context that every sizing formula reads its inputs from. Also converts a share of the fleet into counts
 // of machines and Kubernetes objects.
 
-import type {ObjectKind, ScalingLimitRow, UncertainParameterRow} from "../../catalog/demand-schemas.js";
+import type {EtcdObjectFootprintRow, ScalingLimitRow, UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
   type DemandMetricKey,
   demandMetrics,
-  getProviderFacts,
+  getProviderMetadata,
   objectCountUnitLabels,
   objectCountUnits,
   type Provider
@@ -17,20 +17,20 @@ import type {Estimate} from "../../engine/estimates.js";
 import type {Formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
+  citeScenarioField,
+  citeTableCell,
   type Evaluator,
   figure,
-  fromScenario,
-  fromTable,
   getActiveEvaluator,
+  type ModelValue,
   type Operand,
   type SourcedRow,
-  toEstimate,
-  type Value,
-  withLocation
+  tagWithExplanationLocation,
+  toEstimate
 } from "../../engine/value.js";
 import {getModelParameterValue, getRowById, lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {ClusterProfile, FieldDefinition} from "../../scenario/field-kinds.js";
-import {type FieldKey, fields, type Scenario} from "../../scenario/fields.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
 
 const CONSTANTS_FILE = "demand/constants.csv";
@@ -44,14 +44,14 @@ export interface SizingContext {
   readonly scenario: Scenario;
   readonly catalog: Catalog;
   /** Returns the low, likely and high value of a row in demand/constants.csv. */
-  readonly constant: (id: string) => Estimate<Value>;
+  readonly constant: (id: string) => Estimate<ModelValue>;
   /** Returns the value of a row in rules.csv. */
-  readonly rule: (id: string) => Value;
+  readonly rule: (id: string) => ModelValue;
   /** Returns the value of a row in limits.csv. */
-  readonly limit: (id: string) => Value;
+  readonly limit: (id: string) => ModelValue;
   readonly counts: UnitCounts;
   /** Returns the value of a numeric scenario field. */
-  readonly input: (key: FieldKey) => Value;
+  readonly input: (key: FieldKey) => ModelValue;
 }
 
 /**
@@ -61,7 +61,7 @@ export interface SizingContext {
 const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
   constant: memoize((id: string) => getDemandConstant(resolveConstantId(id, isBeforeV15, catalog), catalog)),
   rule: memoize((id: string) => getModelParameterValue(catalog, id)),
-  limit: memoize((id: string) => fromTable(LIMITS_FILE, getLimitRow(id, catalog), "value")),
+  limit: memoize((id: string) => citeTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")),
   getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
 }));
 
@@ -71,8 +71,8 @@ export const createSizingContext = memoize(
     const isBeforeV15 = isBeforeCapiV15(scenario.capiVersion);
     const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
     const input = memoize((key: FieldKey) => {
-      const {label, unit = ""}: FieldDefinition = fields[key];
-      return fromScenario(key, label, unit, Number(scenario[key]));
+      const {label, unit = ""}: FieldDefinition = scenarioFields[key];
+      return citeScenarioField(key, label, unit, Number(scenario[key]));
     });
     return {scenario, catalog, constant, rule, limit, counts: getUnitCounts(scenario.provider), input};
   },
@@ -91,7 +91,7 @@ export function resolveConstantId(id: string, isBeforeV15: boolean, {constants}:
   return (isBeforeV15 && constants.find((row) => row.id === `${baseId}-to-v1.4`)?.id) || baseId;
 }
 
-export function getLimitRow(id: string, catalog: Catalog): ScalingLimitRow {
+export function getCapacityLimitRow(id: string, catalog: Catalog): ScalingLimitRow {
   return getRowById(catalog.limits, id, LIMITS_FILE);
 }
 
@@ -99,7 +99,7 @@ export function getDemandConstantRow(id: string, catalog: Catalog): UncertainPar
   return getRowById(catalog.constants, id, CONSTANTS_FILE);
 }
 
-export function getDemandConstant(id: string, catalog: Catalog): Estimate<Value> {
+export function getDemandConstant(id: string, catalog: Catalog): Estimate<ModelValue> {
   return lookUpEstimate(CONSTANTS_FILE, catalog.constants, id);
 }
 
@@ -109,8 +109,8 @@ export function getDemandConstant(id: string, catalog: Catalog): Estimate<Value>
  */
 export function computeDemandMetric(
   key: DemandMetricKey
-): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
-export function computeDemandMetric(key: DemandMetricKey, rule: Formula, ...terms: Operand[]): Estimate<Value>;
+): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<ModelValue>;
+export function computeDemandMetric(key: DemandMetricKey, rule: Formula, ...terms: Operand[]): Estimate<ModelValue>;
 export function computeDemandMetric(key: DemandMetricKey, rule?: Formula, ...terms: Operand[]): unknown {
   const {label, unit} = demandMetrics[key];
   if (rule) return toEstimate(figure(label, unit, rule, ...terms));
@@ -135,9 +135,9 @@ const machineSizeLabels = {
 export function getWorkloadMachineSize(
   key: "workerVcpu" | keyof typeof defaultSizeRules,
   context: SizingContext
-): Value {
+): ModelValue {
   const entered = context.scenario.machineSizes[key];
-  if (entered !== undefined) return fromScenario("machineSizes", machineSizeLabels[key], "", entered);
+  if (entered !== undefined) return citeScenarioField("machineSizes", machineSizeLabels[key], "", entered);
   return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(defaultSizeRules[key]);
 }
 
@@ -151,16 +151,16 @@ export const getWorkloadWorkerVcpu = (context: SizingContext): Operand =>
  * The workload clusters that one management cluster manages, with their control plane machines, worker nodes and
  * MachineDeployments or machine pools.
  */
-export interface ManagedMachineCounts extends FleetPartition {
-  readonly controlPlaneMachines: Value;
-  readonly workers: Value;
-  readonly machineDeployments: Value;
+export interface ManagedMachineCounts extends ManagementClusterAssignment {
+  readonly controlPlaneMachines: ModelValue;
+  readonly workers: ModelValue;
+  readonly machineDeployments: ModelValue;
   /** The machine pools, if the workers run in pools instead of MachineDeployments. */
   readonly pools?: {
     readonly kind: keyof typeof poolUnits;
-    readonly count: Value;
+    readonly count: ModelValue;
     /** The number of machines in machine pools that are represented by a Cluster API Machine object. */
-    readonly machineObjects: Value;
+    readonly machineObjects: ModelValue;
   };
 }
 
@@ -169,7 +169,10 @@ export interface ManagedMachineCounts extends FleetPartition {
  * manages. Counts can be fractional, because every management cluster is assumed to have the fleet's mix of cluster
  * profiles.
  */
-export function countManagedMachines(fleetShare: FleetPartition, context: SizingContext): ManagedMachineCounts {
+export function countManagedMachines(
+  fleetShare: ManagementClusterAssignment,
+  context: SizingContext
+): ManagedMachineCounts {
   const {id, region, clusters, machines} = fleetShare;
   const {scenario} = context;
   const {controlPlaneMachines, machineDeployments} = scenario.classes.length
@@ -181,7 +184,7 @@ export function countManagedMachines(fleetShare: FleetPartition, context: Sizing
 }
 
 /** Counts control plane machines and MachineDeployments in a fleet without cluster profiles. */
-function countUniformClusters({clusters, machines}: FleetPartition, {input}: SizingContext) {
+function countUniformClusters({clusters, machines}: ManagementClusterAssignment, {input}: SizingContext) {
   // MachineDeployments are capped at the machines left after subtracting at most one control plane machine per cluster.
   // Subtracting all of them would make demand fall when the same machines are spread over more clusters.
   return {
@@ -195,10 +198,10 @@ function countUniformClusters({clusters, machines}: FleetPartition, {input}: Siz
   };
 }
 
-function countProfileShare({clusters, machines}: FleetPartition, {scenario: {classes}}: SizingContext) {
+function countProfileShare({clusters, machines}: ManagementClusterAssignment, {scenario: {classes}}: SizingContext) {
   const sums = sumProfileTotals(classes);
   const total = (quantity: string, unit: string, number: number) =>
-    fromScenario("classes", `${quantity} in all cluster profiles`, unit, number);
+    citeScenarioField("classes", `${quantity} in all cluster profiles`, unit, number);
   const sumOverProfiles = (getCount: (row: ClusterProfile) => number) =>
     classes.reduce((sum, row) => sum + row.clusters * getCount(row), 0);
   const controlPlane = sumOverProfiles((row) => row.controlPlaneMachines);
@@ -217,13 +220,13 @@ function countProfileShare({clusters, machines}: FleetPartition, {scenario: {cla
 /** Returns how many of `clusters` belong to the given cluster profiles, assuming the fleet's mix of profiles. */
 export function countClustersInProfiles(
   label: string,
-  clusters: Value,
+  clusters: ModelValue,
   profileDescription: string,
   profiles: readonly ClusterProfile[],
   {classes}: Scenario
-): Value {
+): ModelValue {
   const total = (description: string, rows: readonly ClusterProfile[]) =>
-    fromScenario("classes", `Clusters in ${description}`, "clusters", sumProfileTotals(rows).clusters);
+    citeScenarioField("classes", `Clusters in ${description}`, "clusters", sumProfileTotals(rows).clusters);
   return figure(label, "clusters")`
     {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", classes)}
     × {matching fleet clusters}${total(`profiles ${profileDescription}`, profiles)}`;
@@ -254,9 +257,9 @@ function withPools(load: ManagedMachineCounts, {scenario, catalog}: SizingContex
   );
   if (!units.includes(poolUnits[kind])) return load;
 
-  const none = (label: string) => fromScenario("workersIn", label, "objects", 0);
+  const none = (label: string) => citeScenarioField("workersIn", label, "objects", 0);
   const wantsMachineObjects =
-    workersIn === "pool-machines" || (kind === "machine-pools" && getProviderFacts(provider).poolsHaveMachines);
+    workersIn === "pool-machines" || (kind === "machine-pools" && getProviderMetadata(provider).poolsHaveMachines);
   const hasMachines = wantsMachineObjects && units.includes("poolMachine");
   const machineObjects = hasMachines ? load.workers : none("Machine objects in pools");
 
@@ -270,7 +273,7 @@ function withPools(load: ManagedMachineCounts, {scenario, catalog}: SizingContex
 /**
  * Returns a copy of `load` that counts only machines with a Machine object. Machines in a machine pool may have none.
  */
-export function excludeMachinesWithoutObjects(load: ManagedMachineCounts): ManagedMachineCounts {
+export function keepOnlyMachinesWithMachineObject(load: ManagedMachineCounts): ManagedMachineCounts {
   const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
   if (!pools) return load;
   const machines = sumValues("Machine objects", "machines", [controlPlaneMachines, pools.machineObjects]);
@@ -279,12 +282,12 @@ export function excludeMachinesWithoutObjects(load: ManagedMachineCounts): Manag
 
 /** A number of workload clusters and the total number of their machines. */
 export interface ClusterAndMachineCounts {
-  readonly clusters: Value;
-  readonly machines: Value;
+  readonly clusters: ModelValue;
+  readonly machines: ModelValue;
 }
 
 /** The workload clusters and machines that one management cluster manages. */
-export interface FleetPartition extends ClusterAndMachineCounts {
+export interface ManagementClusterAssignment extends ClusterAndMachineCounts {
   /** The ID of the management cluster, such as "mc1". */
   readonly id: string;
   readonly region: string;
@@ -295,22 +298,22 @@ type LoadUnit = (typeof objectCountUnits)[number];
 /**
  * A quantity, such as an object count, given per workload cluster, per MachineDeployment, per worker node and so on.
  */
-export type PerUnitValues = Readonly<Record<LoadUnit, Value>>;
+export type PerClusterAndMachineAmounts = Readonly<Record<LoadUnit, ModelValue>>;
 
 /** The objects, bytes and metric series that each cluster, machine or other unit adds to a management cluster. */
 interface UnitCounts {
-  readonly objects: PerUnitValues;
-  readonly customResources: PerUnitValues;
-  readonly secrets: PerUnitValues;
+  readonly objects: PerClusterAndMachineAmounts;
+  readonly customResources: PerClusterAndMachineAmounts;
+  readonly secrets: PerClusterAndMachineAmounts;
   /** The stored size of custom resources, in kB. */
-  readonly customKB: PerUnitValues;
+  readonly customKB: PerClusterAndMachineAmounts;
   /** The stored size of built-in Kubernetes objects, in kB. */
-  readonly nativeKB: PerUnitValues;
+  readonly nativeKB: PerClusterAndMachineAmounts;
   /** The number of custom resources that belong to the infrastructure provider. */
-  readonly providerObjects: PerUnitValues;
+  readonly providerObjects: PerClusterAndMachineAmounts;
   /** The size of the objects that the infrastructure provider caches, in kB. */
-  readonly cachedKB: PerUnitValues;
-  readonly series: PerUnitValues;
+  readonly cachedKB: PerClusterAndMachineAmounts;
+  readonly series: PerClusterAndMachineAmounts;
 }
 
 const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
@@ -319,21 +322,23 @@ const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
  * Returns the kB that a row of object-kinds.csv adds per cluster, machine or other unit. A row with a count of zero
  * adds no objects, but enlarges an existing object by its `bytes`.
  */
-export function computeObjectKindKB(row: ObjectKind): Value {
+export function computeObjectKindKB(row: EtcdObjectFootprintRow): ModelValue {
   const size = figure(`${row.type} size`, "kB");
-  const bytes = fromTable(OBJECT_KINDS_FILE, row, "bytes");
-  return row.count ? size`(${fromTable(OBJECT_KINDS_FILE, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
+  const bytes = citeTableCell(OBJECT_KINDS_FILE, row, "bytes");
+  return row.count
+    ? size`(${citeTableCell(OBJECT_KINDS_FILE, row, "count")} × ${bytes}) / 1000`
+    : size`${bytes} / 1000`;
 }
 
 /** Returns the bytes that a row of object-kinds.csv adds per cluster, machine or other unit, as a plain number. */
-export const computeObjectKindBytes = ({count, bytes}: ObjectKind): number => (count || 1) * bytes;
+export const computeObjectKindBytes = ({count, bytes}: EtcdObjectFootprintRow): number => (count || 1) * bytes;
 
 function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
   const kinds = listProviderObjectKinds(catalog, provider);
   const customResources = kinds.filter(({customResource}) => customResource);
   const native = kinds.filter(({customResource}) => !customResource);
   const secrets = kinds.filter(({type}) => type === "Secret");
-  const count = (row: ObjectKind) => fromTable(OBJECT_KINDS_FILE, row, "count");
+  const count = (row: EtcdObjectFootprintRow) => citeTableCell(OBJECT_KINDS_FILE, row, "count");
 
   return {
     objects: sumByUnit("Objects", "objects", kinds, count),
@@ -344,7 +349,7 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
     providerObjects: sumByUnit("Provider objects", "objects", listProviderResourceKinds(catalog, provider), count),
     cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), computeObjectKindKB),
     series: sumByUnit("Series", "series", catalog.seriesPerObject, (row) =>
-      fromTable("demand/series-per-object.csv", row, "series")
+      citeTableCell("demand/series-per-object.csv", row, "series")
     )
   };
 
@@ -352,11 +357,12 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
     quantity: string,
     unit: string,
     rows: readonly R[],
-    value: (row: R) => Value
-  ): PerUnitValues {
-    const terms = (per: LoadUnit) => rows.flatMap((row) => (row.per === per ? [withLocation(row.id, value(row))] : []));
+    value: (row: R) => ModelValue
+  ): PerClusterAndMachineAmounts {
+    const terms = (per: LoadUnit) =>
+      rows.flatMap((row) => (row.per === per ? [tagWithExplanationLocation(row.id, value(row))] : []));
     const sum = (per: LoadUnit) => sumValues(`${quantity} per ${objectCountUnitLabels[per]}`, unit, terms(per));
-    return Object.fromEntries(objectCountUnits.map((per) => [per, sum(per)])) as PerUnitValues;
+    return Object.fromEntries(objectCountUnits.map((per) => [per, sum(per)])) as PerClusterAndMachineAmounts;
   }
 }
 
@@ -364,7 +370,7 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
  * Returns the number of clusters, machines, and MachineDeployments or machine pools in `load`, keyed by unit. Units
  * that do not apply are omitted.
  */
-export function countClustersAndMachinesByUnit(load: ManagedMachineCounts): Partial<PerUnitValues> {
+export function countClustersAndMachinesByUnit(load: ManagedMachineCounts): Partial<PerClusterAndMachineAmounts> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
   if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
   const {kind, count, machineObjects} = pools;
@@ -379,23 +385,26 @@ export function countClustersAndMachinesByUnit(load: ManagedMachineCounts): Part
  */
 export function sumPerUnitCounts(
   {label, unit}: {label: string; unit: string},
-  counts: PerUnitValues,
+  counts: PerClusterAndMachineAmounts,
   load: ManagedMachineCounts,
   rule = sumOfProductsFormula
-): Value {
+): ModelValue {
   const units = countClustersAndMachinesByUnit(load);
-  const terms: Value[] = [];
+  const terms: ModelValue[] = [];
   for (const per of objectCountUnits) if (units[per] !== undefined) terms.push(counts[per], units[per]);
   return figure(label, unit, rule, ...terms);
 }
 
 /** Returns the Kubernetes object kinds that exist for clusters on a provider. Repeated calls return the same array. */
 export const listProviderObjectKinds = memoize(
-  ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
+  ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly EtcdObjectFootprintRow[] =>
     objectKinds.filter((row) => row.provider === null || row.provider === provider)
 );
 
-function listProviderResourceKinds(catalog: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
+function listProviderResourceKinds(
+  catalog: Pick<Catalog, "objectKinds">,
+  provider: Provider
+): readonly EtcdObjectFootprintRow[] {
   return listProviderObjectKinds(catalog, provider).filter((row) => row.provider === provider && row.customResource);
 }
 
@@ -405,7 +414,7 @@ function listProviderResourceKinds(catalog: Pick<Catalog, "objectKinds">, provid
 function listCachedKinds(
   catalog: Pick<Catalog, "objectKinds" | "cachedKinds">,
   provider: Provider
-): readonly ObjectKind[] {
+): readonly EtcdObjectFootprintRow[] {
   const providerKinds = listProviderResourceKinds(catalog, provider);
   const others = catalog.cachedKinds.filter((row) => row.provider === null || row.provider === provider);
   return listProviderObjectKinds(catalog, provider).filter(
@@ -424,7 +433,7 @@ export function estimateClusterCreationWork(
   id: string,
   {clusters, machines}: ClusterAndMachineCounts,
   {constant}: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   return figure(quantity.label, quantity.unit)`
     ${constant(`${id}-per-cluster`)} × ${clusters} + ${constant(`${id}-per-machine`)} × ${machines}`;
 }

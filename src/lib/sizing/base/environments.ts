@@ -4,7 +4,7 @@
 import {groups, range, sum} from "d3-array";
 import {apportionByWeight, createWeightedSplitFormula} from "../../engine/apportion.js";
 import {memoize} from "../../engine/memoize.js";
-import {branchOn, figure, fromScenario, toRepresentativeNumber} from "../../engine/value.js";
+import {branchOn, citeScenarioField, figure, toRepresentativeNumber} from "../../engine/value.js";
 import type {ClusterProfile, Environment, Region} from "../../scenario/field-kinds.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
@@ -128,7 +128,7 @@ function sumProfileLoad({
 }): ClusterAndMachineCounts | undefined {
   const sums = sumProfileTotals(classes);
   const total = (quantity: string, key: keyof ClusterAndMachineCounts) =>
-    fromScenario("environments", `${quantity} in ${name}`, key, sums[key]);
+    citeScenarioField("environments", `${quantity} in ${name}`, key, sums[key]);
   return classes.length
     ? {clusters: total("Workload clusters", "clusters"), machines: total("Machines", "machines")}
     : undefined;
@@ -142,7 +142,9 @@ function divideLoadByWeight(
   owners: readonly {name: string; weight: number}[],
   {input}: SizingContext
 ): (ClusterAndMachineCounts | undefined)[] {
-  const weights = owners.map(({name, weight}) => fromScenario("environments", `Relative size of ${name}`, "", weight));
+  const weights = owners.map(({name, weight}) =>
+    citeScenarioField("environments", `Relative size of ${name}`, "", weight)
+  );
   const counts = owners.map(({name}, index) =>
     figure(
       `Workload clusters in ${name}`,
@@ -221,7 +223,7 @@ function createSubfleetContext(
  * fleet's platform with one workload cluster and no headroom, and ignores the user's measurements and existing nodes.
  */
 export function createCanaryContext(context: SizingContext): SizingContext {
-  const clusters = fromScenario("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);
+  const clusters = citeScenarioField("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);
   const automaticTiers = {
     etcdNodes: "auto",
     observabilityNodes: "auto",

@@ -10,19 +10,19 @@ import type {
 import type {Catalog} from "../../catalog/tables.js";
 import {type ScalingGuideTierId, scalingGuideTierIds} from "../../catalog/vocabulary.js";
 import {ceilRatioFormula, productFormula} from "../../engine/common-formulas.js";
-import type {Range} from "../../engine/estimates.js";
+import type {LowPlanHigh} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
+  citeTableCell,
   figure,
-  fromTable,
+  type ModelValue,
   type NumericColumnKey,
   toConcreteNumber,
-  toRepresentativeNumber,
-  type Value
+  toRepresentativeNumber
 } from "../../engine/value.js";
-import {type BomLineSpec, createBomLineSpecFromScalingGuide, SCALING_GUIDE_BOM_FILE} from "../../model/bill.js";
+import {type BomLineHardware, createBomHardwareFromScalingGuide, SCALING_GUIDE_BOM_FILE} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {ClusterAndMachineCounts, SizingContext} from "./context.js";
@@ -37,7 +37,7 @@ export interface FleetScaleTier {
   readonly byClusters: ScalingGuideTierId;
   readonly byMachines: ScalingGuideTierId;
   /** Where the fleet falls in its scale tier's range, from 0 (smallest) to 1 (largest). It is always 1 for Extreme. */
-  readonly position: Value;
+  readonly position: ModelValue;
   /** Whether the cluster count and the machine count fall into different scale tiers. If so, the larger one applies. */
   readonly conflict: boolean;
   /** Whether one more cluster or machine would change the scale tier. */
@@ -90,14 +90,18 @@ const unboundedTierFormula = formula("1, because the scale tier has no upper bou
  * Returns where a fleet falls in a scale tier's range, from 0 (smallest) to 1 (largest). It uses the cluster count or
  * the machine count, whichever gives the higher result.
  */
-export function computeFractionOfScaleTierRange(tier: ScalingGuideTierRow, clusters: Value, machines: Value): Value {
-  const share = (name: "clusters" | "machines", value: Value) => {
+export function computeFractionOfScaleTierRange(
+  tier: ScalingGuideTierRow,
+  clusters: ModelValue,
+  machines: ModelValue
+): ModelValue {
+  const share = (name: "clusters" | "machines", value: ModelValue) => {
     const from = `${name}From` as const;
     const to = `${name}To` as const;
-    const low = fromTable(TIERS_FILE, tier, from);
+    const low = citeTableCell(TIERS_FILE, tier, from);
     const label = `Position in the scale tier, by ${name}`;
     if (tier[to] === null) return figure(label, "", unboundedTierFormula, value, low);
-    return figure(label, "", fractionOfRangeFormula, value, low, fromTable(TIERS_FILE, tier, to));
+    return figure(label, "", fractionOfRangeFormula, value, low, citeTableCell(TIERS_FILE, tier, to));
   };
   return figure(`Position in the ${tier.label} scale tier`, "")`
     max(${share("clusters", clusters)}, ${share("machines", machines)})`;
@@ -127,7 +131,7 @@ function takeLargerTier(a: ScalingGuideTierRow, b: ScalingGuideTierRow): Scaling
 export interface ScalingGuideLayoutAdvice {
   readonly isHierarchical: boolean;
   /** The management clusters required by the fleet's cluster count and by its machine count, in that order. */
-  readonly counts: readonly [Value, Value];
+  readonly counts: readonly [ModelValue, ModelValue];
 }
 
 /**
@@ -164,7 +168,7 @@ const EDITIONS_FILE = "guide/editions.csv";
  */
 export interface ScalingGuideTableSelection {
   readonly tier: Exclude<ScalingGuideTierId, "extreme">;
-  readonly position: Value;
+  readonly position: ModelValue;
 }
 
 /**
@@ -190,7 +194,7 @@ export function selectScalingGuideTable(
   if (!isXlOrExtremeScaleTier(tier.id) && (isBelowXlRange || !isXlOrExtremeScaleTier(fleetTier)))
     return {tier: tier.id, position: computeFractionOfScaleTierRange(tier, clusters, machines)};
 
-  const positionBy = (name: "clusters" | "machines", load: Value, from: Value) =>
+  const positionBy = (name: "clusters" | "machines", load: ModelValue, from: ModelValue) =>
     figure(
       `Position in the guide's XL range, by ${name}`,
       "",
@@ -214,7 +218,7 @@ export function listDistinctScaleTiers(
   return scalingGuideTierIds.filter((id): id is ScalingGuideTableSelection["tier"] => used.has(id));
 }
 
-export const sizeDimensionLabels = {
+export const nodeGroupDimensionLabels = {
   nodes: {name: "nodes", unit: "nodes"},
   vcpu: {name: "vCPU per node", unit: "vCPU"},
   memoryGiB: {name: "memory per node", unit: "GiB"},
@@ -222,10 +226,12 @@ export const sizeDimensionLabels = {
 } as const;
 
 /** One of the four numbers that size a node group: node count, vCPU, memory or disk. */
-export type SizeDimension = keyof typeof sizeDimensionLabels;
-export const sizeDimensions = Object.keys(sizeDimensionLabels) as SizeDimension[];
+export type NodeGroupDimension = keyof typeof nodeGroupDimensionLabels;
+export const nodeGroupDimensions = Object.keys(nodeGroupDimensionLabels) as NodeGroupDimension[];
 
-export function mapSizeDimensions<T>(compute: (column: SizeDimension) => T): Readonly<Record<SizeDimension, T>> {
+export function mapNodeGroupDimensions<T>(
+  compute: (column: NodeGroupDimension) => T
+): Readonly<Record<NodeGroupDimension, T>> {
   return {
     nodes: compute("nodes"),
     vcpu: compute("vcpu"),
@@ -240,12 +246,12 @@ export function mapSizeDimensions<T>(compute: (column: SizeDimension) => T): Rea
 export function buildScalingGuideBomLines(
   {tier, position}: ScalingGuideTableSelection,
   context: SizingContext
-): BomLineSpec[] {
+): BomLineHardware[] {
   const overhead = computeEditionOverhead(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
   return rows.map((row) => {
-    const sizes = mapSizeDimensions(createScalingGuideRowReader(row, position, row.hostsEtcd, overhead));
-    return createBomLineSpecFromScalingGuide(row, sizes, sizes.nodes);
+    const sizes = mapNodeGroupDimensions(createScalingGuideRowReader(row, position, row.hostsEtcd, overhead));
+    return createBomHardwareFromScalingGuide(row, sizes, sizes.nodes);
   });
 }
 
@@ -263,15 +269,15 @@ const interpolatedWithOverhead = formula(
  */
 export function createScalingGuideRowReader(
   row: ScalingGuideBomRow,
-  share: Value,
+  share: ModelValue,
   needsOddNodeCount = false,
-  overhead?: Range<Value>
-): (dimension: SizeDimension) => Range<Value> {
-  return (column: SizeDimension): Range<Value> => {
-    const {name, unit} = sizeDimensionLabels[column];
+  overhead?: LowPlanHigh<ModelValue>
+): (dimension: NodeGroupDimension) => LowPlanHigh<ModelValue> {
+  return (column: NodeGroupDimension): LowPlanHigh<ModelValue> => {
+    const {name, unit} = nodeGroupDimensionLabels[column];
     const label = `${row.component}: ${name}`;
-    const low = fromTable(SCALING_GUIDE_BOM_FILE, row, `${column}Low`);
-    const high = fromTable(SCALING_GUIDE_BOM_FILE, row, `${column}High`);
+    const low = citeTableCell(SCALING_GUIDE_BOM_FILE, row, `${column}Low`);
+    const high = citeTableCell(SCALING_GUIDE_BOM_FILE, row, `${column}High`);
 
     if (overhead && (column === "vcpu" || column === "memoryGiB"))
       return {
@@ -290,11 +296,11 @@ const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))
  * Returns the extra CPU and memory that the NKP edition needs, as a percentage range whose midpoint is the planned
  * value. Returns `undefined` if the edition needs none. Source: the NKP scaling guide.
  */
-function computeEditionOverhead({scenario, catalog, rule}: SizingContext): Range<Value> | undefined {
+function computeEditionOverhead({scenario, catalog, rule}: SizingContext): LowPlanHigh<ModelValue> | undefined {
   const row = findNkpEditionRow(scenario.edition, catalog);
   if (!row || row.overheadHigh === 0) return undefined;
-  const low = fromTable(EDITIONS_FILE, row, "overheadLow");
-  const high = fromTable(EDITIONS_FILE, row, "overheadHigh");
+  const low = citeTableCell(EDITIONS_FILE, row, "overheadLow");
+  const high = citeTableCell(EDITIONS_FILE, row, "overheadHigh");
   return {
     low,
     plan: figure(`${row.label} overhead`, "%", linearInterpolationFormula, rule("edition-plan-share"), low, high),
@@ -313,11 +319,11 @@ const LADDER_FILE = "ladder/control-plane.csv";
  * Solutions".
  */
 interface ReferenceReplicaSizes {
-  readonly count: Value;
-  readonly vcpu: Value;
-  readonly memoryGiB: Value;
-  readonly totalVcpu: Value;
-  readonly totalMemoryGiB: Value;
+  readonly count: ModelValue;
+  readonly vcpu: ModelValue;
+  readonly memoryGiB: ModelValue;
+  readonly totalVcpu: ModelValue;
+  readonly totalMemoryGiB: ModelValue;
 }
 
 /**
@@ -331,7 +337,7 @@ export interface ReferenceControlPlaneSizes {
   readonly sharded: boolean;
   readonly etcd: ReferenceReplicaSizes;
   readonly apiServer: ReferenceReplicaSizes;
-  readonly controller: {readonly vcpu: Value; readonly memoryGiB: Value};
+  readonly controller: {readonly vcpu: ModelValue; readonly memoryGiB: ModelValue};
   readonly source: string;
 }
 
@@ -348,8 +354,8 @@ export const interpolateToOddNumberFormula = formula(
  * whichever gives larger sizes. The etcd member count is rounded up to an odd number.
  */
 export function interpolateReferenceControlPlaneSizes(
-  clusters: Value,
-  machines: Value,
+  clusters: ModelValue,
+  machines: ModelValue,
   catalog: Catalog
 ): ReferenceControlPlaneSizes {
   const byClusters = locateInSizingTable(clusters, "clusters", catalog);
@@ -363,8 +369,9 @@ export function interpolateReferenceControlPlaneSizes(
     unit: string,
     column: NumericColumnKey<ControlPlaneReferenceSize>,
     rule = roundedInterpolationFormula
-  ) => figure(label, unit, rule, share, fromTable(LADDER_FILE, low, column), fromTable(LADDER_FILE, high, column));
-  const sizeReplicas = (name: string, columnPrefix: "etcd" | "apiServer", replicaName: string, count: Value) => {
+  ) =>
+    figure(label, unit, rule, share, citeTableCell(LADDER_FILE, low, column), citeTableCell(LADDER_FILE, high, column));
+  const sizeReplicas = (name: string, columnPrefix: "etcd" | "apiServer", replicaName: string, count: ModelValue) => {
     const vcpu = interpolate(`vCPU per ${replicaName}`, "vCPU", `${columnPrefix}Vcpu`);
     const memoryGiB = interpolate(`Memory per ${replicaName}`, "GiB", `${columnPrefix}MemoryGiB`);
     const totalVcpu = figure(`${name}: total vCPU`, "vCPU", productFormula, count, vcpu);
@@ -418,12 +425,12 @@ const logPosition = formula("max(0, min(1, ln({value} / {lower bound}) / ln({upp
  * Finds the two sizing table rows that a cluster or machine count falls between. Returns the index of the lower row,
  * and how far the count is toward the upper row (0 to 1).
  */
-function locateInSizingTable(value: Value, column: "clusters" | "machines", catalog: Catalog) {
+function locateInSizingTable(value: ModelValue, column: "clusters" | "machines", catalog: Catalog) {
   const size = toConcreteNumber(value);
   const below = catalog.ladder.findLastIndex((rung) => rung[column] <= size);
   const index = Math.min(Math.max(0, below), catalog.ladder.length - 2);
   const [low, high] = getAdjacentLadderRows(index, catalog);
-  const anchors = [low, high].map((rung) => fromTable(LADDER_FILE, rung, column));
+  const anchors = [low, high].map((rung) => citeTableCell(LADDER_FILE, rung, column));
   return {index, share: figure(`Position between sizing table rows, by ${column}`, "", logPosition, value, ...anchors)};
 }
 

@@ -3,26 +3,26 @@
 import {group} from "d3-array";
 import type {ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {formatLimitSubject, type LimitClass, limitClasses} from "../../catalog/vocabulary.js";
+import {formatLimitSubject, type LimitSeverity, limitSeverities} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
 import {
   branchOn,
-  type Evaluated,
+  citeScenarioField,
   figure,
-  fromScenario,
+  type ModelValue,
+  tagWithExplanationLocation,
   toConcreteNumber,
   toRepresentativeNumber,
-  type Value,
-  withLocation
+  type WithPlainNumbers
 } from "../../engine/value.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {formatRoundedNumber} from "../../text/format.js";
 import {getSizingMethodTraits} from "./basis-traits.js";
-import {getLimitRow, type SizingContext} from "./context.js";
+import {getCapacityLimitRow, type SizingContext} from "./context.js";
 
 interface ClusterLimitUsages {
   readonly id: string;
@@ -32,7 +32,7 @@ interface ClusterLimitUsages {
 
 /** The number of management clusters needed to satisfy one class of capacity limits: hard, soft or policy. */
 export interface RequiredManagementClusters {
-  readonly managementClusters: Value;
+  readonly managementClusters: ModelValue;
   /** The ID of the limit that requires the most management clusters, or "" if the class has no such limit. */
   readonly limit: string;
 }
@@ -45,13 +45,13 @@ export const requiredManagementClustersFormula = formula("max(1, ceil({total sha
  * entries are sorted by descending utilization.
  */
 export function summarizeFleetLimits(clusters: readonly ClusterLimitUsages[], context: SizingContext): LimitValues[] {
-  const value = ({utilisation: utilization}: {utilisation: Value}) => toRepresentativeNumber(utilization);
+  const value = ({utilisation: utilization}: {utilisation: ModelValue}) => toRepresentativeNumber(utilization);
   const usages = clusters.flatMap(({id, region, uses: usages}) => usages.map((usage) => ({id, region, use: usage})));
 
   return Array.from(
     group(usages, ({use: usage}) => usage.row.id),
     ([id, items]) => summarizeLimit(id, items, context)
-  ).sort((a, b) => value(b) - value(a) || limitClasses.indexOf(a.class) - limitClasses.indexOf(b.class));
+  ).sort((a, b) => value(b) - value(a) || limitSeverities.indexOf(a.class) - limitSeverities.indexOf(b.class));
 }
 
 type LocatedLimitUsage = Omit<ClusterLimitUsages, "uses"> & {readonly use: LimitUsage};
@@ -112,9 +112,9 @@ function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "b
  * Counts the management clusters needed to satisfy a capacity limit. Each management cluster serves one region, so the
  * count is rounded up per region.
  */
-function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[]): Value {
+function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[]): ModelValue {
   const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
-    const shares = inRegion.map(({id, use: usage}) => withLocation(id, usage.usableShare));
+    const shares = inRegion.map(({id, use: usage}) => tagWithExplanationLocation(id, usage.usableShare));
     const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", shares);
     return figure(`Management clusters required: ${label}`, "clusters", requiredManagementClustersFormula, total);
   });
@@ -125,16 +125,16 @@ function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[
  * Returns the number of management clusters needed to satisfy each class of capacity limits (hard, soft and policy).
  * Limits that a command-line flag can raise are ignored.
  */
-export function findRequiredClustersByLimitClass(
+export function countManagementClustersByLimitClass(
   limits: readonly LimitValues[],
   {catalog}: SizingContext
-): Record<LimitClass, RequiredManagementClusters> {
-  const findStrictest = (name: LimitClass): RequiredManagementClusters => {
+): Record<LimitSeverity, RequiredManagementClusters> {
+  const findStrictest = (name: LimitSeverity): RequiredManagementClusters => {
     const candidates = limits.flatMap(({id, needs, class: limitClass}) =>
-      limitClass === name && needs !== null && getLimitRow(id, catalog).mend === "clusters" ? [{id, needs}] : []
+      limitClass === name && needs !== null && getCapacityLimitRow(id, catalog).mend === "clusters" ? [{id, needs}] : []
     );
     if (!candidates.length)
-      return {managementClusters: fromScenario("layout", "No limit of this type", "clusters", 1), limit: ""};
+      return {managementClusters: citeScenarioField("layout", "No limit of this type", "clusters", 1), limit: ""};
 
     const strictest = selectByMaxValue(candidates, ({needs}) => needs);
     return {managementClusters: strictest.needs, limit: strictest.id};
@@ -146,9 +146,9 @@ export function findRequiredClustersByLimitClass(
 const SMALLEST_CAPACITY = 1e-9;
 
 interface LimitUtilization {
-  readonly demand: Value;
-  readonly capacity: Value;
-  readonly utilisation: Value;
+  readonly demand: ModelValue;
+  readonly capacity: ModelValue;
+  readonly utilisation: ModelValue;
   readonly status: UtilizationStatus;
   /** The template that describes the usage, such as "{demand} namespaces; Kubernetes is tested to {capacity}". */
   readonly sentence: string;
@@ -157,11 +157,11 @@ interface LimitUtilization {
 interface LimitCapacity {
   /** The resource type or controller manager that is measured, if the limit applies to each one separately. */
   readonly of: string;
-  readonly capacity: Value;
+  readonly capacity: ModelValue;
   /**
    * The capacity minus headroom. If the management cluster count is automatic, exceeding this amount adds a cluster.
    */
-  readonly usable: Value;
+  readonly usable: ModelValue;
   readonly unit: string;
   /** The ID of the document or benchmark that the capacity comes from. */
   readonly source: string;
@@ -179,27 +179,27 @@ export interface LimitValues extends LimitCapacity, LimitUtilization {
   readonly noun: string;
   /** A phrase that says who set the limit, such as "recommended by Kubernetes" or "supported by Red Hat". */
   readonly by: string;
-  readonly class: LimitClass;
+  readonly class: LimitSeverity;
   /** The utilization at the low estimate of demand. */
-  readonly low: Value;
+  readonly low: ModelValue;
   /** The utilization at the high estimate of demand. */
-  readonly high: Value;
+  readonly high: ModelValue;
   /**
    * The utilization at default flag values. It is present only if the generated configuration's flags raise the limit.
    */
   readonly withoutFlags?: LimitUtilization;
   /** The number of management clusters that this limit requires, or null if adding more does not help. */
-  readonly needs: Value | null;
+  readonly needs: ModelValue | null;
 }
 
 /** A capacity limit and its usage in a finished plan, with plain numbers. */
-export type PlanLimit = Evaluated<LimitValues>;
+export type EvaluatedCapacityLimit = WithPlainNumbers<LimitValues>;
 
 type LimitAttribution = Pick<ScalingLimitRow, "by" | "sentence">;
 
 /** How much of one capacity limit one management cluster uses. */
 export interface LimitUsage extends LimitCapacity {
-  readonly demand: Estimate<Value>;
+  readonly demand: Estimate<ModelValue>;
   readonly row: ScalingLimitRow;
   /**
    * The row of limits.csv that supplies the text shown to the user. Where a resource type has limits on both object
@@ -212,7 +212,7 @@ export interface LimitUsage extends LimitCapacity {
   /**
    * The ratio of demand to usable capacity. Above 1, the planner adds management clusters unless their count is fixed.
    */
-  readonly usableShare: Value;
+  readonly usableShare: ModelValue;
 }
 
 /** Divides usage by capacity. A capacity of zero is replaced with a tiny number, so the result is finite. */
@@ -228,10 +228,10 @@ export const utilizationFormula: Formula = {
  */
 function computeUsableCapacity(
   {label, mend: remedy, class: limitClass}: ScalingLimitRow,
-  capacity: Value,
+  capacity: ModelValue,
   unit: string,
   context: SizingContext
-): Value {
+): ModelValue {
   const {scenario, input} = context;
   if (remedy !== "clusters" || limitClass === "policy" || !scenario.headroomPercent) return capacity;
   return figure(`${label}: usable capacity`, unit)`
@@ -244,8 +244,8 @@ function computeUsableCapacity(
  */
 export function createLimitUsage(
   id: string,
-  demand: Estimate<Value>,
-  capacity: Value,
+  demand: Estimate<ModelValue>,
+  capacity: ModelValue,
   unit: string,
   context: SizingContext,
   {
@@ -253,10 +253,10 @@ export function createLimitUsage(
     usable,
     source,
     said: attribution
-  }: {of?: string; usable?: Value | undefined; source?: string; said?: LimitAttribution} = {}
+  }: {of?: string; usable?: ModelValue | undefined; source?: string; said?: LimitAttribution} = {}
 ): LimitUsage {
   const {catalog} = context;
-  const row = getLimitRow(id, catalog);
+  const row = getCapacityLimitRow(id, catalog);
   const usableCapacity = usable ?? computeUsableCapacity(row, capacity, unit, context);
   const label = `${usableCapacity === capacity ? "Utilization" : "Share of usable capacity"}: ${row.label}`;
 
@@ -275,7 +275,7 @@ export function createLimitUsage(
 }
 
 /** Returns the item with the highest value, or the first one in a tie. The list must not be empty. */
-export function selectByMaxValue<T>(items: readonly T[], value: (item: T) => Value): T {
+export function selectByMaxValue<T>(items: readonly T[], value: (item: T) => ModelValue): T {
   const [only] = items;
   if (only !== undefined && items.length === 1) return only;
   const index = branchOn((...values) => values.indexOf(Math.max(...values)), ...items.map(value));
@@ -303,15 +303,18 @@ export function classifyUtilization(utilization: number, tight: number): Utiliza
 }
 
 /** Returns whether the plan exceeds a hard limit that no command-line flag can raise. */
-export function isFatalLimitBreach(limit: Pick<PlanLimit, "id" | "class" | "status">, catalog: Catalog): boolean {
-  return limit.class === "hard" && limit.status === "over" && getLimitRow(limit.id, catalog).mend !== "flags";
+export function isUnraisableHardLimitExceeded(
+  limit: Pick<EvaluatedCapacityLimit, "id" | "class" | "status">,
+  catalog: Catalog
+): boolean {
+  return limit.class === "hard" && limit.status === "over" && getCapacityLimitRow(limit.id, catalog).mend !== "flags";
 }
 
 /**
  * Returns a scenario whose CPU and memory capacity limits use the actual node sizes instead of the largest available
  * node.
  */
-export function withFixedNodeSizes(scenario: Scenario): Scenario {
+export function withLimitsAtPlannedNodeSize(scenario: Scenario): Scenario {
   return getSizingMethodTraits(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
 }
 
@@ -320,7 +323,7 @@ export function formatLimitUsage({
   sentence,
   demand,
   capacity
-}: Pick<PlanLimit, "sentence" | "demand" | "capacity">): string {
+}: Pick<EvaluatedCapacityLimit, "sentence" | "demand" | "capacity">): string {
   // Keep the decimals if rounding would hide the difference, as with 10.4 minutes against a limit of 10.
   const areClose = Math.round(demand) === Math.round(capacity);
   const formatAmount = (number: number) => formatRoundedNumber(number < 10 || areClose ? number : Math.round(number));
@@ -330,7 +333,11 @@ export function formatLimitUsage({
 type LimitUsageText = Pick<LimitValues, "sentence" | "demand" | "capacity">;
 
 /** Returns the fields that `formatLimitUsage()` formats, with demand and capacity as plain numbers. */
-export const toNumericLimitUsage = ({sentence, demand, capacity}: LimitUsageText): Evaluated<LimitUsageText> => ({
+export const toNumericLimitUsage = ({
+  sentence,
+  demand,
+  capacity
+}: LimitUsageText): WithPlainNumbers<LimitUsageText> => ({
   sentence,
   demand: toConcreteNumber(demand),
   capacity: toConcreteNumber(capacity)
@@ -342,7 +349,7 @@ const LOW_UTILIZATION_THRESHOLD = 0.5;
 /** A plan's most utilized capacity limit, with its status and a sentence that describes it. */
 export interface MostUtilizedLimitSummary {
   readonly status: UtilizationStatus;
-  readonly nearest: PlanLimit | undefined;
+  readonly nearest: EvaluatedCapacityLimit | undefined;
   readonly message: string;
 }
 
@@ -353,7 +360,7 @@ export interface MostUtilizedLimitSummary {
  * @param limits the plan's capacity limits, sorted by descending utilization
  */
 export function summarizeMostUtilizedLimit(
-  limits: readonly PlanLimit[],
+  limits: readonly EvaluatedCapacityLimit[],
   catalog: Pick<Catalog, "sentences">
 ): MostUtilizedLimitSummary {
   const exceededEtcdQuota = limits.find(({id, withoutFlags}) => id === "etcd-db" && withoutFlags?.status === "over");

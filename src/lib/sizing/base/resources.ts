@@ -1,20 +1,20 @@
 // Defines the pair of CPU and memory amounts, with helpers that apply one calculation to both.
 
 import type {Formula} from "../../engine/formula.js";
-import {type FormulaResult, type FormulaTag, figure, type Operand, type Value} from "../../engine/value.js";
+import {type FormulaResult, type FormulaTag, figure, type ModelValue, type Operand} from "../../engine/value.js";
 
 /** An amount of CPU (cores) and memory (GiB). */
-export interface Resources<T = Value> {
+export interface CpuAndMemory<T = ModelValue> {
   readonly vcpu: T;
   readonly memoryGiB: T;
 }
 
-export type ResourceKey = keyof Resources;
+export type CpuOrMemoryKey = keyof CpuAndMemory;
 
-export const resourceUnits = {vcpu: "cores", memoryGiB: "GiB"} as const satisfies Record<ResourceKey, string>;
-export const resourceLabels = {vcpu: "CPU", memoryGiB: "memory"} as const satisfies Record<ResourceKey, string>;
+export const cpuAndMemoryUnits = {vcpu: "cores", memoryGiB: "GiB"} as const satisfies Record<CpuOrMemoryKey, string>;
+export const cpuAndMemoryLabels = {vcpu: "CPU", memoryGiB: "memory"} as const satisfies Record<CpuOrMemoryKey, string>;
 
-export function mapResources<T>(compute: (key: ResourceKey) => T): Resources<T> {
+export function mapCpuAndMemory<T>(compute: (key: CpuOrMemoryKey) => T): CpuAndMemory<T> {
   return {vcpu: compute("vcpu"), memoryGiB: compute("memoryGiB")};
 }
 
@@ -22,18 +22,21 @@ export function mapResources<T>(compute: (key: ResourceKey) => T): Resources<T> 
  * Returns a CPU and memory pair by calling `build` once for each. `build` receives a template literal tag that
  * evaluates a formula and labels the result, for example "<label>: CPU" in cores.
  */
-export function computeCpuAndMemory<T>(label: string, build: (tag: FormulaTag, key: ResourceKey) => T): Resources<T> {
-  return mapResources((key) => build(figure(`${label}: ${resourceLabels[key]}`, resourceUnits[key]), key));
+export function computeLabeledCpuAndMemory<T>(
+  label: string,
+  build: (tag: FormulaTag, key: CpuOrMemoryKey) => T
+): CpuAndMemory<T> {
+  return mapCpuAndMemory((key) => build(figure(`${label}: ${cpuAndMemoryLabels[key]}`, cpuAndMemoryUnits[key]), key));
 }
 
-/** Applies a formula once to CPU and once to memory. An operand that is not a `Resources` pair is used for both. */
-export function applyFormulaToResources<T extends Operand>(
+/** Applies a formula once to CPU and once to memory. An operand that is not a `CpuAndMemory` pair is used for both. */
+export function applyFormulaToCpuAndMemory<T extends Operand>(
   label: string,
   rule: Formula,
-  ...terms: (Resources<T> | T)[]
-): Resources<FormulaResult<T[]>> {
-  return mapResources((key) => {
+  ...terms: (CpuAndMemory<T> | T)[]
+): CpuAndMemory<FormulaResult<T[]>> {
+  return mapCpuAndMemory((key) => {
     const operands = terms.map((term) => (typeof term === "object" && "vcpu" in term ? term[key] : term)) as T[];
-    return figure(`${label}: ${resourceLabels[key]}`, resourceUnits[key], rule, ...operands);
+    return figure(`${label}: ${cpuAndMemoryLabels[key]}`, cpuAndMemoryUnits[key], rule, ...operands);
   });
 }

@@ -1,6 +1,6 @@
 // Defines one sizing strategy for each basis: calculated sizing, the NKP scaling guide, and the larger of the two.
 
-import type {BomLineSpec, BomLineValues} from "../../model/bill.js";
+import type {BomLineHardware, ModelBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {globalBomTiers} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
@@ -13,14 +13,14 @@ import {
 import type {DemandValues} from "../demand/demand.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
 import {enlargeScalingGuideLinesToDemand, raiseIopsTargetToDemand} from "../nodes/node-groups.js";
-import {buildGlobalTierLines} from "./global-tiers.js";
-import {buildScalingGuideGlobalBomLines, type GlobalTierInput} from "./shared-services.js";
+import {buildSharedServiceBomLines} from "./global-tiers.js";
+import {buildScalingGuideGlobalBomLines, type SharedServiceSizingInput} from "./shared-services.js";
 
 /** The inputs for sizing one management cluster. The slow ones are functions, so they are computed only if needed. */
 interface Load {
   readonly table: ScalingGuideTableSelection;
   readonly demand: () => DemandValues;
-  readonly calculatedRows: () => readonly BomLineSpec[];
+  readonly calculatedRows: () => readonly BomLineHardware[];
 }
 
 /**
@@ -34,14 +34,14 @@ export interface SizingStrategy {
    * size.
    */
   readonly scaleOutTriggers: readonly ("limits" | "size")[];
-  readonly rows: (load: Load, context: SizingContext) => readonly BomLineSpec[];
+  readonly rows: (load: Load, context: SizingContext) => readonly BomLineHardware[];
   readonly targets: (
     published: readonly PerformanceTargetValues[],
     load: Load,
     context: SizingContext
   ) => readonly PerformanceTargetValues[];
   /** Returns the BOM lines of the services that all management clusters share. */
-  readonly globalTierLines: (fleet: GlobalTierInput, context: SizingContext) => BomLineValues[];
+  readonly globalTierLines: (fleet: SharedServiceSizingInput, context: SizingContext) => ModelBomLine[];
 }
 
 const tiersOutsideGuide = globalBomTiers.filter(({isInGuide}) => !isInGuide);
@@ -53,7 +53,7 @@ const guide: SizingStrategy = {
   targets: (published) => published,
   globalTierLines: (fleet, context) => [
     ...buildScalingGuideGlobalBomLines(fleet, context),
-    ...buildGlobalTierLines(tiersOutsideGuide, fleet, context)
+    ...buildSharedServiceBomLines(tiersOutsideGuide, fleet, context)
   ]
 };
 
@@ -62,7 +62,7 @@ const demand: SizingStrategy = {
   scaleOutTriggers: ["limits", "size"],
   rows: ({calculatedRows}) => calculatedRows(),
   targets: (published, load, context) => raiseIopsTargetToDemand(published, load.demand(), context),
-  globalTierLines: (fleet, context) => buildGlobalTierLines(globalBomTiers, fleet, context)
+  globalTierLines: (fleet, context) => buildSharedServiceBomLines(globalBomTiers, fleet, context)
 };
 
 const larger: SizingStrategy = {
@@ -72,7 +72,7 @@ const larger: SizingStrategy = {
   globalTierLines: (fleet, context) => {
     const guideLines = buildScalingGuideGlobalBomLines(fleet, context);
     const calculatedTiers = guideLines.length ? tiersOutsideGuide : globalBomTiers;
-    return [...guideLines, ...buildGlobalTierLines(calculatedTiers, fleet, context)];
+    return [...guideLines, ...buildSharedServiceBomLines(calculatedTiers, fleet, context)];
   }
 };
 

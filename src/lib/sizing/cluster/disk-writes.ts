@@ -2,8 +2,8 @@
 
 import {greatest, group} from "d3-array";
 import {minFormula, sumValues} from "../../engine/common-formulas.js";
-import {figure, fromTable, toRepresentativeNumber, type Value} from "../../engine/value.js";
-import type {BomLineSpec, BomLineValues} from "../../model/bill.js";
+import {citeTableCell, figure, type ModelValue, toRepresentativeNumber} from "../../engine/value.js";
+import type {BomLineHardware, ModelBomLine} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
 import type {DemandValues} from "../demand/demand.js";
@@ -15,7 +15,7 @@ import {findControllerNodeGroup, findPrometheusNodeRole} from "./limit-usage.js"
 const DISK_WRITES_FILE = "demand/disk-writes.csv";
 
 /** The peak IOPS, peak throughput (MB/s) and 99th percentile write latency (ms) that a disk must support. */
-export type DiskWriteRequirements = Pick<BomLineValues, "iops" | "writeMBps" | "latencyMs">;
+export type DiskWriteRequirements = Pick<ModelBomLine, "iops" | "writeMBps" | "latencyMs">;
 
 export const noDiskWriteRequirements: DiskWriteRequirements = {iops: null, latencyMs: null};
 
@@ -23,14 +23,18 @@ type Cell = "bytes" | "times" | "kBPerWrite" | "iopsAtLeast" | "writeMs";
 
 function getWriteParameters(id: string, {catalog}: SizingContext) {
   const row = getRowById(catalog.diskWrites, id, DISK_WRITES_FILE);
-  return {row, cell: (column: Cell) => fromTable(DISK_WRITES_FILE, row, column)};
+  return {row, cell: (column: Cell) => citeTableCell(DISK_WRITES_FILE, row, column)};
 }
 
 /**
  * Estimates the IOPS, throughput and latency that a component in disk-writes.csv requires of its disk. `load` is in
  * samples per second for metrics, and in nodes for logs.
  */
-export function estimateComponentDiskWrites(id: string, load: Value, context: SizingContext): DiskWriteRequirements {
+export function estimateComponentDiskWrites(
+  id: string,
+  load: ModelValue,
+  context: SizingContext
+): DiskWriteRequirements {
   const {row, cell} = getWriteParameters(id, context);
   const writeMBps = figure(`${row.label}: peak write throughput`, "MB/s")`
     ceil({bytes per sample or node}${cell("bytes")} × {samples/s or nodes}${load}
@@ -68,7 +72,7 @@ function combineWrites([
   };
 }
 
-function computeSamplesPerSecond(series: Value, {input}: SizingContext): Value {
+function computeSamplesPerSecond(series: ModelValue, {input}: SizingContext): ModelValue {
   return figure("Samples per second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
 }
 
@@ -77,11 +81,11 @@ function computeSamplesPerSecond(series: Value, {input}: SizingContext): Value {
  * etcd, Prometheus and the log store.
  */
 export function createDiskWriteEstimator(
-  rows: readonly BomLineSpec[],
+  rows: readonly BomLineHardware[],
   demand: DemandValues,
   targets: () => readonly PerformanceTargetValues[],
   context: SizingContext
-): (row: BomLineSpec) => DiskWriteRequirements {
+): (row: BomLineHardware) => DiskWriteRequirements {
   const platform = getConfiguredPlatform(context);
   const prometheusRole = findPrometheusNodeRole(rows);
   const workerRole = findControllerNodeGroup(rows)?.row.role ?? "control-plane";
@@ -112,7 +116,7 @@ export function createDiskWriteEstimator(
  * Returns the number of Prometheus series that one node writes. A shared node runs one shard, and a dedicated node can
  * run several.
  */
-function countSeriesPerNode({role, nodes}: BomLineSpec, demand: DemandValues, context: SizingContext): Value {
+function countSeriesPerNode({role, nodes}: BomLineHardware, demand: DemandValues, context: SizingContext): ModelValue {
   const series = demand.series.likely;
   if (role !== "observability")
     return figure("Series per Prometheus shard", "series")`
@@ -131,10 +135,10 @@ const writeMetrics = [
  * Returns the disk IOPS, throughput and latency targets for each role, from the role's BOM line with the highest IOPS.
  * Lines that run etcd are skipped, because `selectPerformanceTargets()` covers them.
  */
-export function buildDiskWriteTargets(bill: readonly BomLineValues[]): PerformanceTargetValues[] {
+export function buildDiskWriteTargets(bill: readonly ModelBomLine[]): PerformanceTargetValues[] {
   const lines = bill.filter(({hostsEtcd, iops}) => !hostsEtcd && iops !== null);
   return Array.from(group(lines, ({role}) => role)).flatMap(([role, roleLines]) => {
-    const line = greatest(roleLines, ({iops}) => toRepresentativeNumber(iops ?? 0)) as BomLineValues;
+    const line = greatest(roleLines, ({iops}) => toRepresentativeNumber(iops ?? 0)) as ModelBomLine;
     return writeMetrics.flatMap(([metric, key, unit]): PerformanceTargetValues[] => {
       const value = line[key];
       if (value === null || value === undefined) return [];

@@ -1,12 +1,12 @@
 // Builds the BOM lines of the enabled global tiers under calculated sizing, from the sizes that their definitions give.
 
-import {fromScenario, type Operand, toValueRange, type Value} from "../../engine/value.js";
-import {type BomLineValues, createBomLineSpecWithTotals} from "../../model/bill.js";
+import {citeScenarioField, type ModelValue, type Operand, toValueRange} from "../../engine/value.js";
+import {createBomHardwareWithTotals, type ModelBomLine} from "../../model/bill.js";
 import {GLOBAL_REGION} from "../../scenario/parse.js";
-import type {BucketSize, ComponentSize, GlobalTierSizingContext} from "../../tiers/definition.js";
-import {type BomRole, type GlobalBomTier, getGlobalTierSwitch, getRoleDefinition} from "../../tiers/registry.js";
+import type {BucketSize, GlobalTierSizingContext, SharedServiceComponentSize} from "../../tiers/definition.js";
+import {type BomRole, type GlobalBomTier, getBomRoleDefinition, getGlobalTierSwitch} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
-import {mapSizeDimensions, type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
+import {mapNodeGroupDimensions, type NodeGroupDimension, nodeGroupDimensionLabels} from "../base/guide.js";
 import {getMinimumWorkerGroup} from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
 import {estimateComponentDiskWrites} from "./disk-writes.js";
@@ -14,17 +14,17 @@ import {
   buildBomLineAtLocation,
   countObservabilityHubs,
   distributeObservabilityHubs,
-  type GlobalTierInput,
   getSingleInstanceCount,
-  hasOneManagementCluster
+  hasOneManagementCluster,
+  type SharedServiceSizingInput
 } from "./shared-services.js";
 
 /** Builds the BOM lines of each enabled service in `tiers`, such as Thanos, sized from the fleet's estimated load. */
-export function buildGlobalTierLines(
+export function buildSharedServiceBomLines(
   tiers: readonly GlobalBomTier[],
-  {management, demand}: GlobalTierInput,
+  {management, demand}: SharedServiceSizingInput,
   context: SizingContext
-): BomLineValues[] {
+): ModelBomLine[] {
   const isHierarchical = management.layout === "hierarchical";
   const hasSeveralManagementClusters = !hasOneManagementCluster(management);
   const tierContext: GlobalTierSizingContext = {
@@ -49,8 +49,8 @@ export function buildGlobalTierLines(
   });
 }
 
-function buildBucketLine(bucket: BucketSize, setting: string, context: SizingContext): BomLineValues {
-  const instances = fromScenario(setting, "One shared instance", "instances", 1);
+function buildBucketLine(bucket: BucketSize, setting: string, context: SizingContext): ModelBomLine {
+  const instances = citeScenarioField(setting, "One shared instance", "instances", 1);
   return {
     ...buildLine(bucket.role as BomRole, {id: bucket.role, region: GLOBAL_REGION}, {}, instances),
     storageClass: "object",
@@ -63,10 +63,10 @@ function buildBucketLine(bucket: BucketSize, setting: string, context: SizingCon
  * Builds the BOM lines of a global component: one line, or one per regional observability hub if it runs in the hubs.
  */
 function buildComponentLines(
-  size: ComponentSize,
+  size: SharedServiceComponentSize,
   management: ManagementPlacement,
   context: SizingContext
-): BomLineValues[] {
+): ModelBomLine[] {
   const role = size.role as BomRole;
   const places =
     size.hubs === undefined ? [{id: role, region: GLOBAL_REGION}] : distributeObservabilityHubs(management, size.hubs);
@@ -80,30 +80,33 @@ function buildComponentLines(
 /**
  * Returns the number of instances on each of a component's BOM lines, or `undefined` if the component is a node pool.
  */
-function countInstancesPerLine(role: BomRole, {nodes, instances, hubs}: ComponentSize): Operand | undefined {
+function countInstancesPerLine(
+  role: BomRole,
+  {nodes, instances, hubs}: SharedServiceComponentSize
+): Operand | undefined {
   if (nodes !== undefined) return undefined;
-  const singleInstance = fromScenario("layout", "Single instance", "instances", 1);
-  return instances ?? getSingleInstanceCount(getRoleDefinition(role).name, singleInstance, hubs);
+  const singleInstance = citeScenarioField("layout", "Single instance", "instances", 1);
+  return instances ?? getSingleInstanceCount(getBomRoleDefinition(role).name, singleInstance, hubs);
 }
 
 function buildLine(
   role: BomRole,
-  place: Pick<BomLineValues, "id" | "region">,
-  size: Partial<Record<SizeDimension, Operand>>,
+  place: Pick<ModelBomLine, "id" | "region">,
+  size: Partial<Record<NodeGroupDimension, Operand>>,
   instances: Operand | undefined
-): BomLineValues {
-  const {name: component, isControlPlane: hostsEtcd = false} = getRoleDefinition(role);
-  const sizes = mapSizeDimensions((column) => toValueRange(size[column] ?? describeUnusedDimension(column)));
+): ModelBomLine {
+  const {name: component, isControlPlane: hostsEtcd = false} = getBomRoleDefinition(role);
+  const sizes = mapNodeGroupDimensions((column) => toValueRange(size[column] ?? describeUnusedDimension(column)));
   const row = {role, component, hostsEtcd, storageClass: "SSD", basis: "demand", source: "headroom"} as const;
   return buildBomLineAtLocation(place, instances, (count = sizes.nodes) =>
-    createBomLineSpecWithTotals(row, sizes, count)
+    createBomHardwareWithTotals(row, sizes, count)
   );
 }
 
-function describeUnusedDimension(column: SizeDimension): Value {
-  return fromScenario("layout", "None required", sizeDimensionLabels[column].unit, 0);
+function describeUnusedDimension(column: NodeGroupDimension): ModelValue {
+  return citeScenarioField("layout", "None required", nodeGroupDimensionLabels[column].unit, 0);
 }
 
-function estimateDiskWrites({role, writeLoad}: BucketSize | ComponentSize, context: SizingContext) {
+function estimateDiskWrites({role, writeLoad}: BucketSize | SharedServiceComponentSize, context: SizingContext) {
   return writeLoad === undefined ? undefined : estimateComponentDiskWrites(role, writeLoad, context);
 }

@@ -1,11 +1,11 @@
 // Compares one management cluster's demand with every limit in limits.csv. Each limit has one check function.
 
-import type {ObjectKind, ScalingLimitRow} from "../../catalog/demand-schemas.js";
+import type {EtcdObjectFootprintRow, ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
   type BomRole,
   controllerManagerNames,
-  getProviderFacts,
+  getProviderMetadata,
   providers,
   type ScalingGuideTierId
 } from "../../catalog/vocabulary.js";
@@ -15,49 +15,49 @@ import {
   sumOfProductsFormula,
   sumOfProductsInThousandsFormula
 } from "../../engine/common-formulas.js";
-import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
+import {createZeroWidthEstimate, type Estimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOnFields,
-  type Evaluated,
+  citeScenarioField,
+  citeTableCell,
   figure,
-  fromScenario,
-  fromTable,
+  type ModelValue,
   toEstimate,
-  type Value
+  type WithPlainNumbers
 } from "../../engine/value.js";
-import type {BomLineSpec} from "../../model/bill.js";
+import type {BomLineHardware} from "../../model/bill.js";
 import type {FieldDefinition} from "../../scenario/field-kinds.js";
-import {type FieldKey, fields} from "../../scenario/fields.js";
+import {type FieldKey, scenarioFields} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import {
   computeObjectKindBytes,
   computeObjectKindKB,
   countClustersAndMachinesByUnit,
-  getLimitRow,
+  getCapacityLimitRow,
   listProviderObjectKinds,
   type ManagedMachineCounts,
-  type PerUnitValues,
+  type PerClusterAndMachineAmounts,
   type SizingContext
 } from "../base/context.js";
 import {createLimitUsage, type LimitUsage, selectByMaxValue} from "../base/limits.js";
-import type {Resources} from "../base/resources.js";
+import type {CpuAndMemory} from "../base/resources.js";
 import {type DemandValues, etcdQuotaAlertMBFormula} from "../demand/demand.js";
-import {getConfiguredPlatform, listOtherOperatorLoads, PLATFORMS_FILE} from "../demand/platform.js";
+import {getConfiguredPlatform, listNonCapiOperatorLoads, PLATFORMS_FILE} from "../demand/platform.js";
 import {getMaxNodeSize} from "../nodes/node-groups.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
 import type {ManagementLayout} from "../placement/placement.js";
 
 /** The role, node count and node size of a BOM line, which are the only fields that capacity limit checks read. */
-export type SizedNodeGroup = Pick<BomLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
+export type SizedNodeGroup = Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
 
 interface LimitCheckInput {
   readonly demand: DemandValues;
   readonly rows: readonly SizedNodeGroup[];
   readonly layout: ManagementLayout;
   readonly fleetTier: ScalingGuideTierId;
-  readonly shards: Value;
+  readonly shards: ModelValue;
   readonly context: SizingContext;
 }
 
@@ -85,7 +85,7 @@ export function computeLimitUsage(
   });
 }
 
-const isScaleOutLimit = (id: string, catalog: Catalog) => getLimitRow(id, catalog).mend === "clusters";
+const isScaleOutLimit = (id: string, catalog: Catalog) => getCapacityLimitRow(id, catalog).mend === "clusters";
 const listScaleOutChecks = memoize((catalog: Catalog) =>
   listChecks(catalog).filter(([id]) => isScaleOutLimit(id, catalog))
 );
@@ -115,7 +115,7 @@ const checks: Checks = [
   ],
   ["etcd-writes", checkEtcdWrites],
   ["series", checkPrometheusSeries],
-  ...[...new Set(providers.flatMap((id) => getProviderFacts(id).maker?.limit ?? []))].map(
+  ...[...new Set(providers.flatMap((id) => getProviderMetadata(id).maker?.limit ?? []))].map(
     (id) => [id, createProviderMachineCheck(id)] as const
   ),
   ["nodes-per-workload-cluster", checkNodesPerWorkloadCluster],
@@ -126,7 +126,7 @@ const checks: Checks = [
 
 function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUsage {
   const {rule, limit, scenario} = context;
-  const compareWithQuota = (which: string, quota: Value) => {
+  const compareWithQuota = (which: string, quota: ModelValue) => {
     const capacity = figure(
       `Alert threshold for ${which} etcd quota`,
       "MB",
@@ -142,7 +142,7 @@ function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUsage {
   if (!existingQuota) return planned;
   return {
     ...planned,
-    withoutFlags: compareWithQuota("your", fromScenario("ownNodes", "Your etcd quota", "GiB", existingQuota))
+    withoutFlags: compareWithQuota("your", citeScenarioField("ownNodes", "Your etcd quota", "GiB", existingQuota))
   };
 }
 
@@ -158,7 +158,13 @@ function checkPrometheusSeries({demand, rows, context}: LimitCheckInput): LimitU
 
 function checkNamespaces({demand, layout, shards, context}: LimitCheckInput): LimitUsage {
   const count = layout === "sharded" ? shards : demand.clusters;
-  return createLimitUsage("namespaces", fixedEstimate(count), context.limit("namespaces"), "namespaces", context);
+  return createLimitUsage(
+    "namespaces",
+    createZeroWidthEstimate(count),
+    context.limit("namespaces"),
+    "namespaces",
+    context
+  );
 }
 
 const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
@@ -167,7 +173,7 @@ const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
  * Returns the node size that CPU and memory capacity limits are measured against: the largest available node under
  * calculated sizing, and the planned node otherwise.
  */
-function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodeGroup, context: SizingContext): Resources {
+function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodeGroup, context: SizingContext): CpuAndMemory {
   if (getSizingMethodTraits(context.scenario).nodesGrow) return getMaxNodeSize(context);
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
 }
@@ -182,7 +188,7 @@ function checkApiMemory({demand, rows, context}: LimitCheckInput): LimitUsage | 
 }
 
 /** Returns the memory (GiB) of one API server, plus one etcd member if it runs on the same node. */
-export function estimateControlPlaneMemoryGiB(demand: DemandValues, hostsEtcd = true): Estimate<Value> {
+export function estimateControlPlaneMemoryGiB(demand: DemandValues, hostsEtcd = true): Estimate<ModelValue> {
   const memory = [demand.apiServerMemoryGB, ...(hostsEtcd ? [demand.etcdMemoryGiB] : [])];
   return figure("API server and etcd memory", "GiB", memoryGib, ...memory);
 }
@@ -244,7 +250,7 @@ function selectTunedAndDefaultUsage(
  */
 function checkRestartTime({demand, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit, input, rule} = context;
-  const usesWith = (restart: "tunedRestartMinutes" | "restartMinutes", period: Value) => {
+  const usesWith = (restart: "tunedRestartMinutes" | "restartMinutes", period: ModelValue) => {
     const capacity = figure("Time until the next resync", "min", applyPercentFormula, limit("client-wave"), period);
     return demand.controllers.flatMap(({id, [restart]: minutes}) =>
       minutes ? [createLimitUsage("client-wave", minutes, capacity, "min", context, {of: id})] : []
@@ -282,12 +288,12 @@ export function findPrometheusNodeRole(rows: readonly {readonly role: BomRole}[]
   return dedicated?.role ?? findControllerNodeGroup(rows)?.row.role ?? "control-plane";
 }
 
-function sumControllerAndPrometheusMemory(demand: DemandValues): Estimate<Value> {
+function sumControllerAndPrometheusMemory(demand: DemandValues): Estimate<ModelValue> {
   const {prometheusMemoryGB, controllerMemoryGiB} = demand;
   return figure("Controller and Prometheus memory", "GiB", memoryGib, prometheusMemoryGB, controllerMemoryGiB);
 }
 
-function sumControllerAndPrometheusCores({prometheusCores, controllerCores}: DemandValues): Estimate<Value> {
+function sumControllerAndPrometheusCores({prometheusCores, controllerCores}: DemandValues): Estimate<ModelValue> {
   return figure("Controller and Prometheus CPU", "cores")`${prometheusCores} + ${controllerCores}`;
 }
 
@@ -299,7 +305,7 @@ function createControllerCheck(
   id: string,
   size: "memoryGiB" | "vcpu",
   demandKey: "controllerMemoryGiB" | "controllerCores",
-  withPrometheus: (demand: DemandValues) => Estimate<Value>
+  withPrometheus: (demand: DemandValues) => Estimate<ModelValue>
 ): Check {
   return ({demand, rows, context}) => {
     const group = findControllerNodeGroup(rows);
@@ -320,7 +326,7 @@ function checkEtcdWrites({demand, context}: LimitCheckInput): LimitUsage {
 /** Creates a check of the machine limit of vCenter or Prism Central, assuming one instance per management cluster. */
 function createProviderMachineCheck(id: string): Check {
   return ({demand, context}) =>
-    getProviderFacts(context.scenario.provider).maker?.limit === id
+    getProviderMetadata(context.scenario.provider).maker?.limit === id
       ? createLimitUsage(id, demand.prismVms, context.limit(id), "machines", context)
       : undefined;
 }
@@ -329,10 +335,10 @@ function checkNodesPerWorkloadCluster({demand, context}: LimitCheckInput): Limit
   const {limit, scenario} = context;
   const largest = Math.max(0, ...scenario.classes.map((row) => row.controlPlaneMachines + row.workers));
   const nodes = scenario.classes.length
-    ? fromScenario("classes", "Nodes per cluster in the largest profile", "nodes", largest)
+    ? citeScenarioField("classes", "Nodes per cluster in the largest profile", "nodes", largest)
     : figure("Nodes per workload cluster", "nodes", averageFormula, demand.machines, demand.clusters);
   const id = "nodes-per-workload-cluster";
-  return createLimitUsage(id, fixedEstimate(nodes), limit(id), "nodes", context);
+  return createLimitUsage(id, createZeroWidthEstimate(nodes), limit(id), "nodes", context);
 }
 
 /**
@@ -345,7 +351,7 @@ function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUs
   if (scenario.policyCap === "auto" && getSizingMethodTraits(scenario).hasPlatform) return undefined;
   const userCap = scenario.policyCap === "auto" ? undefined : input("policyCap");
   const cap = userCap ?? (fleetTier === "xl" ? rule("xl-policy-cap") : limit(id));
-  return createLimitUsage(id, fixedEstimate(demand.clusters), cap, "clusters", context);
+  return createLimitUsage(id, createZeroWidthEstimate(demand.clusters), cap, "clusters", context);
 }
 
 /** Creates a check of the maximum clusters or machines that the platform vendor supports. No headroom is subtracted. */
@@ -362,9 +368,9 @@ function createVendorSupportCheck(
       load,
       applyPercentFormula,
       context.limit(id),
-      fromTable(PLATFORMS_FILE, row, maxColumn)
+      citeTableCell(PLATFORMS_FILE, row, maxColumn)
     );
-    return createLimitUsage(id, fixedEstimate(demand[load]), capacity, load, context, {
+    return createLimitUsage(id, createZeroWidthEstimate(demand[load]), capacity, load, context, {
       of: row.label,
       usable: capacity,
       source: row.supportedIn
@@ -377,7 +383,7 @@ function createVendorSupportCheck(
  * unset.
  */
 function createUserLimitChecks({id, field: key}: ScalingLimitRow): Checks {
-  const field: FieldDefinition | undefined = fields[key as FieldKey];
+  const field: FieldDefinition | undefined = scenarioFields[key as FieldKey];
   if (field?.type !== "number" || !field.caps) return [];
   const {caps, unit} = field;
   const check: Check = ({demand, context}) => {
@@ -406,28 +412,28 @@ interface PerTypeLimits {
 /** A custom resource type with its rows in object-kinds.csv. */
 interface ResourceType {
   readonly name: string;
-  readonly rows: readonly ObjectKind[];
+  readonly rows: readonly EtcdObjectFootprintRow[];
   /** Whether each machine has exactly one object of this type. */
   readonly isOfMachines: boolean;
 }
 
 /** The total object count or size of the custom resource type that is closest to a per-type limit. */
-export interface ResourceTypeUsage {
+export interface CustomResourceTypeUsage {
   readonly type: string;
   /** Whether the object count or the total size is closer to its limit. */
   readonly by: "count" | "megabytes";
   /** The total for the type, in objects or MB according to `by`. */
-  readonly all: Value;
+  readonly all: ModelValue;
   /** Whether each machine has exactly one object of this type. */
   readonly isOfMachines: boolean;
 }
 
 /** Finds the custom resource type that is closest to its limit on object count or total size. */
-export function findResourceTypeClosestToLimit(
+export function findCrdClosestToLimit(
   load: ManagedMachineCounts,
   maximums: PerTypeLimits,
-  objectKinds: readonly ObjectKind[]
-): ResourceTypeUsage {
+  objectKinds: readonly EtcdObjectFootprintRow[]
+): CustomResourceTypeUsage {
   const units = countClustersAndMachinesByUnit(load);
   const types = listResourceTypes(objectKinds);
   const encodedType = branchOnFields(units, (counts) => encodeClosestType(types, counts, maximums));
@@ -437,7 +443,7 @@ export function findResourceTypeClosestToLimit(
     isOfMachines
   } = types[Math.floor(encodedType / 2)] ?? {name: "", rows: [], isOfMachines: false};
 
-  const buildOperands = (getPerUnit: (row: ObjectKind) => Value) =>
+  const buildOperands = (getPerUnit: (row: EtcdObjectFootprintRow) => ModelValue) =>
     rows.flatMap((row) => {
       const unit = units[row.per];
       return unit === undefined ? [] : [getPerUnit(row), unit];
@@ -448,7 +454,7 @@ export function findResourceTypeClosestToLimit(
       `${type} objects`,
       "objects",
       sumOfProductsFormula,
-      ...buildOperands((row) => fromTable(OBJECT_KINDS_FILE, row, "count"))
+      ...buildOperands((row) => citeTableCell(OBJECT_KINDS_FILE, row, "count"))
     );
     return {type, by: "count", all: total, isOfMachines};
   }
@@ -467,7 +473,7 @@ export function findResourceTypeClosestToLimit(
  */
 function encodeClosestType(
   types: readonly ResourceType[],
-  counts: Evaluated<Partial<PerUnitValues>>,
+  counts: WithPlainNumbers<Partial<PerClusterAndMachineAmounts>>,
   maximums: PerTypeLimits
 ): number {
   let encodedType = 0;
@@ -497,7 +503,7 @@ function encodeClosestType(
   return encodedType;
 }
 
-const listResourceTypes = memoize((objectKinds: readonly ObjectKind[]): ResourceType[] => {
+const listResourceTypes = memoize((objectKinds: readonly EtcdObjectFootprintRow[]): ResourceType[] => {
   const rows = objectKinds.filter(({customResource}) => customResource);
   const names = [...new Set(rows.map(({type}) => type))];
   return names.map((name) => {
@@ -520,15 +526,15 @@ const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
  */
 export function compareObjectCountWithBenchmark(
   kind: string,
-  objects: Value,
+  objects: ModelValue,
   subject: string,
   context: SizingContext
 ): LimitUsage | undefined {
   const row = findLargestBenchmark(kind, context);
   if (!row) return undefined;
-  const capacity = fromTable(LARGEST_RUNS_FILE, row, "objects");
+  const capacity = citeTableCell(LARGEST_RUNS_FILE, row, "objects");
   const details = {of: subject, source: row.source, said: row, usable: row.whole ? capacity : undefined};
-  return createLimitUsage("objects-per-type", fixedEstimate(objects), capacity, "objects", context, details);
+  return createLimitUsage("objects-per-type", createZeroWidthEstimate(objects), capacity, "objects", context, details);
 }
 
 /** Checks the custom resource type that is closest to its limit on object count or total size. */
@@ -540,18 +546,22 @@ function checkObjectsPerType(checkInput: LimitCheckInput): LimitUsage | undefine
   const {demand, context} = checkInput;
   const clusterApiUsage = checkClosestType(checkInput, byCount, byBytes);
 
-  const others = listOtherOperatorLoads(demand, context).flatMap(({id, label: subject, objects, megabytes}) => {
+  const others = listNonCapiOperatorLoads(demand, context).flatMap(({id, label: subject, objects, megabytes}) => {
     const benchmarkUsage = compareObjectCountWithBenchmark(id, objects, subject, context);
     if (benchmarkUsage) return [benchmarkUsage];
     return [
-      createLimitUsage(byCount, fixedEstimate(objects), context.limit(byCount), "objects", context, {of: subject}),
-      createLimitUsage(byBytes, fixedEstimate(megabytes), context.limit(byBytes), "MB", context, {of: subject})
+      createLimitUsage(byCount, createZeroWidthEstimate(objects), context.limit(byCount), "objects", context, {
+        of: subject
+      }),
+      createLimitUsage(byBytes, createZeroWidthEstimate(megabytes), context.limit(byBytes), "MB", context, {
+        of: subject
+      })
     ];
   });
 
   if (!clusterApiUsage || !others.length) return clusterApiUsage;
   const found = selectByMaxValue([clusterApiUsage, ...others], ({usableShare}) => usableShare);
-  return {...found, row: getLimitRow(byCount, context.catalog)};
+  return {...found, row: getCapacityLimitRow(byCount, context.catalog)};
 }
 
 /** Checks the total number of custom resources from all operators, because they share one etcd. */
@@ -578,13 +588,13 @@ function checkClosestType(
   {demand, context}: LimitCheckInput,
   id: string,
   byBytes: string,
-  shards?: Value
+  shards?: ModelValue
 ): LimitUsage | undefined {
   const {scenario, catalog, limit} = context;
   const run = shards === undefined ? findLargestBenchmark("machine", context) : undefined;
   const maximums = {
-    count: getLimitRow(id, catalog).value,
-    megabytes: getLimitRow(byBytes, catalog).value,
+    count: getCapacityLimitRow(id, catalog).value,
+    megabytes: getCapacityLimitRow(byBytes, catalog).value,
     ...(run && {ofMachines: run.objects})
   };
 
@@ -593,7 +603,7 @@ function checkClosestType(
     by,
     all: total,
     isOfMachines
-  } = findResourceTypeClosestToLimit(demand, maximums, listProviderObjectKinds(catalog, scenario.provider));
+  } = findCrdClosestToLimit(demand, maximums, listProviderObjectKinds(catalog, scenario.provider));
   const unit = by === "count" ? "objects" : "MB";
   const amount =
     shards === undefined ? total : figure(`${subject} objects per shard`, unit, averageFormula, total, shards);
@@ -601,6 +611,8 @@ function checkClosestType(
   if (benchmarkUsage) return benchmarkUsage;
 
   const capacity = by === "count" ? id : byBytes;
-  const use = createLimitUsage(capacity, fixedEstimate(amount), limit(capacity), unit, context, {of: subject});
-  return {...use, row: getLimitRow(id, catalog)};
+  const use = createLimitUsage(capacity, createZeroWidthEstimate(amount), limit(capacity), unit, context, {
+    of: subject
+  });
+  return {...use, row: getCapacityLimitRow(id, catalog)};
 }

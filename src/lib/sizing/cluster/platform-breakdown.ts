@@ -3,37 +3,37 @@
 import {groups} from "d3-array";
 import type {PlatformComponentRow} from "../../catalog/platform-schemas.js";
 import {
+  auxiliaryControllerNames,
   type BomRole,
   controllerManagerNames,
-  operatorNames,
   type PlatformId,
   type platformComponentCategories,
   type resourceBreakdownGroups
 } from "../../catalog/vocabulary.js";
 import {clampedDifferenceFormula, maxFormula, productFormula, sumValues} from "../../engine/common-formulas.js";
-import type {Estimate, Range} from "../../engine/estimates.js";
+import type {Estimate, LowPlanHigh} from "../../engine/estimates.js";
 import {memoize} from "../../engine/memoize.js";
 import {
+  citeScenarioField,
+  citeTableCell,
   defineLazyProperties,
   figure,
-  fromScenario,
-  fromTable,
+  type ModelValue,
   type Operand,
+  tagWithExplanationLocation,
   toEstimate,
-  toValueRange,
-  type Value,
-  withLocation
+  toValueRange
 } from "../../engine/value.js";
-import type {BomLineSpec} from "../../model/bill.js";
+import type {BomLineHardware} from "../../model/bill.js";
 import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
 import {
-  applyFormulaToResources,
-  mapResources,
-  type ResourceKey,
-  type Resources,
-  resourceLabels,
-  resourceUnits
+  applyFormulaToCpuAndMemory,
+  type CpuAndMemory,
+  type CpuOrMemoryKey,
+  cpuAndMemoryLabels,
+  cpuAndMemoryUnits,
+  mapCpuAndMemory
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
@@ -56,7 +56,7 @@ import {findControllerNodeGroup, findPrometheusNodeRole} from "./limit-usage.js"
 import type {SizedManagementCluster} from "./size-cluster.js";
 
 /** One component's CPU (cores) and memory (GiB) requests or usage, summed over all management clusters. */
-interface PlatformPart extends Readonly<Record<ResourceKey, Range<Value>>> {
+interface PlatformPart extends Readonly<Record<CpuOrMemoryKey, LowPlanHigh<ModelValue>>> {
   readonly id: string;
   readonly name: string;
   readonly group: (typeof resourceBreakdownGroups)[number];
@@ -73,20 +73,20 @@ export interface PlatformBreakdown {
   readonly id: PlatformId;
   readonly name: string;
   /** The vendor's minimum resources for one management cluster, or null if none is published. */
-  readonly minimum: (Resources & {readonly source: string}) | null;
+  readonly minimum: (CpuAndMemory & {readonly source: string}) | null;
   /** The resources of each component. Node capacity beyond their sum is headroom. */
   readonly parts: readonly PlatformPart[];
   /**
    * The minutes that Argo CD needs to sync all applications, at its default client QPS and at 200 QPS. It is null if
    * the platform has no Argo CD.
    */
-  readonly syncMinutes: {readonly byDefault: Estimate<Value>; readonly tuned: Estimate<Value>} | null;
+  readonly syncMinutes: {readonly byDefault: Estimate<ModelValue>; readonly tuned: Estimate<ModelValue>} | null;
 }
 
 interface ClusterNodes {
   readonly fleetShare: {readonly id: string};
   readonly demand: DemandValues;
-  readonly rows: readonly Pick<BomLineSpec, "role" | "hostsEtcd" | "nodes">[];
+  readonly rows: readonly Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes">[];
 }
 
 export function buildPlatformBreakdown(
@@ -142,7 +142,7 @@ function getVendorMinimum(
   context: SizingContext
 ): PlatformBreakdown["minimum"] {
   const {source} = row;
-  if (row.vcpu !== null) return {...mapResources((key) => fromTable(PLATFORMS_FILE, row, key)), source};
+  if (row.vcpu !== null) return {...mapCpuAndMemory((key) => citeTableCell(PLATFORMS_FILE, row, key)), source};
 
   if (row.sizedBy !== "sizes") return null;
   const size = lookUpVendorNodeSize(
@@ -150,7 +150,10 @@ function getVendorMinimum(
     {clusters: findMaxPerCluster("clusters", clusterNodes), machines: findMaxPerCluster("machines", clusterNodes)},
     context
   );
-  return {...applyFormulaToResources<Value>(`${row.label} vendor minimum`, productFormula, size.nodes, size), source};
+  return {
+    ...applyFormulaToCpuAndMemory<ModelValue>(`${row.label} vendor minimum`, productFormula, size.nodes, size),
+    source
+  };
 }
 
 const findMaxPerCluster = (key: "clusters" | "machines", clusterNodes: readonly ClusterNodes[]) =>
@@ -165,11 +168,11 @@ function sumAcrossClusters(byCluster: readonly {readonly id: string; readonly pa
   return groups(combined, ({part: component}) => `${component.group}/${component.id}/${component.name}`).map(
     ([, matching]) => {
       const {part: component} = matching[0] as (typeof combined)[number];
-      const total = (key: ResourceKey) => {
-        const terms = matching.map(({place, part: component}) => withLocation(place, component[key]));
-        return sumValues(`${component.name}: total ${resourceLabels[key]}`, resourceUnits[key], terms);
+      const total = (key: CpuOrMemoryKey) => {
+        const terms = matching.map(({place, part: component}) => tagWithExplanationLocation(place, component[key]));
+        return sumValues(`${component.name}: total ${cpuAndMemoryLabels[key]}`, cpuAndMemoryUnits[key], terms);
       };
-      return {...component, ...mapResources(total)};
+      return {...component, ...mapCpuAndMemory(total)};
     }
   );
 }
@@ -231,7 +234,7 @@ function listClusterApiComponents({demand, rows, platform, context}: ClusterWith
   const role = findControllerRole(rows);
   const running = [
     ...demand.controllers.map((entry) => ({...entry, name: controllerManagerNames[entry.id]})),
-    ...demand.operators.map((entry) => ({...entry, name: operatorNames[entry.id]}))
+    ...demand.operators.map((entry) => ({...entry, name: auxiliaryControllerNames[entry.id]}))
   ];
   const managers = running.map(({id, name, cores: vcpu, memoryGiB}) =>
     createEntry({id, name, group: "cluster-api", role}, {vcpu, memoryGiB})
@@ -250,17 +253,17 @@ type ComponentIdentity = Pick<PlatformPart, "id" | "name" | "group" | "role"> &
 
 function createEntry(
   {id, name, group, topic = null, role, source = "headroom"}: ComponentIdentity,
-  amount: Resources<Operand>
+  amount: CpuAndMemory<Operand>
 ): PlatformPart {
-  return {id, name, group, topic, role, ...mapResources((key) => toValueRange(amount[key])), source};
+  return {id, name, group, topic, role, ...mapCpuAndMemory((key) => toValueRange(amount[key])), source};
 }
 
-function sumNodes(rows: ClusterNodes["rows"]): Range<Value> {
+function sumNodes(rows: ClusterNodes["rows"]): LowPlanHigh<ModelValue> {
   const nodeCounts = rows.map(({nodes}) => nodes);
   return sumValues("Nodes", "nodes", nodeCounts);
 }
 
-function sumApiServerUsage({demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
+function sumApiServerUsage({demand, rows, context}: ClusterWithPlatform): CpuAndMemory<Operand> {
   const {rule} = context;
   const servers = sumNodes(rows.filter(isControlPlane));
   const requests = figure(
@@ -279,20 +282,20 @@ function sumApiServerUsage({demand, rows, context}: ClusterWithPlatform): Resour
 
 const isControlPlane = ({role}: ClusterNodes["rows"][number]) => role === "control-plane";
 
-const multiplyByNodes = (name: string, nodes: Operand, perNode: Resources<Operand>) =>
-  applyFormulaToResources(name, productFormula, nodes, perNode);
+const multiplyByNodes = (name: string, nodes: Operand, perNode: CpuAndMemory<Operand>) =>
+  applyFormulaToCpuAndMemory(name, productFormula, nodes, perNode);
 
-function sumEtcdUsage({demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
-  const perNode: Resources<Operand> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
+function sumEtcdUsage({demand, rows, context}: ClusterWithPlatform): CpuAndMemory<Operand> {
+  const perNode: CpuAndMemory<Operand> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
   const members = rows.filter(({hostsEtcd}) => hostsEtcd);
   return multiplyByNodes("All etcd members", sumNodes(members), perNode);
 }
 
 /** Returns the total requests of kube-controller-manager and kube-scheduler. They request CPU but no memory. */
-function sumSchedulerAndManagerRequests({rows, context}: ClusterWithPlatform): Resources<Operand> {
+function sumSchedulerAndManagerRequests({rows, context}: ClusterWithPlatform): CpuAndMemory<Operand> {
   const perNode = {
     vcpu: context.rule("control-plane-request"),
-    memoryGiB: fromScenario("platform", "Memory request (none set)", "GiB", 0)
+    memoryGiB: citeScenarioField("platform", "Memory request (none set)", "GiB", 0)
   };
   return multiplyByNodes("Controller managers and schedulers", sumNodes(rows.filter(isControlPlane)), perNode);
 }
@@ -300,7 +303,7 @@ function sumSchedulerAndManagerRequests({rows, context}: ClusterWithPlatform): R
 function sumPerNodeRequests(
   entry: PlatformComponent,
   {demand, rows, context}: ClusterWithPlatform
-): Resources<Operand> {
+): CpuAndMemory<Operand> {
   const managementRows = rows.filter(({role}) => role !== "hosted-control-planes");
   return multiplyByNodes(
     `${entry.row.label} on all nodes`,
@@ -328,9 +331,9 @@ function computePlatformRemainder(
     : estimateVendorPlatformUsage(row.id, demand, context);
   const inside = others.filter(isInside);
 
-  const remainder = mapResources((key) => {
-    const label = `${row.label}: ${resourceLabels[key]}`;
-    const unit = resourceUnits[key];
+  const remainder = mapCpuAndMemory((key) => {
+    const label = `${row.label}: ${cpuAndMemoryLabels[key]}`;
+    const unit = cpuAndMemoryUnits[key];
     const values = inside.map((entry) => entry[key].plan);
     const known = sumValues(`${label} already listed for other components`, unit, values);
     return figure(label, unit, clampedDifferenceFormula, combined[key], known);

@@ -3,34 +3,34 @@
 
 import type {BomRole} from "../../catalog/vocabulary.js";
 import {apportionByWeight} from "../../engine/apportion.js";
-import type {Range} from "../../engine/estimates.js";
+import type {LowPlanHigh} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
 import {
   branchOn,
+  citeScenarioField,
+  citeTableCell,
   figure,
-  fromScenario,
-  fromTable,
+  type ModelValue,
   type Operand,
   toConcreteNumber,
-  toValueRange,
-  type Value
+  toValueRange
 } from "../../engine/value.js";
 import {
-  type BomLineSpec,
-  type BomLineValues,
-  createBomLineSpecFromScalingGuide,
+  type BomLineHardware,
+  createBomHardwareFromScalingGuide,
+  type ModelBomLine,
   SCALING_GUIDE_BOM_FILE
 } from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import {GLOBAL_REGION} from "../../scenario/parse.js";
-import type {FleetPartition, SizingContext} from "../base/context.js";
+import type {ManagementClusterAssignment, SizingContext} from "../base/context.js";
 import {
   classifyFleetScaleTier,
   computeFractionOfScaleTierRange,
   createScalingGuideRowReader,
   getScaleTierRow,
   isXlOrExtremeScaleTier,
-  mapSizeDimensions,
+  mapNodeGroupDimensions,
   roundedInterpolationFormula
 } from "../base/guide.js";
 import type {FleetDemand} from "../demand/demand.js";
@@ -38,9 +38,9 @@ import type {ManagementPlacement} from "../placement/placement.js";
 import {noDiskWriteRequirements} from "./disk-writes.js";
 
 /** The inputs for sizing the services that all management clusters share: the clusters' placement and total demand. */
-export interface GlobalTierInput {
+export interface SharedServiceSizingInput {
   readonly management: ManagementPlacement;
-  readonly parts: readonly FleetPartition[];
+  readonly parts: readonly ManagementClusterAssignment[];
   readonly demand: () => FleetDemand;
 }
 
@@ -66,9 +66,9 @@ export const hasOneManagementCluster = ({clusters}: ManagementPlacement): boolea
  * Observability and Extreme tables.
  */
 export function buildScalingGuideGlobalBomLines(
-  {management, parts: fleetShares}: GlobalTierInput,
+  {management, parts: fleetShares}: SharedServiceSizingInput,
   context: SizingContext
-): BomLineValues[] {
+): ModelBomLine[] {
   if (hasOneManagementCluster(management)) return [];
   const {catalog, input} = context;
   const isFederated = isXlOrExtremeScaleTier(classifyFleetScaleTier(context).id);
@@ -115,15 +115,15 @@ export interface BomLineLocation {
   readonly managementCluster?: string | null;
 }
 
-function createGuideLineBuilder(position: Value, context: SizingContext) {
-  return (rowId: string, place: BomLineLocation, instanceCount?: Value): BomLineValues => {
+function createGuideLineBuilder(position: ModelValue, context: SizingContext) {
+  return (rowId: string, place: BomLineLocation, instanceCount?: ModelValue): ModelBomLine => {
     const row = getRowById(context.catalog.bill, rowId, SCALING_GUIDE_BOM_FILE);
-    const sizes = mapSizeDimensions(createScalingGuideRowReader(row, position));
+    const sizes = mapNodeGroupDimensions(createScalingGuideRowReader(row, position));
     const countInstances = () =>
-      getSingleInstanceCount(row.component, fromTable(SCALING_GUIDE_BOM_FILE, row, "instancesLow"), instanceCount);
+      getSingleInstanceCount(row.component, citeTableCell(SCALING_GUIDE_BOM_FILE, row, "instancesLow"), instanceCount);
     const instances = row.instancesLow === null ? undefined : countInstances();
     return buildBomLineAtLocation(place, instances, (count = sizes.nodes) =>
-      createBomLineSpecFromScalingGuide(row, sizes, count)
+      createBomHardwareFromScalingGuide(row, sizes, count)
     );
   };
 }
@@ -135,8 +135,8 @@ function createGuideLineBuilder(position: Value, context: SizingContext) {
 export function buildBomLineAtLocation(
   place: BomLineLocation,
   instances: Operand | undefined,
-  row: (count?: Range<Value>) => BomLineSpec
-): BomLineValues {
+  row: (count?: LowPlanHigh<ModelValue>) => BomLineHardware
+): ModelBomLine {
   const {id, region, managementCluster = null} = place;
   const count = instances === undefined ? undefined : toValueRange(instances);
   const counted = {...(count && {instances: count.plan}), ...row(count)};
@@ -149,14 +149,18 @@ const onePerLineFormula = formula("1, listed on one BOM line per instance", "cou
  * Returns 1, the instance count of a BOM line that holds a single instance. If a component has several such lines, such
  * as one per regional hub, pass their number as `instanceCount` to show it in the value's explanation.
  */
-export function getSingleInstanceCount(component: string, singleInstance: Value, instanceCount?: Value): Value {
+export function getSingleInstanceCount(
+  component: string,
+  singleInstance: ModelValue,
+  instanceCount?: ModelValue
+): ModelValue {
   return instanceCount === undefined
     ? singleInstance
     : figure(`${component}: instances`, "instances", onePerLineFormula, instanceCount);
 }
 
 /** Assigns regional observability hubs to regions, in proportion to each region's management clusters. */
-export function distributeObservabilityHubs({regions}: ManagementPlacement, hubs: Value): BomLineLocation[] {
+export function distributeObservabilityHubs({regions}: ManagementPlacement, hubs: ModelValue): BomLineLocation[] {
   const shares = regions.map(({managementClusters}) => toConcreteNumber(managementClusters) || Number.MIN_VALUE);
   const hubsByRegion = apportionByWeight(toConcreteNumber(hubs), shares);
   let hub = 0;
@@ -169,9 +173,9 @@ export function distributeObservabilityHubs({regions}: ManagementPlacement, hubs
  * Counts the regional observability hubs: one per region and at least three, but no more than there are management
  * clusters. Source: the NKP scaling guide, Extreme scale tier.
  */
-export function countObservabilityHubs({regions, clusters}: ManagementPlacement, context: SizingContext): Value {
+export function countObservabilityHubs({regions, clusters}: ManagementPlacement, context: SizingContext): ModelValue {
   const {rule} = context;
-  const count = fromScenario("regions", "Number of regions", "regions", regions.length);
+  const count = citeScenarioField("regions", "Number of regions", "regions", regions.length);
   const wanted = figure("Recommended hubs", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
   return figure("Hubs", "hubs")`min(${wanted}, ${clusters})`;
 }
@@ -186,12 +190,16 @@ const interpolatedScaled = formula(
  * Builds the object storage BOM line from the NKP scaling guide. If `clusters` exceeds the cluster count that the
  * published size covers, the storage is scaled up in proportion.
  */
-function buildGuideObjectStorageLine(position: Value, context: SizingContext, clusters?: Value): BomLineValues {
+function buildGuideObjectStorageLine(
+  position: ModelValue,
+  context: SizingContext,
+  clusters?: ModelValue
+): ModelBomLine {
   const {catalog, rule} = context;
   const row = getRowById(catalog.bill, "federated/object-storage", SCALING_GUIDE_BOM_FILE);
-  const low = fromTable(SCALING_GUIDE_BOM_FILE, row, "objectTBLow");
-  const high = fromTable(SCALING_GUIDE_BOM_FILE, row, "objectTBHigh");
-  const size = (sizeFormula: Formula, ...terms: Value[]) => figure(row.component, "TB", sizeFormula, ...terms);
+  const low = citeTableCell(SCALING_GUIDE_BOM_FILE, row, "objectTBLow");
+  const high = citeTableCell(SCALING_GUIDE_BOM_FILE, row, "objectTBHigh");
+  const size = (sizeFormula: Formula, ...terms: ModelValue[]) => figure(row.component, "TB", sizeFormula, ...terms);
   const line = createGuideLineBuilder(position, context)(row.id, {id: "object-storage", region: GLOBAL_REGION});
   if (clusters === undefined)
     return {...line, objectTB: {low, plan: size(roundedInterpolationFormula, position, low, high), high}};

@@ -5,26 +5,26 @@ import {flatGroup, group} from "d3-array";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
+  citeScenarioField,
   figure,
-  fromScenario,
   getActiveEvaluator,
   getValueCacheKey,
   holdsForAllSamples,
   lazy,
+  type ModelValue,
   numberEvaluator,
-  toEstimate,
-  type Value,
-  withLocation
+  tagWithExplanationLocation,
+  toEstimate
 } from "../../engine/value.js";
-import type {BomLineSpec} from "../../model/bill.js";
-import type {ClusterAndMachineCounts, FleetPartition, SizingContext} from "../base/context.js";
+import type {BomLineHardware} from "../../model/bill.js";
+import type {ClusterAndMachineCounts, ManagementClusterAssignment, SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type ScalingGuideTableSelection, selectScalingGuideTable} from "../base/guide.js";
 import {type LimitUsage, selectByMaxValue, utilizationFormula} from "../base/limits.js";
-import {type DemandValues, estimateClusterDemand, relabelDemandForCluster} from "../demand/demand.js";
+import {type DemandValues, estimateManagementClusterDemand, relabelDemandForCluster} from "../demand/demand.js";
 import {buildHostedControlPlaneBomLine} from "../demand/hosted-control-planes.js";
 import {getConfiguredPlatform, sumPlatformRequests} from "../demand/platform.js";
 import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
-import {selectDedicatedTiers} from "../nodes/dedicated-nodes.js";
+import {selectBomTiersOnDedicatedNodes} from "../nodes/dedicated-nodes.js";
 import {getAssumedManagementNodeCount, mergeBomLinesByMax, sizeNodeGroupsByDemand} from "../nodes/node-groups.js";
 import {estimateMonitoringRequests} from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
@@ -37,7 +37,7 @@ import {computeLimitUsage, computeScaleOutLimitUsage, estimateControlPlaneMemory
  * use.
  */
 export interface SizedManagementCluster {
-  readonly fleetShare: FleetPartition;
+  readonly fleetShare: ManagementClusterAssignment;
   /** The sizing context of the environment or fleet that this management cluster belongs to. */
   readonly context: SizingContext;
   readonly table: ScalingGuideTableSelection;
@@ -48,10 +48,10 @@ export interface SizedManagementCluster {
    */
   readonly sharedDemand: () => DemandValues;
   /** Returns the BOM lines under calculated sizing, whichever sizing method the scenario selects. */
-  readonly calculatedRows: () => readonly BomLineSpec[];
+  readonly calculatedRows: () => readonly BomLineHardware[];
   /** Returns the BOM lines under the sizing method that the scenario selects. */
-  readonly rows: () => readonly BomLineSpec[];
-  readonly rowsWithDisks: () => readonly (BomLineSpec & DiskWriteRequirements)[];
+  readonly rows: () => readonly BomLineHardware[];
+  readonly rowsWithDisks: () => readonly (BomLineHardware & DiskWriteRequirements)[];
   readonly targets: () => readonly PerformanceTargetValues[];
   readonly limitUsages: () => readonly LimitUsage[];
   /** Returns the usage of only those capacity limits that adding management clusters relieves. */
@@ -60,7 +60,7 @@ export interface SizedManagementCluster {
    * The load as a fraction of the most that one management cluster may carry. Above 1, the planner adds management
    * clusters.
    */
-  readonly sizeRatio: Value;
+  readonly sizeRatio: ModelValue;
   /**
    * Whether the nodes were enlarged to match a fully loaded management cluster, so that the region's clusters are
    * uniform.
@@ -72,7 +72,7 @@ type LayoutSetting = Pick<ManagementPlacement, "layout" | "shards">;
 
 /** Sizes one management cluster. Pass already computed results in `known` to skip computing them again. */
 function sizeOneCluster(
-  fleetShare: FleetPartition,
+  fleetShare: ManagementClusterAssignment,
   setting: LayoutSetting,
   context: SizingContext,
   known: Partial<Pick<SizedManagementCluster, "demand" | "calculatedRows">> = {}
@@ -80,8 +80,9 @@ function sizeOneCluster(
   const basis = getSizingStrategy(context);
   const fleetTier = classifyFleetScaleTier(context).id;
   const table = selectScalingGuideTable(fleetShare, fleetTier, context);
-  const {demand = lazy(() => estimateClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context))} =
-    known;
+  const {
+    demand = lazy(() => estimateManagementClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context))
+  } = known;
   const {calculatedRows = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
   const load = {table, demand, calculatedRows};
 
@@ -134,7 +135,7 @@ export interface FullLoadClusterTemplate {
 
 /** Sizes one management cluster for each entry of `fleetShares`. Entries with the same load are sized only once. */
 export function sizeManagementClusters(
-  fleetShares: readonly FleetPartition[],
+  fleetShares: readonly ManagementClusterAssignment[],
   {layout, shards}: LayoutSetting,
   context: SizingContext,
   standard?: FullLoadClusterTemplate
@@ -150,10 +151,10 @@ export function sizeManagementClusters(
     ({machines}) => getValueCacheKey(machines)
   );
 
-  const sizedByShare = new Map<FleetPartition, SizedManagementCluster>();
+  const sizedByShare = new Map<ManagementClusterAssignment, SizedManagementCluster>();
   for (const [count, , , equalShares] of groups) {
     let sized = sizeOneClusterCached(
-      pickRepresentative(equalShares as [FleetPartition, ...FleetPartition[]]),
+      pickRepresentative(equalShares as [ManagementClusterAssignment, ...ManagementClusterAssignment[]]),
       setting,
       context
     );
@@ -182,7 +183,7 @@ const MAX_CACHED_SHARES = 500;
  * overwrite `fleetShare` and `context` in the result, because they may belong to that earlier plan.
  */
 function sizeOneClusterCached(
-  fleetShare: FleetPartition,
+  fleetShare: ManagementClusterAssignment,
   setting: LayoutSetting,
   context: SizingContext
 ): SizedManagementCluster {
@@ -241,10 +242,17 @@ const enlargeToFullLoadSizeCached = memoize(enlargeToFullLoadSize, (actual, stan
  * Returns the first of several equal parts of the fleet, to be sized on behalf of all. Explanations label its counts as
  * "one of N identical management clusters".
  */
-function pickRepresentative([first, ...others]: readonly [FleetPartition, ...FleetPartition[]]): FleetPartition {
+function pickRepresentative([first, ...others]: readonly [
+  ManagementClusterAssignment,
+  ...ManagementClusterAssignment[]
+]): ManagementClusterAssignment {
   if (!others.length) return first;
   const place = `one of ${others.length + 1} identical management clusters`;
-  return {...first, clusters: withLocation(place, first.clusters), machines: withLocation(place, first.machines)};
+  return {
+    ...first,
+    clusters: tagWithExplanationLocation(place, first.clusters),
+    machines: tagWithExplanationLocation(place, first.machines)
+  };
 }
 
 function enlargeToFullLoadSize(
@@ -262,7 +270,7 @@ function enlargeToFullLoadSize(
   const hasSameRoles = listRoles(actual) === listRoles(standard);
   const demandRows = hasSameRoles
     ? actual.calculatedRows()
-    : sizeNodeGroupsByDemand(demand(), context, selectDedicatedTiers(standard.demand(), context));
+    : sizeNodeGroupsByDemand(demand(), context, selectBomTiersOnDedicatedNodes(standard.demand(), context));
 
   const rows = demandRows.map((row, index) => {
     // Workload cluster metrics grow with the machine count, which is low in the standard cluster.
@@ -283,7 +291,7 @@ function enlargeToFullLoadSize(
  */
 export const sizeFullyLoadedManagementCluster = memoize(
   (context: SizingContext): SizedManagementCluster => {
-    const setting = {layout: "multi", shards: fromScenario("layout", "Not sharded", "shards", 1)} as const;
+    const setting = {layout: "multi", shards: citeScenarioField("layout", "Not sharded", "shards", 1)} as const;
     const size = (load: ClusterAndMachineCounts) =>
       sizeOneCluster({id: "standard", region: "", ...load}, setting, context);
     // Each machine is one object of its type, so the object limit is a good first guess.
@@ -317,7 +325,7 @@ function scaleToLimit(
   const {usableShare: used} = selectByMaxValue(cluster.scaleOutUsages(), ({usableShare}) => usableShare);
   if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return cluster;
 
-  const scaleToCapacity = (label: string, unit: string, load: Value) => figure(
+  const scaleToCapacity = (label: string, unit: string, load: ModelValue) => figure(
     `${label} per management cluster at capacity`,
     unit
   )`
@@ -329,7 +337,7 @@ function scaleToLimit(
 }
 
 /** Returns the ratio of a management cluster's API server load to that of the fully loaded cluster `standard`. */
-function computeRatioToFullLoad(actual: DemandValues, standard: DemandValues): Value {
+function computeRatioToFullLoad(actual: DemandValues, standard: DemandValues): ModelValue {
   const likely = sizeDrivers.map((load) => [load(actual).likely, load(standard).likely]);
   const shares = likely.map((both) =>
     figure("Load relative to a standard management cluster", "ratio", utilizationFormula, ...both)
@@ -344,7 +352,7 @@ function computeRatioToFullLoad(actual: DemandValues, standard: DemandValues): V
 function fitsOnFullLoadWorkers(
   actual: DemandValues,
   standard: DemandValues,
-  used: Value,
+  used: ModelValue,
   context: SizingContext
 ): boolean {
   const platform = getConfiguredPlatform(context);
@@ -368,7 +376,7 @@ function fitsOnFullLoadWorkers(
  * Merges a BOM line with the fully loaded cluster's line, taking the larger value in each dimension. If `fits` is true,
  * platform workers keep the fully loaded cluster's node count, CPU and memory.
  */
-function mergeWithFullLoadLine(standard: BomLineSpec, actual: BomLineSpec, fits: boolean): BomLineSpec {
+function mergeWithFullLoadLine(standard: BomLineHardware, actual: BomLineHardware, fits: boolean): BomLineHardware {
   const {nodes, vcpu, memoryGiB} = standard;
   return mergeBomLinesByMax(
     standard,

@@ -1,19 +1,19 @@
 // Estimates the CPU, memory, API calls and restart time of Cluster API's controller managers and related operators.
 
-import type {ReconcilerRow} from "../../catalog/demand-schemas.js";
+import type {CapiReconcilerRow} from "../../catalog/demand-schemas.js";
 import {findControllerDefaultRow, isVersionAtLeast} from "../../catalog/versions.js";
 import {
-  type CapiComponent,
-  type CapiSetting,
+  type AuxiliaryControllerId,
+  type CapiControllerId,
+  type CapiControllerSettingId,
   type ControllerManagerId,
   controllerManagerIds,
   controllerManagerNames,
   demandMetrics,
-  getProviderFacts,
-  getProviderManager,
-  type OperatorId,
+  getProviderControllerId,
+  getProviderMetadata,
   type Provider,
-  providerManagers
+  providerControllerIds
 } from "../../catalog/vocabulary.js";
 import {
   maxFormula,
@@ -21,10 +21,10 @@ import {
   sumOfProductsInThousandsFormula,
   sumValues
 } from "../../engine/common-formulas.js";
-import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
-import {formula, variadicFormula} from "../../engine/formula.js";
+import {createZeroWidthEstimate, type Estimate} from "../../engine/estimates.js";
+import {defineVariadicFormula, formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
-import {figure, fromScenario, fromTable, type Value} from "../../engine/value.js";
+import {citeScenarioField, citeTableCell, figure, type ModelValue} from "../../engine/value.js";
 import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../scenario/scenario.js";
@@ -41,7 +41,7 @@ import {countHostedControlPlanes} from "./hosted-control-planes.js";
 
 type TotalKey = "reconcilesPerSecond" | "controllerQps" | "controllerMemoryGiB" | "controllerCores";
 
-function sumDemand(key: TotalKey, parts: readonly Estimate<Value>[]): Estimate<Value> {
+function sumDemand(key: TotalKey, parts: readonly Estimate<ModelValue>[]): Estimate<ModelValue> {
   const {label, unit} = demandMetrics[key];
   return sumValues(label, unit, parts);
 }
@@ -49,16 +49,16 @@ function sumDemand(key: TotalKey, parts: readonly Estimate<Value>[]): Estimate<V
 /** The peak memory and CPU of one controller manager or operator. */
 interface PodDemand<Id> {
   readonly id: Id;
-  readonly memoryGiB: Estimate<Value>;
-  readonly cores: Estimate<Value>;
+  readonly memoryGiB: Estimate<ModelValue>;
+  readonly cores: Estimate<ModelValue>;
 }
 
 /** The total memory and CPU of Cluster API's controller managers and of the operators that accompany them. */
 export interface ControllerResourceDemand {
-  readonly controllerMemoryGiB: Estimate<Value>;
-  readonly controllerCores: Estimate<Value>;
+  readonly controllerMemoryGiB: Estimate<ModelValue>;
+  readonly controllerCores: Estimate<ModelValue>;
   /** The operators that the provider or hosted control planes require, such as Ironic or Kamaji. */
-  readonly operators: readonly PodDemand<OperatorId>[];
+  readonly operators: readonly PodDemand<AuxiliaryControllerId>[];
 }
 
 /**
@@ -73,43 +73,43 @@ export interface ControllerPodDemand {
 /** The API traffic, resources and restart time of one controller manager. */
 interface ManagerDemand {
   readonly id: ControllerManagerId;
-  readonly callsPerSecond: Estimate<Value>;
+  readonly callsPerSecond: Estimate<ModelValue>;
   /** The manager's default client QPS limit, or null if it has none. */
-  readonly defaultQps: Value | null;
+  readonly defaultQps: ModelValue | null;
   /** The client QPS limit in the generated configuration, or null if the manager has no limit. */
-  readonly tunedQps: Value | null;
+  readonly tunedQps: ModelValue | null;
   /** The peak memory, which the manager reaches while creating clusters or just after it starts. */
-  readonly memoryGiB: Estimate<Value>;
+  readonly memoryGiB: Estimate<ModelValue>;
   /** The steady-state memory. */
-  readonly restMemoryGiB: Estimate<Value>;
-  readonly cores: Estimate<Value>;
+  readonly restMemoryGiB: Estimate<ModelValue>;
+  readonly cores: Estimate<ModelValue>;
   /** The time to catch up after a restart at the default QPS limit, or null if it has not been measured. */
-  readonly restartMinutes: Estimate<Value> | null;
+  readonly restartMinutes: Estimate<ModelValue> | null;
   /** The time to catch up after a restart at the tuned QPS limit, or null if it has not been measured. */
-  readonly tunedRestartMinutes: Estimate<Value> | null;
+  readonly tunedRestartMinutes: Estimate<ModelValue> | null;
 }
 
 /** The reconcile rate of one reconciler, and the concurrency that it needs. */
 export interface ReconcilerDemand {
   readonly id: string;
-  readonly manager: ReconcilerRow["manager"];
+  readonly manager: CapiReconcilerRow["manager"];
   /** The command-line flag that sets the reconciler's concurrency. */
   readonly flag: string;
-  readonly perSecond: Value;
+  readonly perSecond: ModelValue;
   /** The default number of reconciler workers, or null if it is unknown. */
-  readonly defaultConcurrency: Value | null;
-  readonly concurrency: Estimate<Value>;
+  readonly defaultConcurrency: ModelValue | null;
+  readonly concurrency: Estimate<ModelValue>;
 }
 
 /** The reconciles, API calls and workload cluster connections of Cluster API's controller managers. */
 export interface ControllerActivity {
-  readonly reconcilesPerSecond: Estimate<Value>;
-  readonly controllerQps: Estimate<Value>;
+  readonly reconcilesPerSecond: Estimate<ModelValue>;
+  readonly controllerQps: Estimate<ModelValue>;
   /** The time that the slowest manager needs to catch up after a restart. */
-  readonly restartDrainMinutes: Estimate<Value>;
+  readonly restartDrainMinutes: Estimate<ModelValue>;
   /** The rate of health probes sent to workload clusters. */
-  readonly probesPerSecond: Estimate<Value>;
-  readonly workloadConnections: Estimate<Value>;
+  readonly probesPerSecond: Estimate<ModelValue>;
+  readonly workloadConnections: Estimate<ModelValue>;
   readonly controllers: readonly ManagerDemand[];
   readonly reconcilers: readonly ReconcilerDemand[];
 }
@@ -155,7 +155,7 @@ export function estimateControllerActivity(
   return {
     reconcilesPerSecond: sumDemand(
       "reconcilesPerSecond",
-      reconcilers.map(({perSecond}) => fixedEstimate(perSecond))
+      reconcilers.map(({perSecond}) => createZeroWidthEstimate(perSecond))
     ),
     controllerQps: sumDemand(
       "controllerQps",
@@ -180,12 +180,16 @@ export const reconcilerConcurrencyFormula = formula(
   "max({default}, ceil({reconciles/s} × {seconds per reconcile} / {target utilization}%))"
 );
 
-function estimateReconciler(row: ReconcilerRow, load: ManagedMachineCounts, context: SizingContext): ReconcilerDemand {
+function estimateReconciler(
+  row: CapiReconcilerRow,
+  load: ManagedMachineCounts,
+  context: SizingContext
+): ReconcilerDemand {
   const {constant, rule} = context;
   const objects = countReconciledObjects(row, getWatchedLoad(row.manager, load, context));
   const perSecond = computeResyncRate(`Reconcile rate (${row.id})`, objects, row.manager, context);
   const workers = getFlagDefault(row.manager, "concurrency", context, row.id);
-  const minWorkers = workers ?? fromScenario("capiVersion", "No known default", "workers", 1);
+  const minWorkers = workers ?? citeScenarioField("capiVersion", "No known default", "workers", 1);
   const loadOperands = [perSecond, constant("seconds-per-reconcile"), rule("workers-busy")];
   return {
     id: row.id,
@@ -203,7 +207,7 @@ function estimateReconciler(row: ReconcilerRow, load: ManagedMachineCounts, cont
   };
 }
 
-function countReconciledObjects({counts, id}: ReconcilerRow, load: ManagedMachineCounts): Value {
+function countReconciledObjects({counts, id}: CapiReconcilerRow, load: ManagedMachineCounts): ModelValue {
   if (counts === "cluster") return load.clusters;
   if (counts === "machine") return load.machines;
   if (counts === "machineDeployment") return load.machineDeployments;
@@ -215,7 +219,7 @@ const steadyCpuUnits = {core: "cluster", kcp: "cluster", cabpk: "machine", infra
 
 function estimateManagerPod(
   id: ControllerManagerId,
-  reconcile: Value,
+  reconcile: ModelValue,
   load: ManagedMachineCounts,
   context: SizingContext
 ): PodDemand<ControllerManagerId> {
@@ -256,7 +260,7 @@ function estimateManager(
   };
 }
 
-export function estimateManagerMemoryGiB(load: ManagedMachineCounts, context: SizingContext): Estimate<Value>[] {
+export function estimateManagerMemoryGiB(load: ManagedMachineCounts, context: SizingContext): Estimate<ModelValue>[] {
   return controllerManagerIds.map((id) => estimatePeakMemory(id, load, context));
 }
 
@@ -278,7 +282,7 @@ function estimatePeakMemory(
   id: ControllerManagerId,
   load: ManagedMachineCounts,
   context: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const {constant} = context;
   const work = reconcilesClusters(id)
     ? [constant("memory-per-busy-cluster"), load.clusters, constant("busy-clusters")]
@@ -295,7 +299,7 @@ function estimateCacheMemory(
   id: ControllerManagerId,
   load: ManagedMachineCounts,
   {constant, counts}: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const memoryPer = (unit: string) => constant(`${id}-memory-per-${unit}`);
   const memory = figure(`${controllerManagerNames[id]} cache memory`, "MiB");
   if (id !== "infrastructure")
@@ -308,7 +312,7 @@ export const restartApiCallsFormula = formula(
   "{startup calls} + {calls per cluster} × {clusters} + {calls per machine} × {machines}"
 );
 
-export const restartMinutesFormula = variadicFormula(
+export const restartMinutesFormula = defineVariadicFormula(
   (start, calls, msPerCall, qps) =>
     `(${start} + ${calls} × ${qps === undefined ? `${msPerCall} / 1000` : `max(${msPerCall} / 1000, 1 / ${qps})`}) / 60`,
   ["startup seconds", "calls", "ms per call", "client QPS limit"]
@@ -320,7 +324,7 @@ export const restartMinutesFormula = variadicFormula(
  */
 function estimateRestartMinutes(
   id: ControllerManagerId,
-  qps: Value | null,
+  qps: ModelValue | null,
   {clusters, machines}: ManagedMachineCounts,
   context: SizingContext
 ) {
@@ -389,7 +393,7 @@ function estimateApiCalls(
   return {callsPerSecond, defaultQps, tunedQps};
 }
 
-const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiComponent) =>
+const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiControllerId) =>
   findControllerDefaultRow(catalog, component, "qps", capiVersions.at(-1) ?? "")
 );
 
@@ -397,32 +401,37 @@ const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiCom
  * Returns a list with the default client QPS of the newest Cluster API release, which came from scale tests and is the
  * minimum when tuning older releases. The list is empty for separately versioned providers and the Small scale tier.
  */
-function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): Value[] {
+function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): ModelValue[] {
   const component = getControllerManagerComponentId(id, context.scenario);
   if (!component || isVersionedSeparatelyFromCapi(component) || classifyFleetScaleTier(context).id === "small")
     return [];
   const row = newestQps(context.catalog, component);
-  return row ? [fromTable("capi/flag-defaults.csv", row, "value")] : [];
+  return row ? [citeTableCell("capi/flag-defaults.csv", row, "value")] : [];
 }
 
 /**
  * Returns the infrastructure provider's reconciles per second that call the API server. Only reconciles of clusters,
  * machines and machine pools do.
  */
-function computeProviderApiReconcileRate(load: ManagedMachineCounts, context: SizingContext): Value {
+function computeProviderApiReconcileRate(load: ManagedMachineCounts, context: SizingContext): ModelValue {
   const pools = load.pools ? [load.pools.count] : [];
   const objects = [load.clusters, load.machines, ...pools];
   const combined = sumValues("Provider clusters, machines and pools", "objects", objects);
   return computeResyncRate("Provider cluster and machine reconcile rate", combined, "infrastructure", context);
 }
 
-function computeProviderReconcileRate(load: ManagedMachineCounts, context: SizingContext): Value {
+function computeProviderReconcileRate(load: ManagedMachineCounts, context: SizingContext): ModelValue {
   const {counts} = context;
   const objects = sumPerUnitCounts({label: "Provider objects", unit: "objects"}, counts.providerObjects, load);
   return computeResyncRate("Provider reconcile rate", objects, "infrastructure", context);
 }
 
-function computeResyncRate(label: string, objects: Value, manager: ControllerManagerId, context: SizingContext): Value {
+function computeResyncRate(
+  label: string,
+  objects: ModelValue,
+  manager: ControllerManagerId,
+  context: SizingContext
+): ModelValue {
   return figure(label, "reconciles/s", resyncRateFormula, objects, syncPeriod(manager, context));
 }
 
@@ -433,14 +442,14 @@ function computeResyncRate(label: string, objects: Value, manager: ControllerMan
 export function getControllerManagerComponentId(
   manager: ControllerManagerId,
   {provider, capiVersion}: {provider: Provider; capiVersion: string}
-): CapiComponent | undefined {
+): CapiControllerId | undefined {
   if (manager !== "infrastructure") return manager;
-  if (getProviderFacts(provider).isUnknown) return undefined;
-  return getProviderManager(provider) ?? (isVersionAtLeast(capiVersion, "v1.10") ? "capd" : "capim");
+  if (getProviderMetadata(provider).isUnknown) return undefined;
+  return getProviderControllerId(provider) ?? (isVersionAtLeast(capiVersion, "v1.10") ? "capd" : "capim");
 }
 
 export function isVersionedSeparatelyFromCapi(component: string): boolean {
-  return (providerManagers as readonly string[]).includes(component);
+  return (providerControllerIds as readonly string[]).includes(component);
 }
 
 export function isInfrastructureProviderComponent(component: string): boolean {
@@ -451,13 +460,18 @@ export function isInfrastructureProviderComponent(component: string): boolean {
  * Returns a controller manager's sync period in minutes: the scenario's value, or controller-runtime's default if the
  * manager has no way to change it.
  */
-function syncPeriod(manager: ControllerManagerId, context: SizingContext): Value {
-  const fixed = manager === "infrastructure" && getProviderFacts(context.scenario.provider).hasFixedSyncPeriod;
+function syncPeriod(manager: ControllerManagerId, context: SizingContext): ModelValue {
+  const fixed = manager === "infrastructure" && getProviderMetadata(context.scenario.provider).hasFixedSyncPeriod;
   return (fixed ? getFlagDefault(manager, "sync-period-min", context) : undefined) ?? context.input("syncPeriodMin");
 }
 
 const findFlagDefaultRow = memoize(
-  ({scenario, catalog}: SizingContext, manager: ControllerManagerId, setting: CapiSetting, reconciler: string) => {
+  (
+    {scenario, catalog}: SizingContext,
+    manager: ControllerManagerId,
+    setting: CapiControllerSettingId,
+    reconciler: string
+  ) => {
     const component = getControllerManagerComponentId(manager, scenario);
     return (
       component &&
@@ -475,19 +489,19 @@ const findFlagDefaultRow = memoize(
 
 function getFlagDefault(
   manager: ControllerManagerId,
-  setting: CapiSetting,
+  setting: CapiControllerSettingId,
   context: SizingContext,
   reconciler = ""
-): Value | null {
+): ModelValue | null {
   const row = findFlagDefaultRow(context, manager, setting, reconciler);
-  return row && row.value !== null ? fromTable("capi/flag-defaults.csv", row, "value") : null;
+  return row && row.value !== null ? citeTableCell("capi/flag-defaults.csv", row, "value") : null;
 }
 
 export type CapiVersionSelection = Pick<Scenario, "capiVersion" | "provider" | "providerVersion">;
 
 /** Returns the version of a Cluster API component. "newest" resolves to the latest compatible provider release. */
 export function resolveComponentVersion(
-  component: CapiComponent,
+  component: CapiControllerId,
   {capiVersion, provider, providerVersion}: CapiVersionSelection
 ): string {
   if (!isVersionedSeparatelyFromCapi(component)) return capiVersion;
@@ -522,26 +536,26 @@ function getWatchedLoad(
   }
 
   const field = classes.length ? "classes" : "controlPlaneMachines";
-  const none = (noun: string) => fromScenario(field, `${noun} with a KubeadmControlPlane`, noun.toLowerCase(), 0);
+  const none = (noun: string) => citeScenarioField(field, `${noun} with a KubeadmControlPlane`, noun.toLowerCase(), 0);
   return {...load, clusters: none("Clusters"), machines: none("Machines")};
 }
 
 /** The time and IP addresses that the infrastructure provider needs to create a management cluster's machines. */
 export interface ProvisioningDemand {
   /** The provisioning time of one machine. */
-  readonly createSeconds: Estimate<Value>;
+  readonly createSeconds: Estimate<ModelValue>;
   /** The number of machines that the provider creates concurrently. */
-  readonly createdAtOnce: Estimate<Value>;
-  readonly provisioningHours: Estimate<Value>;
-  readonly ipAddresses: Estimate<Value>;
+  readonly createdAtOnce: Estimate<ModelValue>;
+  readonly provisioningHours: Estimate<ModelValue>;
+  readonly ipAddresses: Estimate<ModelValue>;
 }
 
 export function estimateProvisioningDemand(load: ManagedMachineCounts, context: SizingContext): ProvisioningDemand {
-  const machines = fixedEstimate(load.machines);
+  const machines = createZeroWidthEstimate(load.machines);
   const {seconds, atOnce} = getProvisioningPace(context);
   return {
     createSeconds: seconds,
-    createdAtOnce: fixedEstimate(atOnce),
+    createdAtOnce: createZeroWidthEstimate(atOnce),
     provisioningHours: computeDemandMetric("provisioningHours")`
       {machines}${machines} × {seconds per machine}${seconds} / ({concurrency}${atOnce} × 3600)`,
     ipAddresses: computeDemandMetric("ipAddresses")`${context.constant("addresses-per-machine")} × ${machines}`
@@ -551,9 +565,9 @@ export function estimateProvisioningDemand(load: ManagedMachineCounts, context: 
 /** The speed at which an infrastructure provider creates machines. */
 export interface ProvisioningPace {
   /** The provisioning time of one machine. */
-  readonly seconds: Estimate<Value>;
+  readonly seconds: Estimate<ModelValue>;
   /** The number of machines that the provider creates concurrently. */
-  readonly atOnce: Value;
+  readonly atOnce: ModelValue;
 }
 
 /**
@@ -573,18 +587,20 @@ export function getProvisioningPace({
     seconds:
       prismCreateSeconds === "auto"
         ? published(`create-${provider}`)
-        : fixedEstimate(fromScenario("prismCreateSeconds", "Provisioning time per machine", "s", prismCreateSeconds)),
+        : createZeroWidthEstimate(
+            citeScenarioField("prismCreateSeconds", "Provisioning time per machine", "s", prismCreateSeconds)
+          ),
     atOnce:
       prismConcurrency === "auto"
         ? published(catalog.rolloutConstants.some(({id}) => id === concurrencyId) ? concurrencyId : "created-at-once")
             .likely
-        : fromScenario("prismConcurrency", concurrencyLabel, "machines", prismConcurrency)
+        : citeScenarioField("prismConcurrency", concurrencyLabel, "machines", prismConcurrency)
   };
 }
 
 /** Creates a formula for base usage plus usage per unit. `divisor` converts MiB to GiB, or millicores to cores. */
 const createOperatorUsageFormula = (divisor: number) =>
-  variadicFormula(
+  defineVariadicFormula(
     (base, perUnit, count) => `${perUnit === undefined ? base : `(${base} + ${perUnit} × ${count})`} / ${divisor}`,
     ["base usage", "usage per unit", "units"]
   );
@@ -598,13 +614,13 @@ const cappedOperatorCoresFormula = formula("min({base usage} + {usage per unit} 
  * Estimates the CPU and memory of operators that run alongside Cluster API. Metal3's operators scale with bare-metal
  * hosts, and Kamaji scales with hosted control planes.
  */
-function estimateOperators(load: ManagedMachineCounts, context: SizingContext): PodDemand<OperatorId>[] {
+function estimateOperators(load: ManagedMachineCounts, context: SizingContext): PodDemand<AuxiliaryControllerId>[] {
   const {constant, scenario} = context;
   const operator = (
-    id: OperatorId,
+    id: AuxiliaryControllerId,
     name: string,
-    memory: Estimate<Value>[],
-    cores: Estimate<Value>[],
+    memory: Estimate<ModelValue>[],
+    cores: Estimate<ModelValue>[],
     rule = operatorCoresFormula
   ) => ({
     id,
@@ -612,7 +628,7 @@ function estimateOperators(load: ManagedMachineCounts, context: SizingContext): 
     cores: figure(`${name} CPU`, "cores", rule, ...cores)
   });
 
-  const hosts = fixedEstimate(load.machines);
+  const hosts = createZeroWidthEstimate(load.machines);
   const estimateMetal3 = () => [
     operator(
       "ironic",
@@ -631,7 +647,7 @@ function estimateOperators(load: ManagedMachineCounts, context: SizingContext): 
   ];
 
   const hosted = scenario.hostedControlPlanes === "kamaji" ? countHostedControlPlanes(load, context) : null;
-  const estimateKamaji = (clusters: Estimate<Value>) =>
+  const estimateKamaji = (clusters: Estimate<ModelValue>) =>
     operator(
       "kamaji",
       "Kamaji",
@@ -640,7 +656,7 @@ function estimateOperators(load: ManagedMachineCounts, context: SizingContext): 
     );
 
   return [
-    ...(getProviderFacts(scenario.provider).hostOperator ? estimateMetal3() : []),
-    ...(hosted === null ? [] : [estimateKamaji(fixedEstimate(hosted))])
+    ...(getProviderMetadata(scenario.provider).hostOperator ? estimateMetal3() : []),
+    ...(hosted === null ? [] : [estimateKamaji(createZeroWidthEstimate(hosted))])
   ];
 }

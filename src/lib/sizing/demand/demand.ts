@@ -4,29 +4,29 @@
 import type {UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
+  auxiliaryControllerIds,
   demandMetrics,
   directlyMeasurableMetricKeys,
   type FleetWideMetricKey,
-  fleetWideMetricKeys,
-  operatorIds
+  fleetWideMetricKeys
 } from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumOfProductsInThousandsFormula, sumValues} from "../../engine/common-formulas.js";
-import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
-import {formatOperandGroups, formula, variadicFormula} from "../../engine/formula.js";
+import {createZeroWidthEstimate, type Estimate} from "../../engine/estimates.js";
+import {defineVariadicFormula, formatOperandGroups, formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
+  citeScenarioField,
+  citeTableCell,
   defineLazyProperties,
-  type Evaluated,
   evaluateAsNumbers,
   figure,
-  fromScenario,
-  fromTable,
   lazy,
+  type ModelValue,
   type Operand,
+  tagWithExplanationLocation,
   toConcreteNumber,
   toEstimate,
-  type Value,
-  withLocation
+  type WithPlainNumbers
 } from "../../engine/value.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
@@ -36,11 +36,11 @@ import {
   countManagedMachines,
   createSizingContext,
   estimateClusterCreationWork,
-  excludeMachinesWithoutObjects,
-  type FleetPartition,
   getWorkloadWorkerVcpu,
   isBeforeCapiV15,
+  keepOnlyMachinesWithMachineObject,
   type ManagedMachineCounts,
+  type ManagementClusterAssignment,
   resolveConstantId,
   type SizingContext,
   sumPerUnitCounts
@@ -53,56 +53,56 @@ import {
   estimateProvisioningDemand,
   type ProvisioningDemand
 } from "./controllers.js";
-import {estimateOtherOperatorDemand, type OtherOperatorDemand} from "./platform.js";
+import {estimateNonCapiOperatorDemand, type NonCapiOperatorDemand} from "./platform.js";
 
 type MeasurableFigure = (typeof directlyMeasurableMetricKeys)[number];
 
 /** The memory and CPU that the API servers need. */
 interface ApiServerDemand {
   /** The memory of one API server after a burst of provisioning has filled its watch cache history. */
-  readonly apiServerMemoryGB: Estimate<Value>;
+  readonly apiServerMemoryGB: Estimate<ModelValue>;
   /** The memory of one API server after a restart, when its watch cache history is empty. */
-  readonly apiServerRestartMemoryGB: Estimate<Value>;
+  readonly apiServerRestartMemoryGB: Estimate<ModelValue>;
   /** The CPU of all API servers together during a fleet upgrade. */
-  readonly apiServerCores: Estimate<Value>;
+  readonly apiServerCores: Estimate<ModelValue>;
 }
 
 /** The objects that a management cluster stores, and the load that they put on etcd and the API servers. */
 interface ControlPlaneDemand extends ApiServerDemand {
-  readonly objects: Estimate<Value>;
-  readonly customResources: Estimate<Value>;
+  readonly objects: Estimate<ModelValue>;
+  readonly customResources: Estimate<ModelValue>;
   /** The size of all objects, without old revisions or storage overhead. */
-  readonly logicalMB: Estimate<Value>;
+  readonly logicalMB: Estimate<ModelValue>;
   /** The size of the etcd database, including the uncompacted revisions from a burst of provisioning. */
-  readonly etcdDbMB: Estimate<Value>;
+  readonly etcdDbMB: Estimate<ModelValue>;
   /** The size of the etcd database after compaction and defragmentation. */
-  readonly etcdCleanMB: Estimate<Value>;
-  readonly etcdQuotaGiB: Estimate<Value>;
+  readonly etcdCleanMB: Estimate<ModelValue>;
+  readonly etcdQuotaGiB: Estimate<ModelValue>;
   /** The database size at which the etcd quota alert fires. */
-  readonly etcdAlarmMB: Estimate<Value>;
+  readonly etcdAlarmMB: Estimate<ModelValue>;
   /** The memory of one etcd member. */
-  readonly etcdMemoryGiB: Estimate<Value>;
-  readonly steadyWritesPerSecond: Estimate<Value>;
+  readonly etcdMemoryGiB: Estimate<ModelValue>;
+  readonly steadyWritesPerSecond: Estimate<ModelValue>;
   /** The etcd write rate while all machines are replaced within the upgrade window. */
-  readonly peakWritesPerSecond: Estimate<Value>;
+  readonly peakWritesPerSecond: Estimate<ModelValue>;
 }
 
 /** The metric series of a management cluster, and the resources that one Prometheus replica needs for all of them. */
 interface MonitoringDemand {
   /** The number of series that describe Cluster API objects. */
-  readonly capiSeries: Estimate<Value>;
-  readonly series: Estimate<Value>;
+  readonly capiSeries: Estimate<ModelValue>;
+  readonly series: Estimate<ModelValue>;
   /** The memory of kube-state-metrics. */
-  readonly stateMetricsMemoryGB: Estimate<Value>;
-  readonly prometheusMemoryGB: Estimate<Value>;
-  readonly prometheusCores: Estimate<Value>;
-  readonly prometheusDiskGB: Estimate<Value>;
+  readonly stateMetricsMemoryGB: Estimate<ModelValue>;
+  readonly prometheusMemoryGB: Estimate<ModelValue>;
+  readonly prometheusCores: Estimate<ModelValue>;
+  readonly prometheusDiskGB: Estimate<ModelValue>;
 }
 
 /** The storage that Thanos needs to retain a management cluster's metrics. */
 interface LongTermMetricsDemand {
-  readonly objectStorageTB: Estimate<Value>;
-  readonly compactorDiskGB: Estimate<Value>;
+  readonly objectStorageTB: Estimate<ModelValue>;
+  readonly compactorDiskGB: Estimate<ModelValue>;
 }
 
 /** The estimated load on one management cluster. Most fields have a low, a likely and a high estimate. */
@@ -115,16 +115,16 @@ export interface DemandValues
     ProvisioningDemand,
     LongTermMetricsDemand {
   /** The number of machines that count toward the provider's limit, such as that of Prism Central or vCenter. */
-  readonly prismVms: Estimate<Value>;
+  readonly prismVms: Estimate<ModelValue>;
   /** The number of namespace shards that the sharded layout would need. */
-  readonly shards: Estimate<Value>;
+  readonly shards: Estimate<ModelValue>;
 }
 
 /** The estimated load on one management cluster, with plain numbers. */
-export type ManagementClusterDemand = Evaluated<DemandValues>;
+export type ManagementClusterDemand = WithPlainNumbers<DemandValues>;
 
 /** The estimated load on all management clusters combined. */
-export type FleetDemand = Readonly<Record<FleetWideMetricKey, Estimate<Value>>>;
+export type FleetDemand = Readonly<Record<FleetWideMetricKey, Estimate<ModelValue>>>;
 
 /** The demand fields that are computed on first access, because node sizing does not need them. */
 type LazyDemandKey = keyof ControllerActivity | keyof ProvisioningDemand | keyof LongTermMetricsDemand | "shards";
@@ -134,12 +134,16 @@ type LazyDemandKey = keyof ControllerActivity | keyof ProvisioningDemand | keyof
  *
  * @param nodes the number of nodes in the management cluster itself
  */
-export function estimateClusterDemand(fleetShare: FleetPartition, nodes: Value, context: SizingContext): DemandValues {
+export function estimateManagementClusterDemand(
+  fleetShare: ManagementClusterAssignment,
+  nodes: ModelValue,
+  context: SizingContext
+): DemandValues {
   const load = countManagedMachines(fleetShare, context);
-  const objectLoad = excludeMachinesWithoutObjects(load);
+  const objectLoad = keepOnlyMachinesWithMachineObject(load);
   const {pods, sizes} = estimateControllerPodResources(objectLoad, context);
   const {pools, ...counts} = load;
-  const machines = {prismVms: fixedEstimate(load.machines), ...(pools && {pools})};
+  const machines = {prismVms: createZeroWidthEstimate(load.machines), ...(pools && {pools})};
   const metrics = estimateMonitoringDemand(objectLoad, nodes, context);
 
   // Object.assign is much faster than spreading this many fields.
@@ -181,14 +185,14 @@ function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
   const measured = directlyMeasurableMetricKeys.flatMap((key) => {
     const times = scenario.measured[key];
     if (times === undefined) return [];
-    const factor = fromScenario("measured", "Calibration factor (measured / modeled)", "times", times);
+    const factor = citeScenarioField("measured", "Calibration factor (measured / modeled)", "times", times);
     return [[key, computeDemandMetric(key)`{modeled value}${demand[key]} × {calibration factor}${factor}`]];
   });
   return measured.length ? {...demand, ...Object.fromEntries(measured)} : demand;
 }
 
 /** Relabels an estimated load with the ID and region of another management cluster that has the same load. */
-export function relabelDemandForCluster(demand: DemandValues, fleetShare: FleetPartition): DemandValues {
+export function relabelDemandForCluster(demand: DemandValues, fleetShare: ManagementClusterAssignment): DemandValues {
   const {id, region, clusters} = fleetShare;
   const isAssigned = demand.id === id && demand.region === region && demand.clusters === clusters;
   return isAssigned ? demand : {...resolveLazyDemand(demand), ...fleetShare};
@@ -201,7 +205,7 @@ export function relabelDemandForCluster(demand: DemandValues, fleetShare: FleetP
 const resolveLazyDemand = memoize((demand: DemandValues): DemandValues => ({...demand}));
 
 /** Counts the shards needed: the highest ceil(load / capacity per shard) among the given pairs, and at least 1. */
-const shardCountFormula = variadicFormula(
+const shardCountFormula = defineVariadicFormula(
   (...terms) => `max(1, ${formatOperandGroups(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`).join(", ")})`
 );
 
@@ -209,7 +213,10 @@ const shardCountFormula = variadicFormula(
  * Estimates the number of namespace shards from the workload cluster count. The high estimate adds shards if a resource
  * type would exceed the per-namespace object limit.
  */
-function estimateShards({clusters, machines}: ManagedMachineCounts, {rule, limit}: SizingContext): Estimate<Value> {
+function estimateShards(
+  {clusters, machines}: ManagedMachineCounts,
+  {rule, limit}: SizingContext
+): Estimate<ModelValue> {
   const byClusters = [clusters, rule("clusters-per-shard")];
   const strict = computeDemandMetric(
     "shards",
@@ -233,7 +240,7 @@ export function aggregateFleetDemand(
   const total = (key: FleetWideMetricKey) => {
     if (only && parts.length === 1) return only.demand[key];
     const {label, unit, fleet: aggregation} = demandMetrics[key];
-    const values = parts.map(({id, demand}) => withLocation(id, demand[key]));
+    const values = parts.map(({id, demand}) => tagWithExplanationLocation(id, demand[key]));
     return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? maxFormula : sumFormula, ...values);
   };
   const initializers = Object.fromEntries(fleetWideMetricKeys.map((key) => [key, () => total(key)]));
@@ -281,7 +288,9 @@ export function compareWithMeasuredRanges(
   catalog: Catalog
 ): MeasuredRangeComparison[] {
   const getMax = memoize(findMaxInUnit);
-  const absent = operatorIds.filter((name) => !parts.some(({operators}) => operators.some(({id}) => id === name)));
+  const absent = auxiliaryControllerIds.filter(
+    (name) => !parts.some(({operators}) => operators.some(({id}) => id === name))
+  );
   const isUsed = ({id}: UncertainParameterRow) =>
     resolveConstantId(id, isBeforeCapiV15(scenario.capiVersion), catalog) === id &&
     !absent.some((name) => id.startsWith(`${name}-`));
@@ -301,14 +310,14 @@ export const etcdMemoryFormula = formula("({base memory} + {memory per database 
 
 function estimateControlPlaneDemand(
   load: ManagedMachineCounts,
-  nodes: Value,
+  nodes: ModelValue,
   context: SizingContext
 ): ControlPlaneDemand {
   const {constant, rule, input} = context;
-  const otherOperators = estimateOtherOperatorDemand(load, context);
-  const counted = (key: "objects" | "customResources", ...additional: Value[]) => {
+  const otherOperators = estimateNonCapiOperatorDemand(load, context);
+  const counted = (key: "objects" | "customResources", ...additional: ModelValue[]) => {
     const {label, unit} = demandMetrics[key];
-    return fixedEstimate(
+    return createZeroWidthEstimate(
       sumValues(label, unit, [sumPerUnitCounts({label, unit}, context.counts[key], load), ...additional])
     );
   };
@@ -325,7 +334,7 @@ function estimateControlPlaneDemand(
     context
   );
   const database = estimateDatabaseSize(writes, sizes, otherOperators, context);
-  const etcdQuotaGiB = fixedEstimate(context.limit("etcd-db"));
+  const etcdQuotaGiB = createZeroWidthEstimate(context.limit("etcd-db"));
   const steadyWritesPerSecond = estimateSteadyWrites(load, nodes, otherOperators, context);
   const memory = [constant("etcd-memory"), constant("etcd-memory-per-byte"), database.etcdDbMB];
 
@@ -348,16 +357,16 @@ function estimateControlPlaneDemand(
 /** The stored size of a management cluster's objects. */
 interface StoredSizes {
   /** The size of the custom resources of Cluster API and its providers. */
-  readonly clusterApiMB: Estimate<Value>;
+  readonly clusterApiMB: Estimate<ModelValue>;
   /** The size of built-in Kubernetes objects. */
-  readonly nativeMB: Estimate<Value>;
+  readonly nativeMB: Estimate<ModelValue>;
   /** The size of all objects, including those of other operators. */
-  readonly logicalMB: Estimate<Value>;
+  readonly logicalMB: Estimate<ModelValue>;
 }
 
 function estimateStoredSizes(
   load: ManagedMachineCounts,
-  otherOperators: OtherOperatorDemand | null,
+  otherOperators: NonCapiOperatorDemand | null,
   context: SizingContext
 ): StoredSizes {
   const {constant, counts, input} = context;
@@ -373,7 +382,7 @@ function estimateStoredSizes(
     {built-in object size}${builtInMB} + {ClusterResourceSet kB per cluster}${input("crsPayloadKB")}
     × {clusters}${load.clusters} / 1000`;
 
-  const addSize = (label: string, base: Estimate<Value>, additional: Value) =>
+  const addSize = (label: string, base: Estimate<ModelValue>, additional: ModelValue) =>
     figure(label, "MB")`${base} + ${additional}`;
   const customMB = otherOperators
     ? addSize("Total custom resource size", clusterApiMB, otherOperators.customMB)
@@ -391,9 +400,9 @@ export const etcdQuotaAlertMBFormula = formula("{threshold}% × {quota} GiB in M
  * compacted, and the file does not shrink after compaction.
  */
 function estimateDatabaseSize(
-  writes: Estimate<Value>,
+  writes: Estimate<ModelValue>,
   {logicalMB}: StoredSizes,
-  otherOperators: OtherOperatorDemand | null,
+  otherOperators: NonCapiOperatorDemand | null,
   context: SizingContext
 ) {
   const {constant} = context;
@@ -434,10 +443,10 @@ const oldRevisions = formula(
 
 function estimateSteadyWrites(
   load: ManagedMachineCounts,
-  nodes: Value,
-  otherOperators: OtherOperatorDemand | null,
+  nodes: ModelValue,
+  otherOperators: NonCapiOperatorDemand | null,
   context: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const {constant} = context;
   // Outside upgrades, the writes are node leases, leader leases, events and machine status patches.
   const clusterApiWrites = computeDemandMetric("steadyWritesPerSecond")`
@@ -461,10 +470,10 @@ const liveHeap = formula("{base heap} + {CRDs} × {heap per CRD} + {decoded obje
  */
 function estimateApiServerDemand(
   load: ManagedMachineCounts,
-  writes: Estimate<Value>,
-  objects: Estimate<Value>,
+  writes: Estimate<ModelValue>,
+  objects: Estimate<ModelValue>,
   sizes: StoredSizes,
-  otherOperators: OtherOperatorDemand | null,
+  otherOperators: NonCapiOperatorDemand | null,
   context: SizingContext
 ): ApiServerDemand {
   const {constant, input} = context;
@@ -473,7 +482,7 @@ function estimateApiServerDemand(
     ? figure("CRDs, including other operators", "definitions")`${constant("crds")} + ${otherOperators.crds}`
     : constant("crds");
 
-  const memory = (key: "apiServerMemoryGB" | "apiServerRestartMemoryGB", ...heap: Estimate<Value>[]) => {
+  const memory = (key: "apiServerMemoryGB" | "apiServerRestartMemoryGB", ...heap: Estimate<ModelValue>[]) => {
     const definitions = [constant("api-base-heap"), crds, constant("heap-per-crd")];
     const live = figure("API server live heap", "MB", liveHeap, ...definitions, ...heap);
     // The terms are the binary (MB), the live heap with garbage collection overhead (MB) and in-flight LISTs (kB).
@@ -498,7 +507,7 @@ function estimateApiServerDemand(
  * Computes the API server heap (MB) used by cached objects. A custom resource is decoded once per served API version,
  * and a built-in object only once.
  */
-export const decodedObjectHeapFormula = variadicFormula(
+export const decodedObjectHeapFormula = defineVariadicFormula(
   (versions, kBPerUnit, custom, other, native, tenants) =>
     `${kBPerUnit} × ${tenants === undefined ? `${versions} × ${custom}` : `(${versions} × ${custom} + ${tenants})`} + ${other} × ${native}`,
   [
@@ -513,9 +522,9 @@ export const decodedObjectHeapFormula = variadicFormula(
 
 function estimateCachedObjectHeap(
   {clusterApiMB, nativeMB}: StoredSizes,
-  otherOperators: OtherOperatorDemand | null,
+  otherOperators: NonCapiOperatorDemand | null,
   context: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const {constant} = context;
   const custom = [servedVersions(context), constant("heap-per-custom-byte"), clusterApiMB];
   const native = [constant("heap-per-native-byte"), nativeMB, ...(otherOperators ? [otherOperators.customMB] : [])];
@@ -536,7 +545,7 @@ const retainedWritesFormula = formula(
   "retained share"
 );
 
-function estimateWatchHistoryHeap(writes: Estimate<Value>, context: SizingContext): Estimate<Value> {
+function estimateWatchHistoryHeap(writes: Estimate<ModelValue>, context: SizingContext): Estimate<ModelValue> {
   const {constant} = context;
   const terms = [writes, constant("burst-writes"), constant("history-seconds"), constant("history-share")];
   const retainedWrites = figure("Writes in the watch cache history", "writes", retainedWritesFormula, ...terms);
@@ -545,10 +554,10 @@ function estimateWatchHistoryHeap(writes: Estimate<Value>, context: SizingContex
     × {heap per custom resource byte}${constant("heap-per-custom-byte")} / 1000`;
 }
 
-function servedVersions({scenario: {capiVersion}, catalog}: SizingContext): Value {
+function servedVersions({scenario: {capiVersion}, catalog}: SizingContext): ModelValue {
   const row = catalog.capiVersions.find(({component, version}) => component === "capi" && version === capiVersion);
   if (!row) throw new Error(`${CAPI_VERSIONS_FILE}: ${capiVersion} is missing`);
-  return fromTable(CAPI_VERSIONS_FILE, row, "servedVersions");
+  return citeTableCell(CAPI_VERSIONS_FILE, row, "servedVersions");
 }
 
 export const objectStorageTBFormula = formula(
@@ -582,9 +591,13 @@ export const seriesMemoryGBFormula = formula(
   "{base memory in MB} / 1000 + {kB per series} × {series}[ × {churn factor}] / 10^6"
 );
 
-function estimateMonitoringDemand(load: ManagedMachineCounts, nodes: Value, context: SizingContext): MonitoringDemand {
+function estimateMonitoringDemand(
+  load: ManagedMachineCounts,
+  nodes: ModelValue,
+  context: SizingContext
+): MonitoringDemand {
   const {constant, input} = context;
-  const capiSeries = fixedEstimate(sumPerUnitCounts(demandMetrics.capiSeries, context.counts.series, load));
+  const capiSeries = createZeroWidthEstimate(sumPerUnitCounts(demandMetrics.capiSeries, context.counts.series, load));
   const series = estimateTotalSeries(load, nodes, capiSeries, context);
   const stateMetrics = [constant("state-metrics-memory"), constant("state-metrics-memory-per-series"), capiSeries];
   const prometheus = [constant("prometheus-memory"), constant("prometheus-memory-per-series"), series];
@@ -607,7 +620,7 @@ function estimateMonitoringDemand(load: ManagedMachineCounts, nodes: Value, cont
 }
 
 function estimateLongTermMetrics(
-  series: Estimate<Value>,
+  series: Estimate<ModelValue>,
   {constant, rule, input}: SizingContext
 ): LongTermMetricsDemand {
   const scrape = input("scrapeSeconds");
@@ -637,8 +650,8 @@ function estimateLongTermMetrics(
  * components, and its nodes.
  */
 export function listScrapedSeriesCounts(
-  capiSeries: Estimate<Value>,
-  nodes: Value,
+  capiSeries: Estimate<ModelValue>,
+  nodes: ModelValue,
   {constant}: SizingContext
 ): Operand[] {
   const nodeSeries = figure("Series from management nodes", "series")`
@@ -648,10 +661,10 @@ export function listScrapedSeriesCounts(
 
 function estimateTotalSeries(
   load: ManagedMachineCounts,
-  nodes: Value,
-  capiSeries: Estimate<Value>,
+  nodes: ModelValue,
+  capiSeries: Estimate<ModelValue>,
   context: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const terms = listScrapedSeriesCounts(capiSeries, nodes, context);
   if (context.scenario.centraliseMetrics) terms.push(estimateWorkloadClusterSeries(load, context));
   return computeDemandMetric("series", sumFormula, ...terms);
@@ -675,7 +688,7 @@ function estimateSeriesFromClusterSize(load: ManagedMachineCounts, context: Sizi
   const {scenario, catalog, constant} = context;
   const {clusters, workers, controlPlaneMachines} = load;
   const row = (id: string) =>
-    fromTable(ACM_OBSERVABILITY_FILE, getRowById(catalog.acmObservability, id, ACM_OBSERVABILITY_FILE), "value");
+    citeTableCell(ACM_OBSERVABILITY_FILE, getRowById(catalog.acmObservability, id, ACM_OBSERVABILITY_FILE), "value");
 
   const machines = figure("Machines in workload clusters", "machines")`${workers} + ${controlPlaneMachines}`;
   const nodes = figure("Nodes in Red Hat's reference cluster", "nodes")`

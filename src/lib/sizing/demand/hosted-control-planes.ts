@@ -2,12 +2,12 @@
 // management cluster.
 
 import type {HostedControlPlaneRow} from "../../catalog/demand-schemas.js";
-import {getProviderFacts} from "../../catalog/vocabulary.js";
+import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {maxFormula, minFormula, sumOfProductsFormula, variadicProductFormula} from "../../engine/common-formulas.js";
-import {buildRange, fixedRange, type RangeKey} from "../../engine/estimates.js";
-import {formatOperandGroups, formula, variadicFormula} from "../../engine/formula.js";
-import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../../engine/value.js";
-import {type BomLineSpec, createBomLineSpecWithTotals} from "../../model/bill.js";
+import {buildLowPlanHigh, createZeroWidthRange, type LowPlanHighKey} from "../../engine/estimates.js";
+import {defineVariadicFormula, formatOperandGroups, formula} from "../../engine/formula.js";
+import {citeScenarioField, citeTableCell, figure, type ModelValue, toConcreteNumber} from "../../engine/value.js";
+import {type BomLineHardware, createBomHardwareWithTotals} from "../../model/bill.js";
 import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
@@ -18,7 +18,7 @@ const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
 export function countHostedControlPlanes(
   {clusters}: Pick<ClusterAndMachineCounts, "clusters">,
   context: SizingContext
-): Value | null {
+): ModelValue | null {
   const {scenario} = context;
   const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
   if (hostedControlPlanes === "managed") return null;
@@ -47,16 +47,17 @@ const labels = {
 export function getResourcePerHostedControlPlane(
   figure: Exclude<keyof typeof labels, "nodeVolumes">,
   context: SizingContext
-): Value {
+): ModelValue {
   return (
-    getEnteredValue(figure, context) ?? fromTable(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), figure)
+    getEnteredValue(figure, context) ??
+    citeTableCell(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), figure)
   );
 }
 
-function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext): Value | undefined {
+function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext): ModelValue | undefined {
   const entered = scenario.hostedFigures[figure];
   const [label, unit] = labels[figure];
-  return entered === undefined ? undefined : fromScenario("hostedFigures", label, unit, entered);
+  return entered === undefined ? undefined : citeScenarioField("hostedFigures", label, unit, entered);
 }
 
 function listHostedSizes({
@@ -89,7 +90,7 @@ const hostedColumns = {
  * If the average cluster falls between two sizes, the fleet is assumed to mix both, so the total rises gradually.
  * Spreading the same worker nodes over more clusters therefore never lowers the total.
  */
-const tieredRequestsFormula = variadicFormula((clusters = "", workers = "", first = "", ...larger) => {
+const tieredRequestsFormula = defineVariadicFormula((clusters = "", workers = "", first = "", ...larger) => {
   const inSize = (size = "", passed = "", bound = "") =>
     `min(${clusters} × ${size}, ${workers} × ${passed} / ${bound})`;
   const others = formatOperandGroups(3, larger, inSize);
@@ -100,8 +101,8 @@ type Request = keyof typeof hostedColumns;
 
 function sumRequests(
   requestKey: Request,
-  bound: RangeKey,
-  hosted: Value,
+  bound: LowPlanHighKey,
+  hosted: ModelValue,
   {clusters, machines}: ClusterAndMachineCounts,
   context: SizingContext
 ) {
@@ -112,10 +113,10 @@ function sumRequests(
   if (entered !== undefined) return figure(label, unit, variadicProductFormula, hosted, entered);
 
   const cell = (row: HostedControlPlaneRow) =>
-    fromTable(HOSTED_CONTROL_PLANES_FILE, row, hostedColumns[requestKey][bound]);
+    citeTableCell(HOSTED_CONTROL_PLANES_FILE, row, hostedColumns[requestKey][bound]);
   if (scenario.classes.length) {
     const total = (description: string, number: number) =>
-      fromScenario("classes", `Clusters in ${description}`, "clusters", number);
+      citeScenarioField("classes", `Clusters in ${description}`, "clusters", number);
     const hostedProfiles = scenario.classes.filter(({controlPlaneMachines}) => controlPlaneMachines === 0);
     const terms = hostedProfiles.flatMap((row) => [
       total(`profile ${row.name}`, row.clusters),
@@ -133,7 +134,7 @@ function sumRequests(
     return [
       cell(row),
       cell(bound === "high" ? row : previous),
-      fromTable(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo")
+      citeTableCell(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo")
     ];
   });
   return figure(
@@ -181,7 +182,8 @@ export function detectUndersizedHostedControlPlanes(
 function sizeHostedNode(context: SizingContext) {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
-  const volumes = getEnteredValue("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
+  const volumes =
+    getEnteredValue("nodeVolumes", context) ?? (row && citeTableCell("rollout/constants.csv", row, "likely"));
   const volumesPerControlPlane = getResourcePerHostedControlPlane("volumes", context);
   const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
 
@@ -194,7 +196,7 @@ function sizeHostedNode(context: SizingContext) {
     "Control planes per node, limited by volumes",
     ""
   )`max(1, ${volumes}) / ${volumesPerControlPlane}`;
-  const shrinkToFit = (requestKey: Request, minRuleId: string, standardSize: Value) => figure(
+  const shrinkToFit = (requestKey: Request, minRuleId: string, standardSize: ModelValue) => figure(
     "Node size",
     labels[requestKey][1]
   )`
@@ -221,7 +223,7 @@ const nodeCountFormula = formula(
   "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
 );
 
-export const countHostedControlPlanePods = (clusters: Value, context: SizingContext): Value =>
+export const countHostedControlPlanePods = (clusters: ModelValue, context: SizingContext): ModelValue =>
   figure(
     "Hosted control plane pods",
     "pods",
@@ -234,16 +236,16 @@ export const countHostedControlPlanePods = (clusters: Value, context: SizingCont
 export interface HostedControlPlaneUsage {
   readonly resource: "pods" | "vcpu" | "memoryGiB" | "volumes" | "routers";
   readonly name: string;
-  readonly used: Value;
+  readonly used: ModelValue;
   /** The required node count, before rounding up. */
-  readonly nodes: Value;
+  readonly nodes: ModelValue;
 }
 
 /** Returns the hosted control planes' usage of each node resource, pods first. The list is empty if none are hosted. */
 export function computeHostedControlPlaneUsage(
   load: ClusterAndMachineCounts,
   context: SizingContext,
-  bound: RangeKey = "plan",
+  bound: LowPlanHighKey = "plan",
   areAllUpgraded = false
 ): HostedControlPlaneUsage[] {
   const clusters = countHostedControlPlanes(load, context);
@@ -252,7 +254,7 @@ export function computeHostedControlPlaneUsage(
   const {rule, scenario} = context;
   const node = sizeHostedNode(context);
   const cell = (column: "surgePercent" | "atOnce" | "routers") =>
-    fromTable(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), column);
+    citeTableCell(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), column);
   const surge = figure("Pod surge during upgrades", "ratio")`
     {surge per control plane}${cell("surgePercent")}%
     × min(1, {concurrent upgrades}${areAllUpgraded ? clusters : cell("atOnce")} / max(1, {control planes}${clusters}))`;
@@ -263,9 +265,9 @@ export function computeHostedControlPlaneUsage(
   )`${clusters} × ${getResourcePerHostedControlPlane("volumes", context)}`;
   const routers = figure("Hosted control plane routers", "pods", variadicProductFormula, clusters, cell("routers"));
   const targetUtilization = rule("hosted-node-use");
-  const podUtilization = fromScenario("hostedControlPlanes", "Usable share of the pod limit", "%", 100);
+  const podUtilization = citeScenarioField("hostedControlPlanes", "Usable share of the pod limit", "%", 100);
   // With other providers, router pods share their node's network interfaces.
-  const hasInterfaces = getProviderFacts(scenario.provider).routersNeedInterfaces;
+  const hasInterfaces = getProviderMetadata(scenario.provider).routersNeedInterfaces;
 
   const resources = [
     ["pods", "pods", countHostedControlPlanePods(clusters, context), node.pods, podUtilization, surge],
@@ -287,7 +289,7 @@ const component = "Hosted control plane workers";
  * Counts the worker nodes for hosted control planes: enough for the scarcest resource, plus one spare. Source: OKD
  * documentation, hosted control planes.
  */
-export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneUsage[]): Value {
+export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneUsage[]): ModelValue {
   const fractionalNodes = figure(
     "Nodes required for hosted control planes",
     "nodes",
@@ -301,18 +303,23 @@ export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneU
 export function buildHostedControlPlaneBomLine(
   load: ClusterAndMachineCounts,
   context: SizingContext
-): BomLineSpec | null {
+): BomLineHardware | null {
   if (countHostedControlPlanes(load, context) === null) return null;
-  const nodes = buildRange((bound) =>
+  const nodes = buildLowPlanHigh((bound) =>
     countHostedControlPlaneNodes(computeHostedControlPlaneUsage(load, context, bound))
   );
   const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
     + ceil({control planes}${controlPlanes} × {disk per control plane}${getResourcePerHostedControlPlane("storageGB", context)})`;
 
-  const sizes = {nodes, vcpu: fixedRange(vcpu), memoryGiB: fixedRange(memoryGiB), storageGB: fixedRange(disk)};
+  const sizes = {
+    nodes,
+    vcpu: createZeroWidthRange(vcpu),
+    memoryGiB: createZeroWidthRange(memoryGiB),
+    storageGB: createZeroWidthRange(disk)
+  };
   const identity = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
-  return createBomLineSpecWithTotals(
+  return createBomHardwareWithTotals(
     {...identity, basis: "demand", source: getHostedControlPlaneRow(context).source},
     sizes,
     nodes
@@ -321,14 +328,17 @@ export function buildHostedControlPlaneBomLine(
 
 /** The number and total size of the Kubernetes objects that hosted control planes add to a management cluster. */
 export interface HostedControlPlaneObjects {
-  readonly objects: Value;
-  readonly megabytes: Value;
+  readonly objects: ModelValue;
+  readonly megabytes: ModelValue;
 }
 
-export function estimateHostedControlPlaneObjects(clusters: Value, context: SizingContext): HostedControlPlaneObjects {
+export function estimateHostedControlPlaneObjects(
+  clusters: ModelValue,
+  context: SizingContext
+): HostedControlPlaneObjects {
   const objects = figure("Hosted control plane objects", "objects")`
     {pods}${countHostedControlPlanePods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
   const megabytes = figure("Size of hosted control plane objects", "MB")`
-    (${objects} × ${fromTable(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), "objectKB")}) / 1000`;
+    (${objects} × ${citeTableCell(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), "objectKB")}) / 1000`;
   return {objects, megabytes};
 }

@@ -1,9 +1,9 @@
 // Resolves the platform that runs on the management clusters, and estimates the requests of its components and the
 // objects that other operators store.
 
-import type {OperatorApiLoadRow} from "../../catalog/demand-schemas.js";
+import type {AddonOperatorApiLoadRow} from "../../catalog/demand-schemas.js";
 import type {CachingPodRow, PlatformComponentRow, PlatformRow} from "../../catalog/platform-schemas.js";
-import {componentIds, getProviderFacts, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
+import {componentIds, getProviderMetadata, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
 import {
   productFormula,
   sumFormula,
@@ -12,18 +12,25 @@ import {
   variadicProductFormula
 } from "../../engine/common-formulas.js";
 import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
-import {formula, variadicFormula} from "../../engine/formula.js";
+import {defineVariadicFormula, formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
-import {figure, fromScenario, fromTable, getActiveEvaluator, type Operand, type Value} from "../../engine/value.js";
+import {
+  citeScenarioField,
+  citeTableCell,
+  figure,
+  getActiveEvaluator,
+  type ModelValue,
+  type Operand
+} from "../../engine/value.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {type ManagedMachineCounts, type SizingContext, sumPerUnitCounts} from "../base/context.js";
 import {
-  applyFormulaToResources,
-  mapResources,
-  type Resources,
-  resourceLabels,
-  resourceUnits
+  applyFormulaToCpuAndMemory,
+  type CpuAndMemory,
+  cpuAndMemoryLabels,
+  cpuAndMemoryUnits,
+  mapCpuAndMemory
 } from "../base/resources.js";
 import {
   countHostedControlPlanePods,
@@ -34,7 +41,7 @@ import {
 export const PLATFORMS_FILE = "platform/platforms.csv";
 const COMPONENTS_FILE = "platform/components.csv";
 
-export const getDefaultWorkerNodeSize = ({rule}: SizingContext): Resources => ({
+export const getDefaultWorkerNodeSize = ({rule}: SizingContext): CpuAndMemory => ({
   vcpu: rule("worker-vcpu"),
   memoryGiB: rule("worker-memory")
 });
@@ -43,7 +50,7 @@ export const getDefaultWorkerNodeSize = ({rule}: SizingContext): Resources => ({
 export interface PlatformComponent {
   readonly row: PlatformComponentRow;
   /** The number of instances, or `undefined` for a single one. */
-  readonly count: Value | undefined;
+  readonly count: ModelValue | undefined;
   /** The pods of this component whose memory grows with the number of Kubernetes objects that they watch. */
   readonly watchers: readonly CachingPodRow[];
 }
@@ -60,11 +67,11 @@ export interface ConfiguredPlatform {
   /** The components that run on every node. */
   readonly onNodes: readonly PlatformComponent[];
   /** The total requests of the components that do not grow with the fleet. */
-  readonly fixed: Resources;
+  readonly fixed: CpuAndMemory;
   /** The total requests, per node, of the components that run on every node. */
-  readonly eachNode: Resources;
+  readonly eachNode: CpuAndMemory;
   /** The total size of the components' persistent volumes. */
-  readonly storageGB: Value;
+  readonly storageGB: ModelValue;
 }
 
 /**
@@ -73,7 +80,7 @@ export interface ConfiguredPlatform {
  */
 export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
   if (platform !== "auto") return platform;
-  const entered = getProviderFacts(provider).platform ?? "argo-cd";
+  const entered = getProviderMetadata(provider).platform ?? "argo-cd";
   return platformIds.find((id) => id === `${entered}-${edition}`) ?? (entered as PlatformId);
 }
 
@@ -111,10 +118,10 @@ function buildPlatform({scenario, catalog}: SizingContext): ConfiguredPlatform {
   const components = onHub.filter(({row}) => row.standsFor === null);
   const onNodes = enabled.filter(({row}) => row.per === "node");
   const total = (label: string, list: readonly PlatformComponent[]) =>
-    applyFormulaToResources<Value>(label, sumFormula, ...list.map(getComponentBaseRequests));
+    applyFormulaToCpuAndMemory<ModelValue>(label, sumFormula, ...list.map(getComponentBaseRequests));
   const steady = components.filter((component) => !growsWithFleet(component));
   const volumes = components.map(({row, count}) =>
-    multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, "storageGB"), row, "GB")
+    multiplyByInstances(count, citeTableCell(COMPONENTS_FILE, row, "storageGB"), row, "GB")
   );
 
   return {
@@ -128,8 +135,10 @@ function buildPlatform({scenario, catalog}: SizingContext): ConfiguredPlatform {
   };
 }
 
-function getInstanceCount(id: string, count: number | undefined): Value | undefined {
-  return count === undefined || count === 1 ? undefined : fromScenario("components", `Instances of ${id}`, "", count);
+function getInstanceCount(id: string, count: number | undefined): ModelValue | undefined {
+  return count === undefined || count === 1
+    ? undefined
+    : citeScenarioField("components", `Instances of ${id}`, "", count);
 }
 
 function growsWithFleet({row, watchers}: PlatformComponent): boolean {
@@ -143,22 +152,22 @@ const requestColumns = {
 } as const;
 
 function multiplyByInstances(
-  count: Value | undefined,
-  perInstance: Value,
+  count: ModelValue | undefined,
+  perInstance: ModelValue,
   {label}: PlatformComponentRow,
   unit: string
-): Value {
+): ModelValue {
   return count === undefined ? perInstance : figure(label, unit, productFormula, count, perInstance);
 }
 
 /** Returns the CPU and memory that all instances of a component request before any load is added. */
-export function getComponentBaseRequests({row, count}: PlatformComponent): Resources {
-  return mapResources((key) =>
-    multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, requestColumns[key][0]), row, resourceUnits[key])
+export function getComponentBaseRequests({row, count}: PlatformComponent): CpuAndMemory {
+  return mapCpuAndMemory((key) =>
+    multiplyByInstances(count, citeTableCell(COMPONENTS_FILE, row, requestColumns[key][0]), row, cpuAndMemoryUnits[key])
   );
 }
 
-type HubLoad = ManagedMachineCounts & {readonly objects: Estimate<Value>};
+type HubLoad = ManagedMachineCounts & {readonly objects: Estimate<ModelValue>};
 
 const growingRequestFormula = formula(
   "{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]"
@@ -169,32 +178,32 @@ export function estimateComponentRequests(
   component: PlatformComponent,
   load: HubLoad,
   context: SizingContext
-): Resources {
+): CpuAndMemory {
   const {row, count} = component;
   if (component.watchers.length) return estimateRequestsWithCaches(component, load, context, "likely");
   if (!growsWithFleet(component)) return getComponentBaseRequests(component);
 
   const objects =
     row.coresPerObject + row.memoryGiBPerObject > 0 ? countComponentObjects(row, load.clusters, context) : undefined;
-  return mapResources((key) => {
+  return mapCpuAndMemory((key) => {
     const [baseColumn, perCluster, perObject] = requestColumns[key];
     const cell = (column: typeof baseColumn | typeof perCluster | typeof perObject) =>
-      fromTable(COMPONENTS_FILE, row, column);
+      citeTableCell(COMPONENTS_FILE, row, column);
     const replicas =
       row.replicasFrom === null || objects === undefined
         ? cell(baseColumn)
-        : figure(`${row.label}: base ${resourceLabels[key]} for all replicas`, resourceUnits[key])`
+        : figure(`${row.label}: base ${cpuAndMemoryLabels[key]} for all replicas`, cpuAndMemoryUnits[key])`
           {request for 3 replicas}${cell(baseColumn)} × (1 + 2 × min(1, {objects}${objects}
-          / {object threshold for 3 replicas}${fromTable(COMPONENTS_FILE, row, "replicasFrom")})) / 3`;
+          / {object threshold for 3 replicas}${citeTableCell(COMPONENTS_FILE, row, "replicasFrom")})) / 3`;
     const forObject = key === "memoryGiB" ? scaleMemoryPerObject(row.id, cell(perObject), context) : cell(perObject);
     const terms = [replicas, cell(perCluster), load.clusters, ...(objects === undefined ? [] : [forObject, objects])];
     const perInstance = figure(
-      `${row.label}: ${resourceLabels[key]}`,
-      resourceUnits[key],
+      `${row.label}: ${cpuAndMemoryLabels[key]}`,
+      cpuAndMemoryUnits[key],
       growingRequestFormula,
       ...terms
     );
-    return multiplyByInstances(count, perInstance, row, resourceUnits[key]);
+    return multiplyByInstances(count, perInstance, row, cpuAndMemoryUnits[key]);
   });
 }
 
@@ -204,7 +213,7 @@ const isGitops = (id: string) => id === "argo-cd" || id === "flux";
  * Scales a component's benchmarked memory per object to the scenario: by objects per application for Argo CD and Flux,
  * and by object size for a custom operator.
  */
-function scaleMemoryPerObject(id: string, measured: Value, context: SizingContext): Value {
+function scaleMemoryPerObject(id: string, measured: ModelValue, context: SizingContext): ModelValue {
   if (id !== "own" && !isGitops(id)) return measured;
   const customOperatorRow = getRowById(context.catalog.tenants, "own", TENANTS_FILE);
 
@@ -213,7 +222,7 @@ function scaleMemoryPerObject(id: string, measured: Value, context: SizingContex
     : getOperatorParameter(customOperatorRow, "meanKB", "kB", context);
   const benchmarkedSize = isGitops(id)
     ? context.rule("application-objects")
-    : fromTable(TENANTS_FILE, customOperatorRow, "meanKB");
+    : citeTableCell(TENANTS_FILE, customOperatorRow, "meanKB");
   return figure(
     "Memory per object",
     "GiB"
@@ -224,7 +233,7 @@ function scaleMemoryPerObject(id: string, measured: Value, context: SizingContex
  * Counts the objects that a platform pod watches, which are either all objects or only Secrets. The Secrets include
  * about one per hosted control plane pod.
  */
-export function countWatchedObjects({watches}: CachingPodRow, load: HubLoad, context: SizingContext): Value {
+export function countWatchedObjects({watches}: CachingPodRow, load: HubLoad, context: SizingContext): ModelValue {
   if (watches === "objects") return load.objects.likely;
   const secrets = sumPerUnitCounts({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
   const hosted = countHostedControlPlanes(load, context);
@@ -233,7 +242,7 @@ export function countWatchedObjects({watches}: CachingPodRow, load: HubLoad, con
     : figure("All Secrets", "objects", sumFormula, secrets, countHostedControlPlanePods(hosted, context));
 }
 
-const memoryWithCaches = variadicFormula(
+const memoryWithCaches = defineVariadicFormula(
   (baseMemory, ...kB) => `${baseMemory} + (${sumOfProductsInThousandsFormula.format(...kB)}) MB in GiB`
 );
 
@@ -242,13 +251,13 @@ function estimateRequestsWithCaches(
   load: HubLoad,
   context: SizingContext,
   level: EstimateLevel
-): Resources {
+): CpuAndMemory {
   const {row, count, watchers} = component;
   const kB = watchers.flatMap((pod) => [
-    fromTable("platform/watchers.csv", pod, level),
+    citeTableCell("platform/watchers.csv", pod, level),
     countWatchedObjects(pod, load, context)
   ]);
-  const baseMemory = fromTable(COMPONENTS_FILE, row, "memoryGiB");
+  const baseMemory = citeTableCell(COMPONENTS_FILE, row, "memoryGiB");
   const perInstance = figure(`${row.label}: memory`, "GiB", memoryWithCaches, baseMemory, ...kB);
   return {
     vcpu: getComponentBaseRequests(component).vcpu,
@@ -264,7 +273,7 @@ export function estimateComponentRequestRange(
   component: PlatformComponent,
   load: HubLoad,
   context: SizingContext
-): Resources<Operand> {
+): CpuAndMemory<Operand> {
   const likely = estimateComponentRequests(component, load, context);
   const {label, timesLow, timesHigh} = component.row;
   if (timesLow === 1 && timesHigh === 1 && !component.watchers.length) return likely;
@@ -272,41 +281,51 @@ export function estimateComponentRequestRange(
   const estimateAt = (level: EstimateLevel, end: "timesLow" | "timesHigh") =>
     component.watchers.length
       ? estimateRequestsWithCaches(component, load, context, level)
-      : applyFormulaToResources<Value>(label, productFormula, fromTable(COMPONENTS_FILE, component.row, end), likely);
+      : applyFormulaToCpuAndMemory<ModelValue>(
+          label,
+          productFormula,
+          citeTableCell(COMPONENTS_FILE, component.row, end),
+          likely
+        );
   const low = estimateAt("low", "timesLow");
   const high = estimateAt("high", "timesHigh");
-  return mapResources((key) => ({low: low[key], likely: likely[key], high: high[key]}));
+  return mapCpuAndMemory((key) => ({low: low[key], likely: likely[key], high: high[key]}));
 }
 
 /**
  * Returns how many objects a platform component stores per workload cluster, or null if it stores none. Unless the
  * scenario sets the count, Argo CD and Flux store one object per application.
  */
-export function getComponentObjectsPerCluster(id: string, context: SizingContext): Value | null {
+export function getComponentObjectsPerCluster(id: string, context: SizingContext): ModelValue | null {
   const {scenario, input} = context;
   const entered = scenario.tenants[id];
   if (entered !== undefined)
-    return entered > 0 ? fromScenario("tenants", `Objects per cluster (${id})`, "objects", entered) : null;
+    return entered > 0 ? citeScenarioField("tenants", `Objects per cluster (${id})`, "objects", entered) : null;
   const isInstalled = isGitops(id) && getConfiguredPlatform(context).components.some(({row}) => row.id === id);
   return isInstalled && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
 }
 
 export function countComponentObjects(
   {id, label}: PlatformComponentRow,
-  clusters: Value,
+  clusters: ModelValue,
   context: SizingContext
-): Value {
+): ModelValue {
   const countPerCluster = getComponentObjectsPerCluster(id, context) ?? zero(`${label} objects`, "objects");
   return figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
 }
 
 /** Returns the total requests of the platform's components on one management cluster, excluding Prometheus. */
-export function sumPlatformRequests(platform: ConfiguredPlatform, load: HubLoad, context: SizingContext): Resources {
+export function sumPlatformRequests(platform: ConfiguredPlatform, load: HubLoad, context: SizingContext): CpuAndMemory {
   const growing = platform.components
     .filter(growsWithFleet)
     .map((component) => estimateComponentRequests(component, load, context));
   if (!growing.length) return platform.fixed;
-  return applyFormulaToResources<Value>(`${platform.row.label} requests`, sumFormula, platform.fixed, ...growing);
+  return applyFormulaToCpuAndMemory<ModelValue>(
+    `${platform.row.label} requests`,
+    sumFormula,
+    platform.fixed,
+    ...growing
+  );
 }
 
 /**
@@ -314,19 +333,20 @@ export function sumPlatformRequests(platform: ConfiguredPlatform, load: HubLoad,
  * least the capacity of the vendor's minimum worker pool with one node down. Returns `undefined` if the platform has no
  * components.
  */
-export function computePlatformReservation(load: HubLoad, context: SizingContext): Resources | undefined {
+export function computePlatformReservation(load: HubLoad, context: SizingContext): CpuAndMemory | undefined {
   const platform = getConfiguredPlatform(context);
   const {row} = platform;
   if (!platform.components.length) return undefined;
 
   const requests = sumPlatformRequests(platform, load, context);
   const standardSize = getDefaultWorkerNodeSize(context);
-  return mapResources((key) => {
-    const size = (suffix: string) => figure(`${row.label}: ${resourceLabels[key]}${suffix}`, resourceUnits[key]);
+  return mapCpuAndMemory((key) => {
+    const size = (suffix: string) =>
+      figure(`${row.label}: ${cpuAndMemoryLabels[key]}${suffix}`, cpuAndMemoryUnits[key]);
     const withHeadroom = size(" including headroom")`
       {requests}${requests[key]} / (1 − {headroom}${context.input("headroomPercent")}%)`;
     if (row.workers === null) return withHeadroom;
-    const workers = fromTable(PLATFORMS_FILE, row, "workers");
+    const workers = citeTableCell(PLATFORMS_FILE, row, "workers");
     const vendorMinimum = size(" at the vendor minimum")`({nodes}${workers} − 1) × {node size}${standardSize[key]}`;
     return size("")`max(${withHeadroom}, ${vendorMinimum})`;
   });
@@ -335,32 +355,32 @@ export function computePlatformReservation(load: HubLoad, context: SizingContext
 const TENANTS_FILE = "demand/tenants.csv";
 
 /** The load that other operators and hosted control planes add to a management cluster's etcd and API servers. */
-export interface OtherOperatorDemand {
-  readonly customResources: Value;
+export interface NonCapiOperatorDemand {
+  readonly customResources: ModelValue;
   /** The size of the other operators' custom resources. */
-  readonly customMB: Value;
+  readonly customMB: ModelValue;
   /** The number of built-in Kubernetes objects that belong to hosted control planes. */
-  readonly nativeObjects: Value;
-  readonly nativeMB: Value;
-  readonly crds: Value;
-  readonly watchers: Value;
-  readonly writesPerSecond: Value;
-  readonly writtenMBPerSecond: Value;
+  readonly nativeObjects: ModelValue;
+  readonly nativeMB: ModelValue;
+  readonly crds: ModelValue;
+  readonly watchers: ModelValue;
+  readonly writesPerSecond: ModelValue;
+  readonly writtenMBPerSecond: ModelValue;
 }
 
 /**
  * Sums the etcd and API server load from hosted control planes and from operators other than Cluster API. Returns null
  * if the plan has neither.
  */
-export function estimateOtherOperatorDemand(
+export function estimateNonCapiOperatorDemand(
   load: ManagedMachineCounts,
   context: SizingContext
-): OtherOperatorDemand | null {
-  const operators = listOtherOperatorLoads(load, context);
+): NonCapiOperatorDemand | null {
+  const operators = listNonCapiOperatorLoads(load, context);
   const hosted = countHostedControlPlanes(load, context);
   if (!operators.length && hosted === null) return null;
 
-  const total = (label: string, unit: string, getValue: (tenant: OperatorLoad) => Value) =>
+  const total = (label: string, unit: string, getValue: (tenant: OperatorLoad) => ModelValue) =>
     operators.length ? sumValues(label, unit, operators.map(getValue)) : zero(label, unit);
   const native = hosted === null ? null : estimateHostedControlPlaneObjects(hosted, context);
   return {
@@ -379,10 +399,10 @@ export function estimateOtherOperatorDemand(
   };
 }
 
-const zero = (label: string, unit: string) => fromScenario("tenants", label, unit, 0);
+const zero = (label: string, unit: string) => citeScenarioField("tenants", label, unit, 0);
 
 /** Returns the load of each operator, other than Cluster API, that stores objects on a management cluster. */
-export function listOtherOperatorLoads(
+export function listNonCapiOperatorLoads(
   {clusters}: Pick<ManagedMachineCounts, "clusters">,
   context: SizingContext
 ): OperatorLoad[] {
@@ -396,16 +416,16 @@ export function listOtherOperatorLoads(
 interface OperatorLoad {
   readonly id: (typeof tenantIds)[number];
   readonly label: string;
-  readonly objects: Value;
-  readonly megabytes: Value;
-  readonly crds: Value;
-  readonly watchers: Value;
-  readonly writesPerSecond: Value;
-  readonly writtenMBPerSecond: Value;
+  readonly objects: ModelValue;
+  readonly megabytes: ModelValue;
+  readonly crds: ModelValue;
+  readonly watchers: ModelValue;
+  readonly writesPerSecond: ModelValue;
+  readonly writtenMBPerSecond: ModelValue;
 }
 
 /** Converts hourly writes per object, and optionally per cluster, to a total rate per second. */
-const hourlyWrites = variadicFormula(
+const hourlyWrites = defineVariadicFormula(
   (object, objects, cluster, clusters) =>
     `${cluster === undefined ? `${object} × ${objects}` : `(${object} × ${objects} + ${cluster} × ${clusters})`} / 3600`,
   ["hourly writes per object", "objects", "hourly writes per cluster", "clusters"]
@@ -417,18 +437,18 @@ const hourlyWrites = variadicFormula(
  */
 function estimateOperatorLoad(
   id: OperatorLoad["id"],
-  countPerCluster: Value,
-  clusters: Value,
+  countPerCluster: ModelValue,
+  clusters: ModelValue,
   context: SizingContext
 ): OperatorLoad {
-  const row: OperatorApiLoadRow = getRowById(context.catalog.tenants, id, TENANTS_FILE);
+  const row: AddonOperatorApiLoadRow = getRowById(context.catalog.tenants, id, TENANTS_FILE);
   const {label} = row;
   const objects = figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
   const megabytes = figure(`Size of ${label} objects`, "MB")`
     (${objects} × ${getOperatorParameter(row, "meanKB", "kB", context)}) / 1000`;
   const watches = getOperatorParameter(row, "watchers", "watches", context);
-  const writes = fromTable(TENANTS_FILE, row, "writesPerObjectHour");
-  const writesPerCluster = fromTable(TENANTS_FILE, row, "writesPerClusterHour");
+  const writes = citeTableCell(TENANTS_FILE, row, "writesPerObjectHour");
+  const writesPerCluster = citeTableCell(TENANTS_FILE, row, "writesPerClusterHour");
 
   return {
     id,
@@ -446,12 +466,12 @@ function estimateOperatorLoad(
 const tenantColumnLabels = {meanKB: "average object size", crds: "CRDs", watchers: "watches per cluster"} as const;
 
 function getOperatorParameter(
-  row: OperatorApiLoadRow,
+  row: AddonOperatorApiLoadRow,
   column: "meanKB" | "crds" | "watchers",
   unit: string,
   {scenario}: SizingContext
-): Value {
+): ModelValue {
   const entered = row.id === "own" ? scenario.ownTenant[column] : undefined;
-  if (entered === undefined) return fromTable(TENANTS_FILE, row, column);
-  return fromScenario("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, entered);
+  if (entered === undefined) return citeTableCell(TENANTS_FILE, row, column);
+  return citeScenarioField("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, entered);
 }

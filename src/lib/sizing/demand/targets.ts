@@ -1,29 +1,29 @@
 // Selects the performance targets for etcd and the API server from the values that the guides and upstream publish.
 
 import {least} from "d3-array";
-import type {PublishedSettingRow} from "../../catalog/schemas.js";
+import type {ControlPlaneRecommendationRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
   type BomRole,
+  type ControlPlaneTargetId,
+  controlPlaneTargetLabels,
   type EvidenceKind,
   evidenceKinds,
-  type ScalingGuideTierId,
-  type TargetMetricId,
-  targetMetricLabels
+  type ScalingGuideTierId
 } from "../../catalog/vocabulary.js";
 import {applyPercentFormula, maxFormula, minFormula} from "../../engine/common-formulas.js";
 import {type Formula, formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
-  type Evaluated,
+  citeTableCell,
   figure,
-  fromTable,
   getActiveEvaluator,
+  type ModelValue,
   type NumericColumnKey,
   type SourcedRow,
   toConcreteNumber,
-  type Value
+  type WithPlainNumbers
 } from "../../engine/value.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
@@ -34,8 +34,8 @@ import type {ScalingGuideTableSelection} from "../base/guide.js";
 /** A performance target or setting for one role, such as etcd's fsync latency, with its source. */
 export interface PerformanceTargetValues {
   readonly role: BomRole;
-  readonly metric: TargetMetricId;
-  readonly value: Value | string;
+  readonly metric: ControlPlaneTargetId;
+  readonly value: ModelValue | string;
   readonly unit: string;
   readonly source: string;
   /** Why this target was chosen over the values from other sources, or "" if it is simply the strictest. */
@@ -44,12 +44,12 @@ export interface PerformanceTargetValues {
   readonly alternatives: readonly Alternative[];
 }
 
-export type PerformanceTarget = Evaluated<PerformanceTargetValues>;
+export type PerformanceTarget = WithPlainNumbers<PerformanceTargetValues>;
 
 interface Alternative {
   readonly source: string;
   readonly section: string;
-  readonly value: Value;
+  readonly value: ModelValue;
   readonly printed: string;
   readonly kind: EvidenceKind;
   readonly correction: string;
@@ -62,7 +62,7 @@ export const etcdHeartbeatFormula = formula("max({minimum}, {RTT})");
 
 export const etcdElectionTimeoutFormula = formula("min(max({minimum}, {multiplier} × {RTT}), {maximum})");
 
-type MetricSpec = readonly [metric: TargetMetricId, unit: string, strictest: Formula];
+type MetricSpec = readonly [metric: ControlPlaneTargetId, unit: string, strictest: Formula];
 
 const etcdMetrics: readonly MetricSpec[] = [
   ["disk-class", "", maxFormula],
@@ -121,7 +121,7 @@ function chooseTarget(
   const eligible = getSizingMethodTraits(scenario).usesScaleTiers || !published.length ? alternatives : published;
 
   const values = eligible.map(({value}) => value);
-  const value = decisive?.alternative.value ?? figure(targetMetricLabels[metric], unit, strictest, ...values);
+  const value = decisive?.alternative.value ?? figure(controlPlaneTargetLabels[metric], unit, strictest, ...values);
   const equal = eligible.filter((other) => toConcreteNumber(other.value) === toConcreteNumber(value));
   // Among equal values, credit the most reliable kind of source.
   const used = decisive?.alternative ?? least(equal, ({kind}) => evidenceKinds.indexOf(kind));
@@ -138,12 +138,12 @@ function chooseTarget(
 }
 
 function listCandidates(
-  metric: TargetMetricId,
+  metric: ControlPlaneTargetId,
   tier: ScalingGuideTierId,
   row: StorageRow | undefined,
   {catalog}: SizingContext
 ): TargetCandidate[] {
-  const settings = (file: string, rows: readonly PublishedSettingRow[], scope: ScalingGuideTierId) =>
+  const settings = (file: string, rows: readonly ControlPlaneRecommendationRow[], scope: ScalingGuideTierId) =>
     rows
       .filter((row) => row.metric === metric && (row.scope.includes("all") || row.scope.includes(scope)))
       .map((row) => readCandidate(file, row, "value"));
@@ -160,7 +160,7 @@ function readCandidate<
 >(file: string, row: R, column: NumericColumnKey<R>, printed = row.printed ?? ""): TargetCandidate {
   const {source, section, kind, correction} = row;
   return {
-    alternative: {source, section, value: fromTable(file, row, column), printed, kind, correction},
+    alternative: {source, section, value: citeTableCell(file, row, column), printed, kind, correction},
     decides: row.decides ?? false,
     reason: row.reason ?? ""
   };
@@ -168,7 +168,7 @@ function readCandidate<
 
 type StorageRow = Catalog["storagePerformance"][number];
 
-function readStorageCandidates(metric: TargetMetricId, row: StorageRow | undefined): TargetCandidate[] {
+function readStorageCandidates(metric: ControlPlaneTargetId, row: StorageRow | undefined): TargetCandidate[] {
   const read = (column: "iops" | "latencyMs" | "diskClass", printed: string) =>
     row ? [readCandidate("ladder/storage-performance.csv", row, column, printed)] : [];
   if (metric === "iops") return read("iops", `${row?.iops}+ IOPS`);
@@ -206,7 +206,7 @@ function adjustForRtt(target: PerformanceTargetValues, {rule, input}: SizingCont
 function addQuotaAlarm(target: PerformanceTargetValues, {catalog, rule}: SizingContext): PerformanceTargetValues[] {
   if (target.metric !== "quota" || typeof target.value === "string") return [target];
   const row = getModelParameterRow(catalog, "quota-alarm");
-  const value = figure(targetMetricLabels["quota-alarm"], "GiB", applyPercentFormula, rule(row.id), target.value);
+  const value = figure(controlPlaneTargetLabels["quota-alarm"], "GiB", applyPercentFormula, rule(row.id), target.value);
   const {source, section, kind} = row;
   const alternative = {source, section, value, printed: `${row.value}% of the quota`, kind, correction: ""};
   return [target, {...target, metric: "quota-alarm", value, source, alternatives: [alternative]}];
@@ -215,7 +215,7 @@ function addQuotaAlarm(target: PerformanceTargetValues, {catalog, rule}: SizingC
 /** Returns the value of a metric's performance target, or `undefined` if the metric has no numeric target. */
 export function findNumericTarget<Target extends Pick<PerformanceTargetValues, "metric" | "value">>(
   targets: readonly Target[],
-  metric: TargetMetricId
+  metric: ControlPlaneTargetId
 ): Exclude<Target["value"], string> | undefined {
   const value = targets.find((target) => target.metric === metric)?.value;
   return typeof value === "string" ? undefined : (value as Exclude<Target["value"], string> | undefined);
@@ -251,7 +251,7 @@ const getCachedTargets = memoize(
 /** Returns the etcd and API server performance targets for a scale tier and a workload cluster count. */
 export function selectPerformanceTargets(
   tier: ScalingGuideTableSelection["tier"],
-  clusters: Value,
+  clusters: ModelValue,
   context: SizingContext
 ): readonly PerformanceTargetValues[] {
   const row = branchOn(

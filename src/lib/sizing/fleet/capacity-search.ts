@@ -4,13 +4,13 @@
 // Each strategy assumes that once a count exceeds capacity, every larger count does too. If that does not hold, the
 // result is still a count that fits while the next one does not, but it depends on which counts were tested.
 
-import {fields} from "../../scenario/fields.js";
+import {scenarioFields} from "../../scenario/fields.js";
 import {isWithinUsableCapacity} from "./cluster-count.js";
 
 /**
  * The largest number of workload clusters that Headroom can plan. A capacity search returns it if no limit is reached.
  */
-export const MAX_WORKLOAD_CLUSTERS = fields.clusters.max;
+export const MAX_WORKLOAD_CLUSTERS = scenarioFields.clusters.max;
 
 /** The factor by which an exponential search grows its step. It reaches any fleet size in fewer than ten steps. */
 const STEP_GROWTH_FACTOR = 4;
@@ -28,7 +28,7 @@ const ROUNDING_MARGIN = 1e-9;
 export type ExceedsCapacityPredicate = (clusters: number) => boolean;
 
 /** The state of a capacity search: the two cluster counts between which the capacity is known to lie. */
-export interface CapacityBounds {
+export interface ClusterCountSearchBounds {
   /** The largest count that is known to fit. An empty fleet always fits. */
   readonly fits: number;
   /** The smallest count that is known to exceed capacity, or `undefined` if none has been found. */
@@ -36,32 +36,39 @@ export interface CapacityBounds {
 }
 
 /** Returns the largest cluster count that the search has not yet ruled out. */
-function highestCandidate({exceeds}: CapacityBounds): number {
+function highestCandidate({exceeds}: ClusterCountSearchBounds): number {
   return exceeds === undefined ? MAX_WORKLOAD_CLUSTERS : exceeds - 1;
 }
 
-function isResolved(bounds: CapacityBounds): boolean {
+function isResolved(bounds: ClusterCountSearchBounds): boolean {
   return highestCandidate(bounds) <= bounds.fits;
 }
 
-function isCandidate(clusters: number, bounds: CapacityBounds): boolean {
+function isCandidate(clusters: number, bounds: ClusterCountSearchBounds): boolean {
   return bounds.fits < clusters && clusters <= highestCandidate(bounds);
 }
 
-function nearestCandidate(clusters: number, bounds: CapacityBounds): number {
+function nearestCandidate(clusters: number, bounds: ClusterCountSearchBounds): number {
   return Math.min(highestCandidate(bounds), Math.max(bounds.fits + 1, clusters));
 }
 
-function middleCandidate(bounds: CapacityBounds): number {
+function middleCandidate(bounds: ClusterCountSearchBounds): number {
   return Math.ceil((bounds.fits + highestCandidate(bounds)) / 2);
 }
 
-function narrowBounds(bounds: CapacityBounds, clusters: number, isExceeded: boolean): CapacityBounds {
+function narrowBounds(
+  bounds: ClusterCountSearchBounds,
+  clusters: number,
+  isExceeded: boolean
+): ClusterCountSearchBounds {
   return isExceeded ? {...bounds, exceeds: clusters} : {...bounds, fits: clusters};
 }
 
 /** Finds the largest cluster count that fits by halving the interval between known bounds. */
-export function findCapacityByBisection(exceedsAt: ExceedsCapacityPredicate, knownBounds: CapacityBounds): number {
+export function findCapacityByBisection(
+  exceedsAt: ExceedsCapacityPredicate,
+  knownBounds: ClusterCountSearchBounds
+): number {
   let bounds = knownBounds;
   while (!isResolved(bounds)) {
     const clusters = middleCandidate(bounds);
@@ -88,7 +95,7 @@ export function findCapacityByExponentialSearch(
   exceedsAt: ExceedsCapacityPredicate,
   {fits, guess, firstStep}: ExponentialSearchStart
 ): number {
-  let bounds: CapacityBounds = {fits, exceeds: undefined};
+  let bounds: ClusterCountSearchBounds = {fits, exceeds: undefined};
   let clusters = nearestCandidate(guess, bounds);
 
   for (let step = firstStep; isCandidate(clusters, bounds); step *= STEP_GROWTH_FACTOR) {

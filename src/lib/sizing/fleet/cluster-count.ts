@@ -3,8 +3,8 @@
 
 import {group, sum} from "d3-array";
 import {branchOn, branchOnFields, holdsForAllSamples, lazy, toConcreteNumber} from "../../engine/value.js";
-import {fields, type Scenario} from "../../scenario/fields.js";
-import type {FleetPartition, SizingContext} from "../base/context.js";
+import {type Scenario, scenarioFields} from "../../scenario/fields.js";
+import type {ManagementClusterAssignment, SizingContext} from "../base/context.js";
 import {listDistinctScaleTiers} from "../base/guide.js";
 import {requiredManagementClustersFormula} from "../base/limits.js";
 import {getSizingStrategy} from "../cluster/basis.js";
@@ -16,8 +16,8 @@ import {
 } from "../cluster/size-cluster.js";
 import {
   type ManagementPlacement,
-  type ManagementTopology,
   placeManagementClusters,
+  type SizedManagementPlacement,
   splitFleetAmongManagementClusters
 } from "../placement/placement.js";
 
@@ -33,29 +33,29 @@ export const withScenarioOverrides = (context: SizingContext, overrides: Partial
 /** Sizes a fleet or one of its environments with the fewest management clusters that satisfy the capacity limits. */
 export function sizeWithFewestManagementClusters(context: SizingContext): SizedSubfleet {
   const standard = lazy(() => sizeFullyLoadedManagementCluster(context));
-  return addClustersUntilWithinLimits(sizeWithManagementClusterCount(standard, context), standard);
+  return addManagementClustersToMeetLimits(sizeWithManagementClusterCount(standard, context), standard);
 }
 
 /**
  * Adds management clusters to an already sized fleet until it satisfies the capacity limits or no more can be added.
  */
-export function addClustersUntilWithinLimits(
+export function addManagementClustersToMeetLimits(
   planned: SizedSubfleet,
   standard: () => SizedManagementCluster
 ): SizedSubfleet {
   const nextCount = nextClusterCount(planned);
   return nextCount === undefined
     ? planned
-    : addClustersUntilWithinLimits(sizeWithManagementClusterCount(standard, planned.context, nextCount), standard);
+    : addManagementClustersToMeetLimits(sizeWithManagementClusterCount(standard, planned.context, nextCount), standard);
 }
 
 /**
  * The sized management clusters of a subfleet, which is the whole fleet or an environment that is managed separately.
  */
 export interface SizedSubfleet {
-  readonly management: ManagementTopology;
+  readonly management: SizedManagementPlacement;
   /** The workload clusters and machines that each management cluster manages, in the same order as `sized`. */
-  readonly parts: FleetPartition[];
+  readonly parts: ManagementClusterAssignment[];
   readonly sized: SizedManagementCluster[];
   readonly context: SizingContext;
 }
@@ -121,7 +121,7 @@ export function canAddManagementClusters(reason: "limits" | "size", context: Siz
 function nextClusterCount({management, sized, context}: SizedSubfleet): number | undefined {
   const {scenario} = context;
   const count = toConcreteNumber(management.clusters);
-  const maxCount = Math.min(fields.managementClusters.max, scenario.clusters);
+  const maxCount = Math.min(scenarioFields.managementClusters.max, scenario.clusters);
   if (!canAddManagementClusters("limits", context) || count >= maxCount) return undefined;
 
   const hasMaxSize = canAddManagementClusters("size", context);

@@ -8,33 +8,33 @@ import {
   evaluateAsNumbers,
   figure,
   lazy,
-  toRepresentativeNumber,
-  type Value
+  type ModelValue,
+  toRepresentativeNumber
 } from "../../engine/value.js";
 import {createSizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
 import {sizeFullyLoadedManagementCluster} from "../cluster/size-cluster.js";
-import {createManagementClusterCountFormula, scaleScenario} from "../placement/placement.js";
+import {createManagementClusterCountFormula, scaleScenarioToClusterCount} from "../placement/placement.js";
 import {findCapacityByInterpolation, MAX_WORKLOAD_CLUSTERS, type UtilizationById} from "./capacity-search.js";
 import {
-  addClustersUntilWithinLimits,
+  addManagementClustersToMeetLimits,
   canAddManagementClusters,
   type SizedSubfleet,
   sizeWithManagementClusterCount,
   withScenarioOverrides
 } from "./cluster-count.js";
-import type {SizedFleet} from "./subfleets.js";
+import type {SizedManagementClusterSet} from "./subfleets.js";
 
 /**
  * How many workload clusters a plan's management clusters can support, at the current machines per workload cluster.
  */
 export interface ManagementPlaneCapacity {
   /** The headroom: the percentage of every capacity limit that is kept unused. */
-  readonly freePercent: Value;
+  readonly freePercent: ModelValue;
   /**
    * The largest number of workload clusters that the management clusters support while keeping `freePercent` unused.
    */
-  readonly clusters: Value;
+  readonly clusters: ModelValue;
   /**
    * What happens when the fleet grows beyond `clusters`, or `null` if even the largest fleet that Headroom accepts
    * fits.
@@ -47,7 +47,7 @@ interface NextStep {
    * The number of management clusters after capacity is exceeded. It equals today's number if the user fixed that
    * number or if adding management clusters would not help.
    */
-  readonly managementClusters: Value;
+  readonly managementClusters: ModelValue;
   /**
    * The ID of the capacity limit that is reached. It is "" if the cause is the maximum management cluster size or a
    * rule in the NKP scaling guide.
@@ -78,7 +78,7 @@ export function createCapacitySearchFormula(count: number): Formula {
  * Returns how many workload clusters a plan's management clusters can support. The result is computed on first access,
  * because the search sizes several fleets.
  */
-export function computeManagementPlaneCapacity(planned: SizedFleet): ManagementPlaneCapacity {
+export function computeManagementPlaneCapacity(planned: SizedManagementClusterSet): ManagementPlaneCapacity {
   const {context, management} = planned;
   const {input} = context;
   const search = lazy(() => {
@@ -128,23 +128,25 @@ interface CapacitySearchResult {
  * environment.
  */
 function searchCapacity(
-  {context: {scenario, catalog}, subfleets}: SizedFleet,
+  {context: {scenario, catalog}, subfleets}: SizedManagementClusterSet,
   utilization: UtilizationById | undefined
 ): CapacitySearchResult {
   const currentSubfleets = splitIntoSubfleets(createSizingContext(scenario, catalog));
   const sizeSubfleetsAt = memoize((clusters: number) =>
-    splitIntoSubfleets(createSizingContext(scaleScenario(scenario, clusters), catalog)).map(({name, context}) => {
-      const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
-      const current = subfleets[index];
-      const standard = lazy(() => sizeFullyLoadedManagementCluster(currentSubfleets[index]?.context ?? context));
-      if (!current) return {standard, installedCount: 0, sized: sizeWithManagementClusterCount(standard, context)};
+    splitIntoSubfleets(createSizingContext(scaleScenarioToClusterCount(scenario, clusters), catalog)).map(
+      ({name, context}) => {
+        const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
+        const current = subfleets[index];
+        const standard = lazy(() => sizeFullyLoadedManagementCluster(currentSubfleets[index]?.context ?? context));
+        if (!current) return {standard, installedCount: 0, sized: sizeWithManagementClusterCount(standard, context)};
 
-      const {layout, managementClusters} = current.context.scenario;
-      const installedCount = countManagementClusters(current);
-      const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
-      const fixedContext = name ? withScenarioOverrides(context, {layout, managementClusters}) : context;
-      return {standard, installedCount, sized: sizeWithManagementClusterCount(standard, fixedContext, raisedCount)};
-    })
+        const {layout, managementClusters} = current.context.scenario;
+        const installedCount = countManagementClusters(current);
+        const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
+        const fixedContext = name ? withScenarioOverrides(context, {layout, managementClusters}) : context;
+        return {standard, installedCount, sized: sizeWithManagementClusterCount(standard, fixedContext, raisedCount)};
+      }
+    )
   );
 
   const utilizationAt = (clusters: number) => measureUtilization(sizeSubfleetsAt(clusters));
@@ -153,7 +155,7 @@ function searchCapacity(
   const next = lazy(() => {
     if (clusters >= MAX_WORKLOAD_CLUSTERS) return undefined;
     const managementClusters = sum(sizeSubfleetsAt(clusters + 1), ({sized, standard}) =>
-      countManagementClusters(addClustersUntilWithinLimits(sized, standard))
+      countManagementClusters(addManagementClustersToMeetLimits(sized, standard))
     );
     return {managementClusters, limit: findFullestLimit(utilizationAt(clusters + 1))};
   });
@@ -173,7 +175,7 @@ interface InstalledSubfleet {
  */
 function measureUtilization(subfleets: readonly InstalledSubfleet[]): UtilizationById | undefined {
   const utilization = new Map<string, number>();
-  const record = (id: string, ratio: Value) =>
+  const record = (id: string, ratio: ModelValue) =>
     utilization.set(id, Math.max(utilization.get(id) ?? 0, toRepresentativeNumber(ratio)));
 
   for (const {sized: subfleet, installedCount} of subfleets) {

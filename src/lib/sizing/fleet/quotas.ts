@@ -4,30 +4,30 @@ import {greatest, group} from "d3-array";
 import type {ProviderLimitRow, QuotaConsumer} from "../../catalog/operations-schemas.js";
 import {getProviderPriceBookId} from "../../catalog/price-books.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {getProviderFacts, type Provider} from "../../catalog/vocabulary.js";
+import {getProviderMetadata, type Provider} from "../../catalog/vocabulary.js";
 import {clampedDifferenceFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
-  type Evaluated,
+  citeScenarioField,
+  citeTableCell,
   figure,
-  fromScenario,
-  fromTable,
+  type ModelValue,
   toRepresentativeNumber,
-  type Value
+  type WithPlainNumbers
 } from "../../engine/value.js";
-import type {BomLineValues} from "../../model/bill.js";
+import type {ModelBomLine} from "../../model/bill.js";
 import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import {formatMessage} from "../../model/messages.js";
-import {fields, type Scenario} from "../../scenario/fields.js";
+import {type Scenario, scenarioFields} from "../../scenario/fields.js";
 import {GLOBAL_REGION} from "../../scenario/parse.js";
 import {formatList} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
 import {
   countManagedMachines,
   createSizingContext,
-  excludeMachinesWithoutObjects,
   getWorkloadMachineSize,
+  keepOnlyMachinesWithMachineObject,
   type SizingContext
 } from "../base/context.js";
 import {
@@ -39,7 +39,11 @@ import {
 } from "../base/limits.js";
 import {getProvisioningPace} from "../demand/controllers.js";
 import {countHostedControlPlanes, getResourcePerHostedControlPlane} from "../demand/hosted-control-planes.js";
-import {countCloudManagedClusters, distributeCloudManagedClusters, type RegionLoad} from "../placement/placement.js";
+import {
+  countCloudManagedClusters,
+  distributeCloudManagedClusters,
+  type RegionClusterAndMachineCounts
+} from "../placement/placement.js";
 import type {FleetSizingResultValues} from "./size-fleet.js";
 
 const QUOTAS_FILE = "providers/*/quotas.csv";
@@ -48,16 +52,16 @@ const QUOTAS_FILE = "providers/*/quotas.csv";
 interface RegionalQuotaUsage {
   /** The region name, or "" if the quota covers all regions of the account. */
   readonly id: string;
-  readonly demand: Value;
+  readonly demand: ModelValue;
   /** The quota that the user entered, or else the provider's default. */
-  readonly capacity: Value;
+  readonly capacity: ModelValue;
   readonly isEntered: boolean;
-  readonly utilisation: Value;
+  readonly utilisation: ModelValue;
   readonly status: UtilizationStatus;
   /**
    * The smallest workload cluster count that exceeds the quota. If no count does, it is above the maximum fleet size.
    */
-  readonly endsAt: Value;
+  readonly endsAt: ModelValue;
 }
 
 /**
@@ -76,24 +80,24 @@ export interface QuotaValues extends RegionalQuotaUsage {
 }
 
 /** A provider quota and the fleet's usage of it, with plain numbers. */
-export type ProviderQuota = Evaluated<QuotaValues>;
+export type ProviderQuota = WithPlainNumbers<QuotaValues>;
 
 /**
  * A provider quota that cannot be checked, because its size or its usage is unknown. In the latter case, `demand` is
  * null.
  */
 export interface UncheckedQuotaValues extends Pick<QuotaValues, "id" | "label" | "noun" | "region" | "source"> {
-  readonly demand: Value | null;
+  readonly demand: ModelValue | null;
 }
 
 interface QuotaCheckInput {
   readonly scenario: Scenario;
-  readonly regions: readonly RegionLoad[];
+  readonly regions: readonly RegionClusterAndMachineCounts[];
   readonly managers: readonly RegionalManagementUsage[];
 }
 
 type RegionalManagementUsage = {readonly region: string} & Readonly<
-  Record<Exclude<QuotaConsumer, "calls" | "balancers">, Value>
+  Record<Exclude<QuotaConsumer, "calls" | "balancers">, ModelValue>
 >;
 
 type SizedPlan = Pick<FleetSizingResultValues, "scenario" | "management" | "bill">;
@@ -104,7 +108,7 @@ type SizedPlan = Pick<FleetSizingResultValues, "scenario" | "management" | "bill
  */
 export function sumManagementResourcesByRegion({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
   if (getProviderPriceBookId(scenario.provider) !== scenario.priceBook) return [];
-  const runsOnMachines = ({role}: BomLineValues) =>
+  const runsOnMachines = ({role}: ModelBomLine) =>
     !scenario.managedControlPlane || (role !== "control-plane" && role !== "etcd");
 
   return management.regions.flatMap(({name: region, managementClusters: planned}, index) => {
@@ -117,7 +121,7 @@ export function sumManagementResourcesByRegion({scenario, management, bill}: Siz
     );
     if (!lines.length) return [];
 
-    const total = (unit: string, getValue: (line: BomLineValues) => Value) =>
+    const total = (unit: string, getValue: (line: ModelBomLine) => ModelValue) =>
       sumValues(`BOM total in ${region}: ${unit}`, unit, lines.map(getValue));
     const vcpu = total("vCPU", (line) => line.total.vcpu.plan);
     const memoryGiB = total("GiB", (line) => line.total.memoryGiB.plan);
@@ -149,10 +153,10 @@ export const listProviderQuotaRows = memoize((limits: Catalog["providerLimits"],
 /** The resources that consume quotas in one region, or in all regions if `id` is "". */
 interface QuotaConsumers {
   readonly id: string;
-  readonly clusters: Value;
+  readonly clusters: ModelValue;
   /** The number of clusters whose control plane the provider runs. */
-  readonly managed: Value;
-  readonly machines: Value;
+  readonly managed: ModelValue;
+  readonly machines: ModelValue;
   readonly managers: readonly RegionalManagementUsage[];
 }
 
@@ -207,7 +211,7 @@ const getConsumerKind = ({against}: ProviderLimitRow) => against.replace("-per-r
  * Counts what the workload clusters consume of the resource that a quota limits: clusters, machines, load balancers,
  * vCPU or memory.
  */
-function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
+function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): ModelValue {
   const {id, clusters, machines} = place;
   const consumerKind = getConsumerKind(row);
   if (consumerKind === "clusters") return countConsumingClusters(row, place);
@@ -222,7 +226,7 @@ function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, conte
   }
 
   const load = countManagedMachines({id, region: id, clusters, machines}, context);
-  if (consumerKind === "calls") return excludeMachinesWithoutObjects(load).machines;
+  if (consumerKind === "calls") return keepOnlyMachinesWithMachineObject(load).machines;
   const sizeKey = consumerKind === "vcpu" ? "Vcpu" : "GiB";
   return figure(`Workload cluster total: ${row.unit}`, row.unit)`
     {workers}${load.workers} × {worker size}${getWorkloadMachineSize(`worker${sizeKey}`, context)}
@@ -230,7 +234,7 @@ function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, conte
     × {control plane machine size}${getWorkloadMachineSize(`controlPlane${sizeKey}`, context)}`;
 }
 
-function countConsumingClusters({managed, unit}: ProviderLimitRow, place: QuotaConsumers): Value {
+function countConsumingClusters({managed, unit}: ProviderLimitRow, place: QuotaConsumers): ModelValue {
   if (!managed) return place.clusters;
   if (managed === "clusters") return place.managed;
   return figure(`Clusters with their own ${unit}`, "clusters", clampedDifferenceFormula, place.clusters, place.managed);
@@ -240,12 +244,17 @@ function countConsumingClusters({managed, unit}: ProviderLimitRow, place: QuotaC
  * Returns how much of a quota `count` clusters, machines or other units use. For an API rate quota, their calls are
  * averaged over the sync period.
  */
-function computeUsage(row: ProviderLimitRow, consumerName: string, count: Value, context: SizingContext): Value {
+function computeUsage(
+  row: ProviderLimitRow,
+  consumerName: string,
+  count: ModelValue,
+  context: SizingContext
+): ModelValue {
   const entered = context.scenario.quotaEach[row.id];
   const usagePerUnit =
     entered === undefined
-      ? fromTable(QUOTAS_FILE, row, "each")
-      : fromScenario("quotaEach", "Quota usage per unit", row.unit, entered);
+      ? citeTableCell(QUOTAS_FILE, row, "each")
+      : citeScenarioField("quotaEach", "Quota usage per unit", row.unit, entered);
   const usageFigure = figure(`${row.limit}: used by ${consumerName}`, row.unit);
   return getConsumerKind(row) === "calls"
     ? usageFigure`{calls per machine}${usagePerUnit} × {machines}${count} / (60 × {minutes between resyncs}${getProviderSyncPeriodMinutes(context)})`
@@ -256,7 +265,7 @@ function computeUsage(row: ProviderLimitRow, consumerName: string, count: Value,
  * Returns the quota usage that does not come from running workload clusters: the management plane, the account's
  * default resources, and API calls to provision machines.
  */
-function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
+function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): ModelValue {
   const appliesToManagement = !row.managed || (row.managed === "clusters") === context.scenario.managedControlPlane;
   const consumerKind = getConsumerKind(row);
   const getManagementTotals = (key: Exclude<keyof RegionalManagementUsage, "region">) =>
@@ -276,30 +285,30 @@ function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context
 
   const usages = [
     ...(counts.length ? [computeUsage(row, "management clusters", sumUnits(), context)] : []),
-    ...(row.taken === null ? [] : [fromTable(QUOTAS_FILE, row, "taken")]),
+    ...(row.taken === null ? [] : [citeTableCell(QUOTAS_FILE, row, "taken")]),
     ...(row.creating === null ? [] : [computeProvisioningCallRate(row, context)])
   ];
-  if (!usages.length) return fromScenario("priceBook", "No usage outside workload clusters", row.unit, 0);
+  if (!usages.length) return citeScenarioField("priceBook", "No usage outside workload clusters", row.unit, 0);
   return sumValues(`${row.limit}: other usage`, row.unit, usages);
 }
 
 /** Returns the provider API calls per second while machines are being created at full concurrency. */
-function computeProvisioningCallRate(row: ProviderLimitRow, context: SizingContext): Value {
+function computeProvisioningCallRate(row: ProviderLimitRow, context: SizingContext): ModelValue {
   const minutes = lookUpEstimate("rollout/constants.csv", context.catalog.rolloutConstants, "node-add").likely;
   return figure(`${row.limit}: used during provisioning`, row.unit)`
-    {calls per machine}${fromTable(QUOTAS_FILE, row, "creating")} × {concurrency}${getProvisioningPace(context).atOnce}
+    {calls per machine}${citeTableCell(QUOTAS_FILE, row, "creating")} × {concurrency}${getProvisioningPace(context).atOnce}
     / (60 × {minutes per machine}${minutes})`;
 }
 
 /** The demand on a quota in one region or account. */
 interface QuotaDemand {
   readonly id: string;
-  readonly workloadUsage: Value;
-  readonly otherUsage: Value;
-  readonly demand: Value;
+  readonly workloadUsage: ModelValue;
+  readonly otherUsage: ModelValue;
+  readonly demand: ModelValue;
   /** The size of the quota, or `undefined` if the user entered none and the provider has no default. */
-  readonly capacity: Value | undefined;
-  readonly clusters: Value;
+  readonly capacity: ModelValue | undefined;
+  readonly clusters: ModelValue;
   readonly isEntered: boolean;
 }
 
@@ -316,9 +325,9 @@ function computeQuotaDemand(row: ProviderLimitRow, place: QuotaConsumers, contex
   const demand = figure(label, row.unit, sumFormula, workloadUsage, otherUsage);
 
   const entered = quota[`${row.id}@${place.id}`] ?? quota[row.id];
-  const byDefault = row.value === null ? undefined : fromTable(QUOTAS_FILE, row, "value");
+  const byDefault = row.value === null ? undefined : citeTableCell(QUOTAS_FILE, row, "value");
   const capacity =
-    entered === undefined ? byDefault : fromScenario("quota", `Your quota for ${row.unit}`, row.unit, entered);
+    entered === undefined ? byDefault : citeScenarioField("quota", `Your quota for ${row.unit}`, row.unit, entered);
   const clusters = getConsumerKind(row) === "clusters" ? count : place.clusters;
   return {id: place.id, workloadUsage, otherUsage, demand, capacity, clusters, isEntered: entered !== undefined};
 }
@@ -330,7 +339,7 @@ function computeQuotaDemand(row: ProviderLimitRow, place: QuotaConsumers, contex
 function compareWithQuota(
   row: ProviderLimitRow,
   need: QuotaDemand,
-  capacity: Value,
+  capacity: ModelValue,
   {scenario, catalog}: SizingContext
 ) {
   const {id, workloadUsage, otherUsage, demand, clusters, isEntered} = need;
@@ -345,7 +354,12 @@ function compareWithQuota(
     ? figure(`First cluster to exceed the quota: ${name}`, "")`
       max(0, floor(({quota}${capacity} − {other usage}${otherUsage}) × {clusters}${clusters}
       / {workload cluster usage}${workloadUsage})) + 1`
-    : fromScenario("quotaEach", "Never reached: clusters do not use this quota", "", fields.clusters.max + 1);
+    : citeScenarioField(
+        "quotaEach",
+        "Never reached: clusters do not use this quota",
+        "",
+        scenarioFields.clusters.max + 1
+      );
 
   const remaining = toRepresentativeNumber(capacity) - toRepresentativeNumber(otherUsage);
   return {
@@ -359,8 +373,8 @@ function compareWithQuota(
  * Returns the sync period of the infrastructure provider's controller in minutes: the scenario's value, capped at the
  * provider's maximum if it has one.
  */
-function getProviderSyncPeriodMinutes({scenario, input, rule}: SizingContext): Value {
-  const {syncPeriodRule, manager} = getProviderFacts(scenario.provider);
+function getProviderSyncPeriodMinutes({scenario, input, rule}: SizingContext): ModelValue {
+  const {syncPeriodRule, manager} = getProviderMetadata(scenario.provider);
   if (!syncPeriodRule) return input("syncPeriodMin");
   return figure(`${manager?.toUpperCase()} sync period`, "min")`
     min(${rule(syncPeriodRule)}, ${input("syncPeriodMin")})`;
@@ -406,8 +420,8 @@ function buildMessageParams(
   {noun, capacity, isEntered, demand, region}: QuotaShortfall,
   scenario: QuotaScenario
 ): MessageParams {
-  const {holder = "account", askedOf = "the provider"} = getProviderFacts(scenario.provider).quotas ?? {};
-  const isNamed = scenario.regions.length > 1 || region !== fields.regions.default[0]?.name;
+  const {holder = "account", askedOf = "the provider"} = getProviderMetadata(scenario.provider).quotas ?? {};
+  const isNamed = scenario.regions.length > 1 || region !== scenarioFields.regions.default[0]?.name;
   return {
     noun,
     capacity,

@@ -3,25 +3,25 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {type LimitClass, scalingGuideTierIds} from "../../catalog/vocabulary.js";
+import {type LimitSeverity, scalingGuideTierIds} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
-import {fixedRange, type Range} from "../../engine/estimates.js";
+import {createZeroWidthRange, type LowPlanHigh} from "../../engine/estimates.js";
 import {
+  citeScenarioField,
   defineLazyProperties,
-  type Evaluated,
-  fromScenario,
   lazy,
+  type ModelValue,
+  tagWithExplanationLocation,
   toRepresentativeNumber,
-  type Value,
-  withLocation
+  type WithPlainNumbers
 } from "../../engine/value.js";
-import type {BomLineSpec, BomLineValues} from "../../model/bill.js";
+import type {BomLineHardware, ModelBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type FleetScaleTier} from "../base/guide.js";
 import {
-  findRequiredClustersByLimitClass,
+  countManagementClustersByLimitClass,
   type LimitValues,
   type RequiredManagementClusters,
   summarizeFleetLimits
@@ -37,9 +37,9 @@ import {buildPlatformBreakdown, type PlatformBreakdown} from "../cluster/platfor
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {aggregateFleetDemand, type DemandValues, type FleetDemand} from "../demand/demand.js";
 import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
-import type {ManagementTopology} from "../placement/placement.js";
+import type {SizedManagementPlacement} from "../placement/placement.js";
 import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
-import {type SizedFleet, sizeAllSubfleets} from "./subfleets.js";
+import {type SizedManagementClusterSet, sizeAllSubfleets} from "./subfleets.js";
 
 /** The sizing results of a plan, before prices, quotas and warnings are added. */
 export interface FleetSizingResultValues {
@@ -47,8 +47,8 @@ export interface FleetSizingResultValues {
   readonly dataVersion: string;
   readonly scenario: Scenario;
   readonly tier: FleetScaleTier;
-  readonly management: ManagementTopology;
-  readonly bill: readonly BomLineValues[];
+  readonly management: SizedManagementPlacement;
+  readonly bill: readonly ModelBomLine[];
   /**
    * The components that run on the management clusters. It is absent if the plan is sized only from the NKP scaling
    * guide.
@@ -70,14 +70,14 @@ export interface FleetSizingResultValues {
   /** The ID of the capacity limit with the highest utilization. */
   readonly binding: string;
   /** The number of management clusters needed to satisfy each class of capacity limits: hard, soft and policy. */
-  readonly needed: Readonly<Record<LimitClass, RequiredManagementClusters>>;
+  readonly needed: Readonly<Record<LimitSeverity, RequiredManagementClusters>>;
   readonly room: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly PerformanceTargetValues[];
 }
 
 /** The sizing results of a plan, with plain numbers. */
-export type FleetSizingResults = Evaluated<FleetSizingResultValues>;
+export type FleetSizingResults = WithPlainNumbers<FleetSizingResultValues>;
 
 type SizingBasis = "guide" | "demand";
 
@@ -88,9 +88,9 @@ export interface FleetSizing {
    * Functions that return the BOM under each sizing method. They compute it on demand, because simulations never need
    * it.
    */
-  readonly bills: Readonly<Record<SizingBasis, () => readonly BomLineValues[]>>;
+  readonly bills: Readonly<Record<SizingBasis, () => readonly ModelBomLine[]>>;
   readonly sized: readonly SizedManagementCluster[];
-  readonly subfleets: SizedFleet["subfleets"];
+  readonly subfleets: SizedManagementClusterSet["subfleets"];
   readonly context: SizingContext;
 }
 
@@ -132,14 +132,14 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
     demand: () => demand,
     limits,
     binding: () => limits()[0]?.id ?? "",
-    needed: () => findRequiredClustersByLimitClass(limits(), context),
+    needed: () => countManagementClustersByLimitClass(limits(), context),
     room: () => computeManagementPlaneCapacity(managed),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskWriteTargets(bill())]
   });
   return {figures, sized, subfleets: managed.subfleets, bills, context};
 }
 
-function collectDemand({sized, canary}: SizedFleet): FleetSizingResultValues["demand"] {
+function collectDemand({sized, canary}: SizedManagementClusterSet): FleetSizingResultValues["demand"] {
   const managementClusters = lazy(() => sized.map((cluster) => cluster.demand()));
   return defineLazyProperties(
     {},
@@ -153,10 +153,10 @@ function collectDemand({sized, canary}: SizedFleet): FleetSizingResultValues["de
 }
 
 function buildBill(
-  {management, parts: fleetShares, sized, context, canary}: SizedFleet,
+  {management, parts: fleetShares, sized, context, canary}: SizedManagementClusterSet,
   demand: FleetSizingResultValues["demand"],
-  getRows: (cluster: SizedManagementCluster) => readonly (BomLineSpec & DiskWriteRequirements)[]
-): BomLineValues[] {
+  getRows: (cluster: SizedManagementCluster) => readonly (BomLineHardware & DiskWriteRequirements)[]
+): ModelBomLine[] {
   const clusterLines = sized.concat(canary ?? []).flatMap((cluster) => {
     const {id, region} = cluster.fleetShare;
     return getRows(cluster).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
@@ -173,7 +173,7 @@ function buildBill(
  * Builds a scenario's BOM without IOPS or latency requirements. Omitting them lets sizing from the NKP scaling guide
  * skip the demand estimate.
  */
-function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BomLineValues[] {
+function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): ModelBomLine[] {
   const managed = sizeAllSubfleets(createSizingContext(scenario, catalog));
   return buildBill(managed, collectDemand(managed), (cluster) =>
     cluster.rows().map((row) => ({...row, ...noDiskWriteRequirements}))
@@ -185,7 +185,7 @@ export function findLargestManagementCluster(
   sized: readonly SizedManagementCluster[]
 ): SizedManagementCluster | undefined {
   const rank = ({table}: SizedManagementCluster) => scalingGuideTierIds.indexOf(table.tier);
-  const compare = (a: Value, b: Value) => toRepresentativeNumber(a) - toRepresentativeNumber(b);
+  const compare = (a: ModelValue, b: ModelValue) => toRepresentativeNumber(a) - toRepresentativeNumber(b);
   return greatest(
     sized,
     (a, b) =>
@@ -197,24 +197,25 @@ export function findLargestManagementCluster(
 
 /** The hardware totals of a BOM. */
 export interface BomHardwareTotals {
-  readonly nodes: Range<Value>;
-  readonly vcpu: Range<Value>;
-  readonly memoryGiB: Range<Value>;
-  readonly storageGB: Range<Value>;
-  readonly objectTB: Range<Value>;
+  readonly nodes: LowPlanHigh<ModelValue>;
+  readonly vcpu: LowPlanHigh<ModelValue>;
+  readonly memoryGiB: LowPlanHigh<ModelValue>;
+  readonly storageGB: LowPlanHigh<ModelValue>;
+  readonly objectTB: LowPlanHigh<ModelValue>;
 }
 
-function sumBill(bill: readonly BomLineValues[]): BomHardwareTotals {
+function sumBill(bill: readonly ModelBomLine[]): BomHardwareTotals {
   const total = (
     label: string,
     unit: string,
-    getRange: (line: BomLineValues) => Range<Value> | undefined
-  ): Range<Value> => {
+    getRange: (line: ModelBomLine) => LowPlanHigh<ModelValue> | undefined
+  ): LowPlanHigh<ModelValue> => {
     const ranges = bill.flatMap((line) => {
       const range = getRange(line);
-      return range ? [withLocation(line.id, range)] : [];
+      return range ? [tagWithExplanationLocation(line.id, range)] : [];
     });
-    if (!ranges.length) return fixedRange(fromScenario("layout", `${label}: none in this layout`, unit, 0));
+    if (!ranges.length)
+      return createZeroWidthRange(citeScenarioField("layout", `${label}: none in this layout`, unit, 0));
     return sumValues(label, unit, ranges);
   };
 
@@ -231,7 +232,7 @@ function sumBill(bill: readonly BomLineValues[]): BomHardwareTotals {
  * Adds etcd disk targets to a global BOM line that runs etcd. That etcd tracks only the management clusters, so the
  * targets of the Small scale tier apply.
  */
-function withEtcdTargets(line: BomLineValues, managementClusters: Value, context: SizingContext): BomLineValues {
+function withEtcdTargets(line: ModelBomLine, managementClusters: ModelValue, context: SizingContext): ModelBomLine {
   if (!line.hostsEtcd) return line;
   return {...line, ...estimateEtcdDiskWrites(selectPerformanceTargets("small", managementClusters, context), context)};
 }

@@ -2,7 +2,7 @@
 
 import {greatestIndex, leastIndex, sum} from "d3-array";
 import {sumValues, sumValuesBy} from "../../engine/common-formulas.js";
-import {lazy, toConcreteNumber, withLocation} from "../../engine/value.js";
+import {lazy, tagWithExplanationLocation, toConcreteNumber} from "../../engine/value.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
 import {
@@ -17,15 +17,15 @@ import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/si
 import {relabelDemandForCluster} from "../demand/demand.js";
 import {
   type ManagedRegion,
-  type ManagementTopology,
   placeManagementClusters,
+  type SizedManagementPlacement,
   splitFleetAmongManagementClusters
 } from "../placement/placement.js";
 import {type SizedSubfleet, sizeWithFewestManagementClusters, withScenarioOverrides} from "./cluster-count.js";
 
 /** All sized management clusters of a fleet, numbered consecutively across its environments. */
-export interface SizedFleet extends Omit<SizedSubfleet, "management"> {
-  readonly management: ManagementTopology;
+export interface SizedManagementClusterSet extends Omit<SizedSubfleet, "management"> {
+  readonly management: SizedManagementPlacement;
   /**
    * The parts of the fleet, such as environments, that have their own management clusters. An unsplit fleet has one
    * entry.
@@ -38,7 +38,7 @@ export interface SizedFleet extends Omit<SizedSubfleet, "management"> {
  * Sizes all management clusters of a fleet, separately for each environment or customer that has its own. The canary
  * management cluster, if any, is placed in the same region as the first management cluster.
  */
-export function sizeAllSubfleets(context: SizingContext): SizedFleet {
+export function sizeAllSubfleets(context: SizingContext): SizedManagementClusterSet {
   const {scenario} = context;
   const definitions = splitIntoSubfleets(context);
   const subfleets = hasEnvironmentsOrCustomers(scenario)
@@ -156,8 +156,10 @@ function mergeSubfleets(
 
   const placements = solved.map(({management}) => management);
   const {layout, shards} =
-    placements.find((entry) => entry.layout !== "single") ?? (placements[0] as ManagementTopology);
-  const counts = placements.map(({clusters}, index) => withLocation(definitions[index]?.name ?? "", clusters));
+    placements.find((entry) => entry.layout !== "single") ?? (placements[0] as SizedManagementPlacement);
+  const counts = placements.map(({clusters}, index) =>
+    tagWithExplanationLocation(definitions[index]?.name ?? "", clusters)
+  );
   const clusters = sumValues("Management clusters in all environments", "clusters", counts);
   const sizedAs = listDistinctScaleTiers(sized.map(({table}) => table));
   const raised = placements.some((entry) => entry.raised);

@@ -2,17 +2,17 @@
 // that explanations do not repeat the rules.
 
 import {branchOn} from "../../engine/value.js";
-import type {BomTierDecision, DedicatedNodesSwitch, ThresholdCheck} from "../../tiers/definition.js";
+import type {BomTierEnablement, DedicatedNodesSwitch, LoadAndThreshold} from "../../tiers/definition.js";
 import {type BomTierScenarioFieldKey, type DedicatedNodesTierId, getBomTier} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import type {DemandValues} from "../demand/demand.js";
 import {getConfiguredPlatform} from "../demand/platform.js";
-import {computeWorkerNodeUtilization, type DedicatedTierSelection} from "./node-sizes.js";
+import {computeWorkerNodeUtilization, type DedicatedNodesByBomTier} from "./node-sizes.js";
 
 /** Whether a BOM tier, such as etcd, gets dedicated nodes, and why. */
-export interface DedicatedNodesDecision extends BomTierDecision {
+export interface DedicatedNodesDecision extends BomTierEnablement {
   /** Returns the load and threshold of each rule for dedicated nodes. The list is empty if the user made the choice. */
-  readonly listChecks: () => readonly ThresholdCheck[];
+  readonly listChecks: () => readonly LoadAndThreshold[];
 }
 
 /**
@@ -45,12 +45,12 @@ export function decideDedicatedNodes(
 const isAtLeast = (load: number, threshold: number) => load >= threshold;
 const isAtLeastPercent = (fraction: number, percent: number) => fraction >= percent / 100;
 
-function hasReachedThreshold({load, threshold, isPercent}: ThresholdCheck): boolean {
+function hasReachedThreshold({load, threshold, isPercent}: LoadAndThreshold): boolean {
   return branchOn(isPercent ? isAtLeastPercent : isAtLeast, load, threshold);
 }
 
 /** Decides whether each of etcd, observability and the controllers gets dedicated nodes in a management cluster. */
-export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): DedicatedTierSelection {
+export function selectBomTiersOnDedicatedNodes(demand: DemandValues, context: SizingContext): DedicatedNodesByBomTier {
   const isDedicated = (tier: DedicatedNodesTierId) => decideDedicatedNodes(tier, demand, context).isOn;
   return {
     etcd: isDedicated("etcd"),

@@ -5,30 +5,35 @@ import type {MeasuredPlatformUsageRow, VendorNodeSizeRow} from "../../catalog/pl
 import {getPriceTablePath} from "../../catalog/price-books.js";
 import type {BomRole, PlatformId} from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
-import {type Range, rangeKeys} from "../../engine/estimates.js";
+import {type LowPlanHigh, lowPlanHighKeys} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {
   branchOn,
+  citeTableCell,
   figure,
-  fromTable,
   holdsForAllSamples,
+  type ModelValue,
   type Operand,
   toRepresentativeNumber,
-  toValueRange,
-  type Value
+  toValueRange
 } from "../../engine/value.js";
-import {type BomLineSpec, createBomLineSpecWithTotals} from "../../model/bill.js";
+import {type BomLineHardware, createBomHardwareWithTotals} from "../../model/bill.js";
 import {formatList} from "../../text/format.js";
 import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
-import {mapSizeDimensions, type SizeDimension, sizeDimensionLabels, sizeDimensions} from "../base/guide.js";
 import {
-  applyFormulaToResources,
-  computeCpuAndMemory,
-  mapResources,
-  type ResourceKey,
-  type Resources,
-  resourceLabels,
-  resourceUnits
+  mapNodeGroupDimensions,
+  type NodeGroupDimension,
+  nodeGroupDimensionLabels,
+  nodeGroupDimensions
+} from "../base/guide.js";
+import {
+  applyFormulaToCpuAndMemory,
+  type CpuAndMemory,
+  type CpuOrMemoryKey,
+  computeLabeledCpuAndMemory,
+  cpuAndMemoryLabels,
+  cpuAndMemoryUnits,
+  mapCpuAndMemory
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
@@ -38,27 +43,27 @@ import {
   sumPlatformRequests
 } from "../demand/platform.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
-import {selectDedicatedTiers} from "./dedicated-nodes.js";
+import {selectBomTiersOnDedicatedNodes} from "./dedicated-nodes.js";
 import {
-  type DedicatedTierSelection,
+  type DedicatedNodesByBomTier,
   getEtcdMemberCount,
   listRequestsOnSharedNodes,
   type NodeGroupSize,
-  type NodeSizingInput,
-  sizeAllInOneNodes,
+  type NodeGroupSizingInput,
+  sizeCompactClusterNodes,
   sizeControllerNodes,
   sizeControlPlaneNodes,
   sizeDedicatedEtcdNodes,
   sizeDedicatedPrometheusNodes,
-  sizeMetricsNodeDisk,
   sizePlatformWorkers,
-  sizeSharedMetricsNodes,
+  sizePrometheusReplicaNodes,
+  sizeSharedNodeDiskGB,
   sizeWorkersWithoutPlatform
 } from "./node-sizes.js";
 
 const isAtMost = (lower: number, upper: number) => lower <= upper;
 
-type NodeGroupIdentity = Pick<BomLineSpec, "role" | "component" | "hostsEtcd">;
+type NodeGroupIdentity = Pick<BomLineHardware, "role" | "component" | "hostsEtcd">;
 
 /**
  * Builds a management cluster's BOM lines from its estimated load. Unless they have dedicated nodes, etcd runs on the
@@ -68,13 +73,13 @@ type NodeGroupIdentity = Pick<BomLineSpec, "role" | "component" | "hostsEtcd">;
 export function sizeNodeGroupsByDemand(
   demand: DemandValues,
   context: SizingContext,
-  dedicated: DedicatedTierSelection = selectDedicatedTiers(demand, context)
-): BomLineSpec[] {
+  dedicated: DedicatedNodesByBomTier = selectBomTiersOnDedicatedNodes(demand, context)
+): BomLineHardware[] {
   const maxNodeSize = getMaxNodeSize(context);
   const members = getEtcdMemberCount(context);
   const platform = getConfiguredPlatform(context);
   const {label, source} = platform.row;
-  const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeSizingInput) => NodeGroupSize) =>
+  const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeGroupSizingInput) => NodeGroupSize) =>
     buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, maxNodeSize, dedicated}));
 
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
@@ -87,10 +92,11 @@ export function sizeNodeGroupsByDemand(
   const workloads = platform.components.length ? label : "Cluster API";
   const allInOne = {...controlPlane, component: `Control plane, etcd and ${workloads}`};
   const allInOneSize =
-    !hasDedicatedNodes && sizeAllInOneNodes({row: allInOne, demand, context, maxNodeSize, dedicated}, platform);
+    !hasDedicatedNodes && sizeCompactClusterNodes({row: allInOne, demand, context, maxNodeSize, dedicated}, platform);
   if (allInOneSize) return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: allInOneSize.unsharedVcpu}];
 
-  const sizeControlPlane = (group: NodeSizingInput) => sizeControlPlaneNodes(group, hostsEtcd ? members : undefined);
+  const sizeControlPlane = (group: NodeGroupSizingInput) =>
+    sizeControlPlaneNodes(group, hostsEtcd ? members : undefined);
   const rows = [
     runsOnControlPlane
       ? {
@@ -130,10 +136,10 @@ export function sizeNodeGroupsByDemand(
  * line's minimum node count.
  */
 export function enlargeScalingGuideLinesToDemand(
-  rows: readonly BomLineSpec[],
+  rows: readonly BomLineHardware[],
   demand: DemandValues,
   context: SizingContext
-): BomLineSpec[] {
+): BomLineHardware[] {
   // A node group that hosts another tier carries both loads. The control plane hosts etcd up to the Medium scale tier.
   // The controllers run on the observability nodes in Small, and on the platform nodes in XL.
   const {rule} = context;
@@ -144,10 +150,10 @@ export function enlargeScalingGuideLinesToDemand(
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
   const hasVendorWorkers = hasVendorSizing(platform, "platform", context);
   const platformReservation = hasVendorWorkers ? undefined : computePlatformReservation(demand, context);
-  const runsControllers = ({role}: BomLineSpec) =>
+  const runsControllers = ({role}: BomLineHardware) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
 
-  const sizeByDemand = (row: BomLineSpec) => {
+  const sizeByDemand = (row: BomLineHardware) => {
     const group = {row, demand, context, platformReservation, maxNodeSize, guideMinNodes: row.nodes.low};
     const calculated = sizeGroupByRole(group, row.nodes, !dedicated);
     if (runsOnControlPlane && row.role === "control-plane") return applyVendorSizing(calculated, group, platform, null);
@@ -157,7 +163,7 @@ export function enlargeScalingGuideLinesToDemand(
 }
 
 function sizeGroupByRole(
-  group: NodeSizingInput,
+  group: NodeGroupSizingInput,
   guideNodes: Operand,
   observabilityRunsControllers: boolean
 ): NodeGroupSize {
@@ -165,22 +171,22 @@ function sizeGroupByRole(
   if (role === "etcd") return sizeDedicatedEtcdNodes(group, guideNodes);
   if (role === "control-plane") return sizeControlPlaneNodes(group);
   if (role === "controllers") return sizeControllerNodes(group);
-  return sizeSharedMetricsNodes(group, role === "platform" || observabilityRunsControllers);
+  return sizePrometheusReplicaNodes(group, role === "platform" || observabilityRunsControllers);
 }
 
 function buildCalculatedLine(
-  row: NodeSizingInput["row"] & Pick<BomLineSpec, "storageClass">,
+  row: NodeGroupSizingInput["row"] & Pick<BomLineHardware, "storageClass">,
   sizes: NodeGroupSize
-): BomLineSpec {
-  const ranges = mapSizeDimensions((column): Range<Value> => {
+): BomLineHardware {
+  const ranges = mapNodeGroupDimensions((column): LowPlanHigh<ModelValue> => {
     const {low, plan, high} = toValueRange(sizes[column]);
     // A higher estimate can yield more but smaller nodes. Keep each bound at least as large as the previous one.
-    const atLeast = (before: Value, value: Value) =>
+    const atLeast = (before: ModelValue, value: ModelValue) =>
       holdsForAllSamples(isAtMost, before, value)
         ? value
         : figure(
-            `${row.component}: ${sizeDimensionLabels[column].name}`,
-            sizeDimensionLabels[column].unit,
+            `${row.component}: ${nodeGroupDimensionLabels[column].name}`,
+            nodeGroupDimensionLabels[column].unit,
             maxFormula,
             before,
             value
@@ -190,27 +196,27 @@ function buildCalculatedLine(
     const likely = isDivided ? plan : atLeast(low, plan);
     return {low: isDivided ? plan : low, plan: likely, high: atLeast(likely, high)};
   });
-  return createBomLineSpecWithTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
+  return createBomHardwareWithTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
 }
 
 /**
  * Merges two BOM lines by taking the larger node count, vCPU, memory and disk. Each range stays ordered from low to
  * high.
  */
-export function mergeBomLinesByMax(guide: BomLineSpec, demand: BomLineSpec): BomLineSpec {
-  const isEnough = (column: SizeDimension, bound: keyof Range) =>
+export function mergeBomLinesByMax(guide: BomLineHardware, demand: BomLineHardware): BomLineHardware {
+  const isEnough = (column: NodeGroupDimension, bound: keyof LowPlanHigh) =>
     holdsForAllSamples(isAtMost, demand[column][bound], guide[column][bound]);
-  if (sizeDimensions.every((column) => rangeKeys.every((bound) => isEnough(column, bound)))) return guide;
-  const byDemand = sizeDimensions.some(
+  if (nodeGroupDimensions.every((column) => lowPlanHighKeys.every((bound) => isEnough(column, bound)))) return guide;
+  const byDemand = nodeGroupDimensions.some(
     (column) => toRepresentativeNumber(demand[column].plan) > toRepresentativeNumber(guide[column].plan)
   );
 
-  const ranges = mapSizeDimensions((column): Range<Value> => {
-    const label = `${guide.component}: ${sizeDimensionLabels[column].name}`;
-    const takeMax = (bound: keyof Range, ...before: Value[]) =>
+  const ranges = mapNodeGroupDimensions((column): LowPlanHigh<ModelValue> => {
+    const label = `${guide.component}: ${nodeGroupDimensionLabels[column].name}`;
+    const takeMax = (bound: keyof LowPlanHigh, ...before: ModelValue[]) =>
       figure(
         label,
-        sizeDimensionLabels[column].unit,
+        nodeGroupDimensionLabels[column].unit,
         maxFormula,
         guide[column][bound],
         demand[column][bound],
@@ -222,23 +228,23 @@ export function mergeBomLinesByMax(guide: BomLineSpec, demand: BomLineSpec): Bom
   });
 
   const {basis, source} = byDemand ? demand : guide;
-  return {...createBomLineSpecWithTotals(guide, ranges, ranges.nodes), basis, source};
+  return {...createBomHardwareWithTotals(guide, ranges, ranges.nodes), basis, source};
 }
 
 /**
  * Returns the assumed number of nodes in a management cluster, used to estimate its lease renewals and node metrics.
  */
-export function getAssumedManagementNodeCount(context: SizingContext): Value {
+export function getAssumedManagementNodeCount(context: SizingContext): ModelValue {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [getEtcdMemberCount(context), rule("controller-nodes")]);
 }
 
 /** Returns the largest available node: the price book's largest instance, or the largest on-premises VM. */
-export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): Resources {
+export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): CpuAndMemory {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
   const largest = catalog.largestInstances[priceBook];
-  return mapResources((column) => fromTable(getPriceTablePath(priceBook, "shapes"), largest, column));
+  return mapCpuAndMemory((column) => citeTableCell(getPriceTablePath(priceBook, "shapes"), largest, column));
 }
 
 /**
@@ -277,20 +283,20 @@ export function lookUpVendorNodeSize(
   id: PlatformId,
   {clusters, machines}: ClusterAndMachineCounts,
   context: SizingContext
-): NodeGroupSize<Value> {
+): NodeGroupSize<ModelValue> {
   const {catalog} = context;
   const row = branchOn((count, nodes) => findVendorSizeRow(id, count, nodes, catalog.makerSizes), clusters, machines);
   const cell = (column: "nodes" | "vcpu" | "memoryGiB" | "storageGB" | "clustersTo" | "machinesTo") =>
-    fromTable(VENDOR_SIZES_FILE, row, column);
+    citeTableCell(VENDOR_SIZES_FILE, row, column);
   const clustersTo = cell("clustersTo");
   const machinesTo = cell("machinesTo");
   const isWithin =
     holdsForAllSamples(isAtMost, clusters, clustersTo) && holdsForAllSamples(isAtMost, machines, machinesTo);
 
-  const size = (column: ResourceKey) =>
+  const size = (column: CpuOrMemoryKey) =>
     isWithin
       ? cell(column)
-      : figure(`${row.label}: extrapolated ${resourceLabels[column]}`, resourceUnits[column])`
+      : figure(`${row.label}: extrapolated ${cpuAndMemoryLabels[column]}`, cpuAndMemoryUnits[column])`
         ceil({vendor size}${cell(column)} × max(1, {clusters}${clusters} / {rated clusters}${clustersTo},
         {machines}${machines} / {rated machines}${machinesTo}))`;
   return {nodes: cell("nodes"), vcpu: size("vcpu"), memoryGiB: size("memoryGiB"), storageGB: cell("storageGB")};
@@ -304,10 +310,10 @@ export function estimateVendorPlatformUsage(
   id: PlatformId,
   load: ClusterAndMachineCounts,
   context: SizingContext
-): Resources {
+): CpuAndMemory {
   const size = lookUpVendorNodeSize(id, load, context);
   const used = formula("{utilization}% × {nodes} × {node size}");
-  return applyFormulaToResources<Value>(
+  return applyFormulaToCpuAndMemory<ModelValue>(
     "Platform usage at the vendor's sizing",
     used,
     context.rule("maker-size-used"),
@@ -334,19 +340,19 @@ export function interpolateMeasuredPlatformUsage(
   id: PlatformId,
   {clusters}: Pick<ClusterAndMachineCounts, "clusters">,
   {catalog}: SizingContext
-): Resources {
+): CpuAndMemory {
   const points = catalog.platformUse.filter(({platform}) => platform === id);
   const endFor = (count: number) => points.findIndex((point, index) => index > 0 && count <= point.clusters);
   const end = branchOn(endFor, clusters);
   const [from, to] = points.slice(end < 0 ? -2 : end - 1);
   if (!from || !to) throw new Error(`${PLATFORM_USAGE_FILE}: at least two rows are required`);
 
-  return computeCpuAndMemory("Platform usage", (tag, key) => {
+  return computeLabeledCpuAndMemory("Platform usage", (tag, key) => {
     const use = (row: MeasuredPlatformUsageRow) =>
-      fromTable(PLATFORM_USAGE_FILE, row, key === "vcpu" ? "cores" : "memoryGiB");
+      citeTableCell(PLATFORM_USAGE_FILE, row, key === "vcpu" ? "cores" : "memoryGiB");
     return tag`{lower benchmark usage}${use(from)}
-      + ({clusters}${clusters} − {lower benchmark clusters}${fromTable(PLATFORM_USAGE_FILE, from, "clusters")})
-      / ({upper benchmark clusters}${fromTable(PLATFORM_USAGE_FILE, to, "clusters")} − {lower benchmark clusters})
+      + ({clusters}${clusters} − {lower benchmark clusters}${citeTableCell(PLATFORM_USAGE_FILE, from, "clusters")})
+      / ({upper benchmark clusters}${citeTableCell(PLATFORM_USAGE_FILE, to, "clusters")} − {lower benchmark clusters})
       × ({upper benchmark usage}${use(to)} − {lower benchmark usage})`;
   });
 }
@@ -362,32 +368,32 @@ function isPlatformOnControlPlane(platform: ConfiguredPlatform, context: SizingC
  */
 function applyVendorSizing(
   calculated: NodeGroupSize,
-  group: NodeSizingInput,
+  group: NodeGroupSizingInput,
   {row}: ConfiguredPlatform,
-  otherRequests: Resources<Operand> | null
+  otherRequests: CpuAndMemory<Operand> | null
 ): NodeGroupSize {
   const {demand, context, maxNodeSize} = group;
   const {component} = group.row;
   const headroomPercent = context.input("headroomPercent");
-  const size = (key: ResourceKey, suffix: string) =>
-    figure(`${component}: ${resourceLabels[key]}${suffix}`, resourceUnits[key]);
-  const enlarge = (key: ResourceKey, required: Operand) => size(key, ", capped at the largest node size")`
+  const size = (key: CpuOrMemoryKey, suffix: string) =>
+    figure(`${component}: ${cpuAndMemoryLabels[key]}${suffix}`, cpuAndMemoryUnits[key]);
+  const enlarge = (key: CpuOrMemoryKey, required: Operand) => size(key, ", capped at the largest node size")`
     min(${size(key, " including the platform")`max(${calculated[key]}, ${required})`}, ${maxNodeSize[key]})`;
 
   if (row.sizedBy === "use") {
     const use = interpolateMeasuredPlatformUsage(row.id, demand, context);
-    const sizeForUsage = (key: ResourceKey) => {
+    const sizeForUsage = (key: CpuOrMemoryKey) => {
       const requests = otherRequests ? size(key, " used by all pods")`${use[key]} + ${otherRequests[key]}` : use[key];
       return size(key, " required per node")`
         ceil({total usage}${requests} / (({nodes}${calculated.nodes} − 1) × (1 − {headroom}${headroomPercent}%)))`;
     };
-    return {...calculated, ...mapResources((key) => enlarge(key, sizeForUsage(key)))};
+    return {...calculated, ...mapCpuAndMemory((key) => enlarge(key, sizeForUsage(key)))};
   }
 
   const vendor = lookUpVendorNodeSize(row.id, demand, context);
   const used = otherRequests && estimateVendorPlatformUsage(row.id, demand, context);
   // Enlarge the nodes if the other requests do not fit in the capacity that the platform leaves free.
-  const withOthers = (key: ResourceKey) =>
+  const withOthers = (key: CpuOrMemoryKey) =>
     used
       ? size(key, " based on vendor sizing")`
         max({vendor size}${vendor[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${otherRequests[key]})
@@ -395,7 +401,7 @@ function applyVendorSizing(
       : vendor[key];
 
   return {
-    ...mapResources((key) => enlarge(key, withOthers(key))),
+    ...mapCpuAndMemory((key) => enlarge(key, withOthers(key))),
     nodes: figure(`${component}: nodes`, "nodes")`max(${calculated.nodes}, ${vendor.nodes})`,
     storageGB: figure(`${component}: disk`, "GB")`max(${calculated.storageGB}, ${vendor.storageGB})`
   };
@@ -403,7 +409,7 @@ function applyVendorSizing(
 
 function sizeControlPlaneWithPlatform(
   calculated: NodeGroupSize,
-  group: NodeSizingInput,
+  group: NodeGroupSizingInput,
   platform: ConfiguredPlatform
 ): NodeGroupSize {
   const {demand, context} = group;
@@ -413,15 +419,15 @@ function sizeControlPlaneWithPlatform(
     calculated,
     group,
     platform,
-    applyFormulaToResources<Operand>("Non-platform pod requests", sumFormula, ...requests)
+    applyFormulaToCpuAndMemory<Operand>("Non-platform pod requests", sumFormula, ...requests)
   );
   const disk = figure(`${component}: disk including metrics`, "GB");
-  return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${sizeMetricsNodeDisk(group)})`};
+  return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${sizeSharedNodeDiskGB(group)})`};
 }
 
 function sizeVendorWorkers(
   calculated: NodeGroupSize,
-  group: NodeSizingInput,
+  group: NodeGroupSizingInput,
   platform: ConfiguredPlatform
 ): NodeGroupSize {
   const hasComponents = platform.components.length > 0;

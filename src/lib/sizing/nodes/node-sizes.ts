@@ -11,30 +11,30 @@ import {
   sumFormula
 } from "../../engine/common-formulas.js";
 import {buildEstimate, type Estimate} from "../../engine/estimates.js";
-import {type Formula, formula, variadicFormula} from "../../engine/formula.js";
+import {defineVariadicFormula, type Formula, formula} from "../../engine/formula.js";
 import {roundUpToOdd} from "../../engine/formula-compiler.js";
 import {
   branchOn,
+  citeScenarioField,
+  citeTableCell,
   type FormulaResult,
   type FormulaTag,
   figure,
-  fromScenario,
-  fromTable,
   holdsForAllSamples,
+  type ModelValue,
   type Operand,
-  toEstimate,
-  type Value
+  toEstimate
 } from "../../engine/value.js";
-import type {BomLineSpec} from "../../model/bill.js";
+import type {BomLineHardware} from "../../model/bill.js";
 import type {DedicatedNodesTierId} from "../../tiers/registry.js";
-import {excludeMachinesWithoutObjects, type SizingContext} from "../base/context.js";
-import {type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
+import {keepOnlyMachinesWithMachineObject, type SizingContext} from "../base/context.js";
+import {type NodeGroupDimension, nodeGroupDimensionLabels} from "../base/guide.js";
 import {
-  applyFormulaToResources,
-  computeCpuAndMemory,
-  mapResources,
-  type ResourceKey,
-  type Resources
+  applyFormulaToCpuAndMemory,
+  type CpuAndMemory,
+  type CpuOrMemoryKey,
+  computeLabeledCpuAndMemory,
+  mapCpuAndMemory
 } from "../base/resources.js";
 import {estimateManagerMemoryGiB} from "../demand/controllers.js";
 import type {DemandValues} from "../demand/demand.js";
@@ -46,44 +46,44 @@ import {
   PLATFORMS_FILE,
   sumPlatformRequests
 } from "../demand/platform.js";
-import {findCompactObstacle} from "./topology.js";
+import {findSettingRequiringWorkerNodes} from "./topology.js";
 
 /** The node count of a node group, with the vCPU, memory (GiB) and disk (GB) of each node. */
-export type NodeGroupSize<T = Operand> = Readonly<Record<SizeDimension, T>>;
+export type NodeGroupSize<T = Operand> = Readonly<Record<NodeGroupDimension, T>>;
 
 /** The inputs for sizing one node group of a management cluster. */
-export interface NodeSizingInput {
-  readonly row: Pick<BomLineSpec, "role" | "component" | "hostsEtcd">;
+export interface NodeGroupSizingInput {
+  readonly row: Pick<BomLineHardware, "role" | "component" | "hostsEtcd">;
   /**
    * The NKP scaling guide's minimum node count for this group. If set, the load is divided by this count to size each
    * node.
    */
-  readonly guideMinNodes?: Value;
+  readonly guideMinNodes?: ModelValue;
   /**
    * The CPU and memory to reserve for the platform, including headroom. It is set only if the platform shares the
    * controllers' nodes.
    */
-  readonly platformReservation?: Resources | undefined;
-  readonly maxNodeSize: Resources;
+  readonly platformReservation?: CpuAndMemory | undefined;
+  readonly maxNodeSize: CpuAndMemory;
   /** The BOM tiers that run on dedicated nodes, and therefore add no load to shared nodes. */
-  readonly dedicated?: DedicatedTierSelection;
+  readonly dedicated?: DedicatedNodesByBomTier;
   readonly demand: DemandValues;
   readonly context: SizingContext;
 }
 
 /** Records whether each of etcd, observability and the controllers runs on dedicated nodes. */
-export type DedicatedTierSelection = Readonly<Record<DedicatedNodesTierId, boolean>>;
+export type DedicatedNodesByBomTier = Readonly<Record<DedicatedNodesTierId, boolean>>;
 
 /** Returns the number of etcd members: the scenario's value, or by default three, which tolerates one failure. */
-export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Value {
+export function getEtcdMemberCount({scenario, rule, input}: SizingContext): ModelValue {
   return scenario.etcdMembers === "auto" ? rule("control-plane-nodes") : input("etcdMembers");
 }
 
 /** Returns the CPU and memory that pods may use on a default-size worker node, after per-node overhead and headroom. */
-function computeWorkerAllocatable({eachNode}: ConfiguredPlatform, context: SizingContext): Resources {
+function computeWorkerAllocatable({eachNode}: ConfiguredPlatform, context: SizingContext): CpuAndMemory {
   const standardSize = getDefaultWorkerNodeSize(context);
   const headroomPercent = context.input("headroomPercent");
-  return applyFormulaToResources<Value>(
+  return applyFormulaToCpuAndMemory<ModelValue>(
     "Usable capacity of a standard worker",
     allocatableFormula,
     standardSize,
@@ -94,9 +94,9 @@ function computeWorkerAllocatable({eachNode}: ConfiguredPlatform, context: Sizin
 
 const allocatableFormula = formula("({node size} − {per-node overhead}) × (1 − {headroom}%)");
 
-interface TierLoad extends Resources {
+interface TierLoad extends CpuAndMemory {
   /** The number of nodes that the load is divided across. If it is omitted, the load is not divided. */
-  readonly nodes?: Value;
+  readonly nodes?: ModelValue;
 }
 
 /** Returns the likely estimate of the CPU and memory that a BOM tier requests in one management cluster. */
@@ -134,7 +134,7 @@ export function computeWorkerNodeUtilization(
   tier: DedicatedNodesTierId,
   demand: DemandValues,
   context: SizingContext
-): Value {
+): ModelValue {
   // The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
   // about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
   // despite the label's "per node". Three members therefore move out when each fills about a third of the
@@ -162,9 +162,9 @@ const fillRatioFormula = formula("max({cores} / {usable cores}, {memory} / {usab
 
 type MetricsDemand = Pick<DemandValues, "series" | "prometheusMemoryGB" | "prometheusCores" | "stateMetricsMemoryGB">;
 
-function allocatableOnMetricsNode(context: SizingContext): Resources {
+function allocatableOnMetricsNode(context: SizingContext): CpuAndMemory {
   const maxSize = {vcpu: context.rule("metrics-node-vcpu"), memoryGiB: context.rule("node-memory-cap")};
-  return applyFormulaToResources<Value>(
+  return applyFormulaToCpuAndMemory<ModelValue>(
     "Capacity of the largest Prometheus node",
     formula("{node size} − {per-node overhead}"),
     maxSize,
@@ -177,11 +177,13 @@ function countPrometheusNodes(
   demand: MetricsDemand,
   context: SizingContext,
   count = replicatedNodeCountFormula
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const needed = computePrometheusReplicaCapacity({demand, context});
   const capacity = allocatableOnMetricsNode(context);
   const replicas = context.rule("prometheus-replicas");
-  const nodes = mapResources((key) => figure("Prometheus nodes", "nodes", count, replicas, needed[key], capacity[key]));
+  const nodes = mapCpuAndMemory((key) =>
+    figure("Prometheus nodes", "nodes", count, replicas, needed[key], capacity[key])
+  );
   return toEstimate(figure("Prometheus nodes", "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB));
 }
 
@@ -193,7 +195,7 @@ export function countPrometheusShards(
   demand: MetricsDemand,
   isOnDedicatedNodes: boolean,
   context: SizingContext
-): Value {
+): ModelValue {
   // With one shard per dedicated node, each node runs two shard replicas, so an odd number of nodes is fully used.
   const {limit, rule, input} = context;
   const maxSeries = figure("Max. series per Prometheus shard", "series")`
@@ -211,7 +213,7 @@ export function countPrometheusShards(
   const fitsOneShard = (count: number, replicas: number, load: number, seriesLimit: number) =>
     count <= replicas && load <= seriesLimit;
   return branchOn(fitsOneShard, nodes, rule("prometheus-replicas"), series, maxSeries)
-    ? fromScenario("centraliseMetrics", "Prometheus is not sharded", "", 1)
+    ? citeScenarioField("centraliseMetrics", "Prometheus is not sharded", "", 1)
     : nodes;
 }
 
@@ -219,25 +221,25 @@ export function countPrometheusShards(
  * Evaluates the formula `rule` for a node group's node count, vCPU, memory or disk, and labels the result with the
  * group's name. If `rule` is omitted, it returns a template literal tag for writing the formula inline.
  */
-function computeNodeGroupDimension(group: NodeSizingInput, column: SizeDimension): FormulaTag;
+function computeNodeGroupDimension(group: NodeGroupSizingInput, column: NodeGroupDimension): FormulaTag;
 function computeNodeGroupDimension<T extends readonly Operand[]>(
-  group: NodeSizingInput,
-  column: SizeDimension,
+  group: NodeGroupSizingInput,
+  column: NodeGroupDimension,
   rule: Formula,
   ...terms: T
 ): FormulaResult<T>;
 function computeNodeGroupDimension(
-  {row}: NodeSizingInput,
-  column: SizeDimension,
+  {row}: NodeGroupSizingInput,
+  column: NodeGroupDimension,
   rule?: Formula,
   ...terms: Operand[]
 ): unknown {
-  const {name, unit} = sizeDimensionLabels[column];
+  const {name, unit} = nodeGroupDimensionLabels[column];
   const label = `${row.component}: ${name} (calculated)`;
   return rule ? figure(label, unit, rule, ...terms) : figure(label, unit);
 }
 
-function clampNodeSize(group: NodeSizingInput, column: ResourceKey, size: Operand): Operand {
+function clampNodeSize(group: NodeGroupSizingInput, column: CpuOrMemoryKey, size: Operand): Operand {
   const kind = column === "vcpu" ? "vcpu" : "memory";
   const {rule} = group.context;
   return computeNodeGroupDimension(group, column)`
@@ -245,7 +247,7 @@ function clampNodeSize(group: NodeSizingInput, column: ResourceKey, size: Operan
 }
 
 /** Sizes dedicated etcd nodes for a given number of members. The vCPU comes from etcd's hardware recommendations. */
-export function sizeDedicatedEtcdNodes(group: NodeSizingInput, members: Operand): NodeGroupSize {
+export function sizeDedicatedEtcdNodes(group: NodeGroupSizingInput, members: Operand): NodeGroupSize {
   const {demand, context} = group;
   const memory = figure("Memory required per etcd member", "GiB")`
     max({minimum}${context.rule("etcd-memory-floor")},
@@ -258,7 +260,7 @@ export function sizeDedicatedEtcdNodes(group: NodeSizingInput, members: Operand)
   };
 }
 
-function sizeEtcdDisk(group: NodeSizingInput): Operand {
+function sizeEtcdDisk(group: NodeGroupSizingInput): Operand {
   const {rule} = group.context;
   const quota = group.demand.etcdQuotaGiB;
   return computeNodeGroupDimension(group, "storageGB")`
@@ -268,7 +270,7 @@ function sizeEtcdDisk(group: NodeSizingInput): Operand {
 
 const withHeadroom = formula("{usage} / {target utilization}%");
 
-const requiredMemoryFormula = variadicFormula(
+const requiredMemoryFormula = defineVariadicFormula(
   (share, gb, gib) => `${gib === undefined ? `${gb} GB in GiB` : `(${gb} GB in GiB + ${gib})`} / ${share}%`,
   ["target utilization", "memory", "colocated memory"]
 );
@@ -304,7 +306,7 @@ export const oddNodeCountAtMaxSizeFormula: Formula = {
  * Sizes control plane nodes to carry the API server load with one node down. If `members` (the number of stacked etcd
  * members) is given, it is used as the node count.
  */
-export function sizeControlPlaneNodes(group: NodeSizingInput, members?: Value): NodeGroupSize {
+export function sizeControlPlaneNodes(group: NodeGroupSizingInput, members?: ModelValue): NodeGroupSize {
   const {row, demand, context} = group;
   const {rule, limit} = context;
   const etcd = row.hostsEtcd ? [selectEtcdVcpu(group)] : [];
@@ -334,7 +336,7 @@ function computeControllerCapacity({
   demand,
   platformReservation,
   context: {limit}
-}: NodeSizingInput): Resources<Operand> {
+}: NodeGroupSizingInput): CpuAndMemory<Operand> {
   const cores = demand.controllerCores;
   const gib = demand.controllerMemoryGiB;
   const capacity = {
@@ -342,7 +344,7 @@ function computeControllerCapacity({
     memoryGiB: figure("Memory required for controllers", "GiB", withHeadroom, gib, limit("controller-memory"))
   };
   return platformReservation
-    ? applyFormulaToResources<Operand>(
+    ? applyFormulaToCpuAndMemory<Operand>(
         "Controller and platform requirements",
         sumFormula,
         capacity,
@@ -352,16 +354,16 @@ function computeControllerCapacity({
 }
 
 /** Sizes controller nodes for N+1: two nodes, or more if the load exceeds the maximum node size. */
-export function sizeControllerNodes(group: NodeSizingInput): NodeGroupSize {
+export function sizeControllerNodes(group: NodeGroupSizingInput): NodeGroupSize {
   const {rule} = group.context;
   const capacity = computeControllerCapacity(group);
   const nodes = group.guideMinNodes ?? rule("controller-nodes");
-  const nodesByResource = mapResources((key) =>
+  const nodesByResource = mapCpuAndMemory((key) =>
     computeNodeGroupDimension(group, "nodes", nodeCountAtMaxSizeFormula, nodes, capacity[key], group.maxNodeSize[key])
   );
   return {
     nodes: computeNodeGroupDimension(group, "nodes", maxFormula, nodesByResource.vcpu, nodesByResource.memoryGiB),
-    ...mapResources((key) =>
+    ...mapCpuAndMemory((key) =>
       clampNodeSize(group, key, computeNodeGroupDimension(group, key, perNodeLoadFormula, capacity[key], nodes))
     ),
     storageGB: rule("node-storage-floor")
@@ -374,7 +376,7 @@ function computePrometheusReplicaCapacity({
 }: {
   demand: MetricsDemand;
   context: SizingContext;
-}): Resources<Operand> {
+}): CpuAndMemory<Operand> {
   const cores = demand.prometheusCores;
   const targetPercent = rule("prometheus-memory-share");
   const headroomPercent = input("headroomPercent");
@@ -391,13 +393,13 @@ function computePrometheusReplicaCapacity({
 }
 
 /** Returns the disk size (GB) of a shared node, including a Prometheus volume unless Prometheus has dedicated nodes. */
-export function sizeMetricsNodeDisk(group: NodeSizingInput): Operand {
+export function sizeSharedNodeDiskGB(group: NodeGroupSizingInput): Operand {
   const {demand, context, dedicated} = group;
   if (dedicated?.observability) return context.rule("node-storage-floor");
   return sizeDiskWithVolumes(group, sizePrometheusVolumeGB(demand.prometheusDiskGB, context));
 }
 
-function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand {
+function sizeDiskWithVolumes(group: NodeGroupSizingInput, volumes: Operand): Operand {
   const {rule} = group.context;
   const both = computeNodeGroupDimension(group, "storageGB", sumFormula, volumes, rule("node-system-storage"));
   return computeNodeGroupDimension(group, "storageGB", maxFormula, rule("node-storage-floor"), both);
@@ -407,8 +409,8 @@ function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand 
  * Counts the nodes needed for all Prometheus replicas. A replica that exceeds the maximum node size spans several
  * nodes.
  */
-function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Operand {
-  const nodes = mapResources(
+function countReplicaNodes(group: NodeGroupSizingInput, need: CpuAndMemory<Operand>): Operand {
+  const nodes = mapCpuAndMemory(
     (key) => computeNodeGroupDimension(group, "nodes")`
       {replicas}${group.context.rule("prometheus-replicas")}
       × max(1, ceil({replica size}${need[key]} / {largest node size}${group.maxNodeSize[key]}))`
@@ -417,27 +419,27 @@ function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Op
 }
 
 /** Sizes nodes that each run one Prometheus replica. If `withControllers` is true, they also run the controllers. */
-export function sizeSharedMetricsNodes(group: NodeSizingInput, withControllers: boolean): NodeGroupSize {
+export function sizePrometheusReplicaNodes(group: NodeGroupSizingInput, withControllers: boolean): NodeGroupSize {
   const metrics = computePrometheusReplicaCapacity(group);
   const capacity = computeControllerCapacity(group);
   const nodes = group.guideMinNodes ?? group.context.rule("controller-nodes");
-  const size = (key: ResourceKey) =>
+  const size = (key: CpuOrMemoryKey) =>
     withControllers
       ? computeNodeGroupDimension(group, key, perNodeLoadFormula, capacity[key], nodes, metrics[key])
       : computeNodeGroupDimension(group, key, roundUpSizeFormula, metrics[key]);
 
   // With one of two nodes down, the other runs a Prometheus replica and all controllers.
   const peakNodeLoad = withControllers
-    ? applyFormulaToResources("Prometheus and controller requirements", sumFormula, metrics, capacity)
+    ? applyFormulaToCpuAndMemory("Prometheus and controller requirements", sumFormula, metrics, capacity)
     : metrics;
   return {
     nodes: countReplicaNodes(group, peakNodeLoad),
-    ...mapResources((key) => clampNodeSize(group, key, size(key))),
-    storageGB: sizeMetricsNodeDisk(group)
+    ...mapCpuAndMemory((key) => clampNodeSize(group, key, size(key))),
+    storageGB: sizeSharedNodeDiskGB(group)
   };
 }
 
-export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupSize {
+export function sizeDedicatedPrometheusNodes(group: NodeGroupSizingInput): NodeGroupSize {
   const {demand, context} = group;
   const metrics = computePrometheusReplicaCapacity(group);
   const {eachNode} = getConfiguredPlatform(context);
@@ -445,7 +447,7 @@ export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupS
   const nodes = countPrometheusNodes(demand, context);
   const shards = countPrometheusShards(demand, true, context);
   const fractionalNodes = countPrometheusNodes(demand, context, fractionalNodeCountFormula);
-  const size = (key: ResourceKey) => computeNodeGroupDimension(group, key)`
+  const size = (key: CpuOrMemoryKey) => computeNodeGroupDimension(group, key)`
     ceil({replicas}${replicas} × {replica size}${metrics[key]} / {nodes before rounding}${fractionalNodes}
     + {per-node overhead}${eachNode[key]})`;
 
@@ -457,7 +459,7 @@ export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupS
 
   return {
     nodes,
-    ...mapResources((key) => clampNodeSize(group, key, size(key))),
+    ...mapCpuAndMemory((key) => clampNodeSize(group, key, size(key))),
     storageGB: sizeDiskWithVolumes(group, volumes)
   };
 }
@@ -466,13 +468,13 @@ export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupS
  * Sizes the worker nodes of a management cluster that has no platform components. They run the controllers and
  * Prometheus, unless those have dedicated nodes.
  */
-export function sizeWorkersWithoutPlatform(group: NodeSizingInput): NodeGroupSize {
+export function sizeWorkersWithoutPlatform(group: NodeGroupSizingInput): NodeGroupSize {
   const {dedicated, context} = group;
-  if (!dedicated?.observability) return sizeSharedMetricsNodes(group, !dedicated?.controllers);
+  if (!dedicated?.observability) return sizePrometheusReplicaNodes(group, !dedicated?.controllers);
   return dedicated.controllers ? getMinimumWorkerGroup(context) : sizeControllerNodes(group);
 }
 
-export function getMinimumWorkerGroup({rule}: SizingContext): NodeGroupSize<Value> {
+export function getMinimumWorkerGroup({rule}: SizingContext): NodeGroupSize<ModelValue> {
   return {
     nodes: rule("controller-nodes"),
     vcpu: rule("node-vcpu-floor"),
@@ -486,9 +488,9 @@ export function getMinimumWorkerGroup({rule}: SizingContext): NodeGroupSize<Valu
  * Prometheus is also omitted if the platform's benchmarked usage already includes it.
  */
 export function listRequestsOnSharedNodes(
-  {demand, context, dedicated}: NodeSizingInput,
+  {demand, context, dedicated}: NodeGroupSizingInput,
   platform: ConfiguredPlatform
-): Resources<Operand>[] {
+): CpuAndMemory<Operand>[] {
   const controllers = {vcpu: demand.controllerCores, memoryGiB: demand.controllerMemoryGiB};
   const isMonitoringCounted = dedicated?.observability || platform.row.sizedBy === "use";
   return [
@@ -510,20 +512,20 @@ const enlargedDiskFormula = formula("({base disk} + ceil({platform volumes} / {w
 /**
  * Sizes the platform's worker pool: enough default-size nodes for all requests and per-node overhead, plus one spare.
  */
-export function sizePlatformWorkers(group: NodeSizingInput, platform: ConfiguredPlatform): NodeGroupSize {
+export function sizePlatformWorkers(group: NodeGroupSizingInput, platform: ConfiguredPlatform): NodeGroupSize {
   const {demand, context} = group;
   const {rule} = context;
   const standardSize = getDefaultWorkerNodeSize(context);
   const capacity = computeWorkerAllocatable(platform, context);
   const requests = [sumPlatformRequests(platform, demand, context), ...listRequestsOnSharedNodes(group, platform)];
-  const totalRequests = mapResources((key) =>
+  const totalRequests = mapCpuAndMemory((key) =>
     computeNodeGroupDimension(group, key, sumFormula, ...requests.map((amount) => amount[key]))
   );
 
   const multiplier = computeWorkerSizeMultiplier(group, standardSize.memoryGiB, capacity.memoryGiB);
   const isStandardSize = holdsForAllSamples((factor) => factor === 1, multiplier);
   const minimum =
-    platform.row.workers === null ? rule("controller-nodes") : fromTable(PLATFORMS_FILE, platform.row, "workers");
+    platform.row.workers === null ? rule("controller-nodes") : citeTableCell(PLATFORMS_FILE, platform.row, "workers");
   const multiplierOperand = isStandardSize ? [] : [multiplier];
   const count = isStandardSize ? standardWorkerCountFormula : enlargedWorkerCountFormula;
   const disk = isStandardSize ? diskWithVolumes : enlargedDiskFormula;
@@ -531,7 +533,7 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: Configured
 
   return {
     nodes: computeNodeGroupDimension(group, "nodes", count, minimum, ...multiplierOperand, ...loads),
-    ...mapResources((key) =>
+    ...mapCpuAndMemory((key) =>
       isStandardSize
         ? standardSize[key]
         : computeNodeGroupDimension(group, key, productFormula, multiplier, standardSize[key])
@@ -540,7 +542,7 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: Configured
       group,
       "storageGB",
       disk,
-      sizeMetricsNodeDisk(group),
+      sizeSharedNodeDiskGB(group),
       platform.storageGB,
       minimum,
       ...multiplierOperand
@@ -555,31 +557,38 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: Configured
  *
  * @returns `undefined` if the fleet or platform requires a separate control plane and worker pool
  */
-export function sizeAllInOneNodes(group: NodeSizingInput, platform: ConfiguredPlatform): AllInOneSize | undefined {
+export function sizeCompactClusterNodes(
+  group: NodeGroupSizingInput,
+  platform: ConfiguredPlatform
+): CompactClusterSize | undefined {
   const {demand, context} = group;
-  const isRequested = context.scenario.managementTopology === "compact" && !findCompactObstacle(demand, context);
+  const isRequested =
+    context.scenario.managementTopology === "compact" && !findSettingRequiringWorkerNodes(demand, context);
   const sizes = (isRequested && sizeRequestedCompactNode(group, platform)) || sizeDefaultCompactNode(group, platform);
   if (!sizes) return undefined;
 
   const nodes = getEtcdMemberCount(context);
-  const baseDisk = sizeMetricsNodeDisk(group);
+  const baseDisk = sizeSharedNodeDiskGB(group);
   const storageGB = computeNodeGroupDimension(group, "storageGB", diskWithVolumes, baseDisk, platform.storageGB, nodes);
   return {nodes, ...sizes, storageGB};
 }
 
-interface CompactNodeSize extends Resources<Operand> {
+interface CompactNodeSize extends CpuAndMemory<Operand> {
   /** The vCPU of each node that etcd and the control plane use, which a host must not overcommit. */
-  readonly unsharedVcpu: Value;
+  readonly unsharedVcpu: ModelValue;
 }
 
 /** The node count and node size of a compact management cluster, which runs all pods on its control plane nodes. */
-export type AllInOneSize = NodeGroupSize & CompactNodeSize;
+export type CompactClusterSize = NodeGroupSize & CompactNodeSize;
 
 /**
  * Sizes one node of a management cluster that the user requested without workers. Returns `undefined` if the node would
  * be larger than the smallest control plane node and a default worker combined.
  */
-function sizeRequestedCompactNode(group: NodeSizingInput, platform: ConfiguredPlatform): CompactNodeSize | undefined {
+function sizeRequestedCompactNode(
+  group: NodeGroupSizingInput,
+  platform: ConfiguredPlatform
+): CompactNodeSize | undefined {
   const {demand, context} = group;
   const {rule, limit} = context;
   const nodes = getEtcdMemberCount(context);
@@ -624,7 +633,10 @@ function sizeRequestedCompactNode(group: NodeSizingInput, platform: ConfiguredPl
  * Sizes a compact node for a small fleet on existing hosts. The nodes grow with the fleet toward the total size of a
  * separate control plane and workers. Returns `undefined` for any other fleet.
  */
-function sizeDefaultCompactNode(group: NodeSizingInput, platform: ConfiguredPlatform): CompactNodeSize | undefined {
+function sizeDefaultCompactNode(
+  group: NodeGroupSizingInput,
+  platform: ConfiguredPlatform
+): CompactNodeSize | undefined {
   const {demand, context} = group;
   const {scenario, rule} = context;
   const {sizedBy, workers} = platform.row;
@@ -653,14 +665,14 @@ function sizeDefaultCompactNode(group: NodeSizingInput, platform: ConfiguredPlat
   const futureWorkers = figure("Workers required once the fleet grows", "nodes")`
     min({standard count}${rule("control-plane-nodes")},
     {calculated count}${toEstimate(sizePlatformWorkers(group, platform).nodes).likely})`;
-  const standardSize = computeCpuAndMemory(
+  const standardSize = computeLabeledCpuAndMemory(
     "Standard worker capacity per node",
     (tag, key) => tag`
       floor({workers}${futureWorkers} × {worker size}${getDefaultWorkerNodeSize(context)[key]} / {nodes}${nodes})`
   );
 
   const required = computeCompactNodeLoad(group, platform, controlPlaneUsage);
-  const sizes = mapResources(
+  const sizes = mapCpuAndMemory(
     (key) => computeNodeGroupDimension(group, key)`
       max({required size}${required[key]}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
       × max(0, {clusters}${demand.clusters} − {small fleet threshold}${from})
@@ -676,16 +688,16 @@ function sizeDefaultCompactNode(group: NodeSizingInput, platform: ConfiguredPlat
  * all pod requests, plus per-node overhead and the node's control plane usage.
  */
 function computeCompactNodeLoad(
-  group: NodeSizingInput,
+  group: NodeGroupSizingInput,
   platform: ConfiguredPlatform,
-  controlPlaneUsage: Resources<Operand>
-): Resources<Operand> {
+  controlPlaneUsage: CpuAndMemory<Operand>
+): CpuAndMemory<Operand> {
   const {demand, context} = group;
   const requests = [sumPlatformRequests(platform, demand, context), ...listRequestsOnSharedNodes(group, platform)];
   const nodes = getEtcdMemberCount(context);
   const headroomPercent = context.input("headroomPercent");
 
-  return mapResources((key) => {
+  return mapCpuAndMemory((key) => {
     const totalRequests = computeNodeGroupDimension(group, key, sumFormula, ...requests.map((amount) => amount[key]));
     return computeNodeGroupDimension(group, key)`
       ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / ({nodes} − 1))
@@ -694,9 +706,13 @@ function computeCompactNodeLoad(
 }
 
 /** Returns whether a node has more vCPU or memory than the smallest control plane node and a worker combined. */
-function exceedsSeparateLayout(sizes: Resources<Operand>, workerSize: Resources, context: SizingContext): boolean {
+function exceedsSeparateLayout(
+  sizes: CpuAndMemory<Operand>,
+  workerSize: CpuAndMemory,
+  context: SizingContext
+): boolean {
   const floor = getMinimumWorkerGroup(context);
-  const exceeds = (key: ResourceKey) =>
+  const exceeds = (key: CpuOrMemoryKey) =>
     branchOn(
       (size, minimum, worker) => size > minimum + worker,
       toEstimate(sizes[key]).likely,
@@ -707,9 +723,9 @@ function exceedsSeparateLayout(sizes: Resources<Operand>, workerSize: Resources,
 }
 
 /** Returns the likely memory (GiB) of the largest controller pod. */
-function estimateLargestPodMemoryGiB(demand: DemandValues, context: SizingContext): Value {
+function estimateLargestPodMemoryGiB(demand: DemandValues, context: SizingContext): ModelValue {
   const managers = [
-    ...estimateManagerMemoryGiB(excludeMachinesWithoutObjects(demand), context),
+    ...estimateManagerMemoryGiB(keepOnlyMachinesWithMachineObject(demand), context),
     ...demand.operators.map(({memoryGiB}) => memoryGiB)
   ];
   return figure("Largest pod memory", "GiB", maxFormula, ...managers.map(({likely}) => likely));
@@ -719,13 +735,13 @@ function estimateLargestPodMemoryGiB(demand: DemandValues, context: SizingContex
  * Returns the factor (1, 2, 4 and so on) by which the default worker node must grow to hold the largest controller pod.
  */
 function computeWorkerSizeMultiplier(
-  {demand, context, maxNodeSize, dedicated}: NodeSizingInput,
-  standardSize: Value,
-  capacity: Value
-): Value {
+  {demand, context, maxNodeSize, dedicated}: NodeGroupSizingInput,
+  standardSize: ModelValue,
+  capacity: ModelValue
+): ModelValue {
   // Powers of two match instance sizes. Only the likely estimate is used, so a higher estimate never results in fewer
   // nodes. Prometheus is ignored, because it is sharded or moved to dedicated nodes instead.
-  if (dedicated?.controllers) return fromScenario("controllerNodes", "Worker size multiplier", "", 1);
+  if (dedicated?.controllers) return citeScenarioField("controllerNodes", "Worker size multiplier", "", 1);
   const pod = estimateLargestPodMemoryGiB(demand, context);
   return figure("Worker size multiplier", "")`
     2^max(0, min(floor(log2({largest node size}${maxNodeSize.memoryGiB} / {standard worker size}${standardSize})),
@@ -765,7 +781,7 @@ export function createEtcdClassVcpuFormula(id: string): Formula {
 }
 
 /** Returns the vCPU per etcd member, based on the request rate alone. Stored data affects only memory and disk. */
-function selectEtcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate<Value> {
+function selectEtcdVcpu({demand, context: {catalog}}: NodeGroupSizingInput): Estimate<ModelValue> {
   return buildEstimate((level) => {
     const requests = demand.peakWritesPerSecond[level];
     const row = branchOn((perSecond) => findEtcdHardwareClass(0, perSecond, catalog), requests);
@@ -773,7 +789,7 @@ function selectEtcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate
       "vCPU per etcd member",
       "vCPU",
       createEtcdClassVcpuFormula(row.id),
-      fromTable(ETCD_CLASSES_FILE, row, "vcpu"),
+      citeTableCell(ETCD_CLASSES_FILE, row, "vcpu"),
       requests
     );
   });
@@ -803,7 +819,7 @@ export function estimateMonitoringRequests(
   {prometheus}: ConfiguredPlatform,
   demand: DemandValues,
   {rule}: SizingContext
-): Resources<Operand> {
+): CpuAndMemory<Operand> {
   const replicas = rule("prometheus-replicas");
   const estimated = {
     vcpu: figure("CPU of all Prometheus replicas", "cores", productFormula, replicas, demand.prometheusCores),
@@ -812,7 +828,7 @@ export function estimateMonitoringRequests(
       + {kube-state-metrics memory}${demand.stateMetricsMemoryGB}) GB in GiB`
   };
   return prometheus
-    ? applyFormulaToResources<Operand>(
+    ? applyFormulaToCpuAndMemory<Operand>(
         "Monitoring requests",
         maxFormula,
         getComponentBaseRequests(prometheus),

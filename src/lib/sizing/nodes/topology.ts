@@ -10,13 +10,16 @@ import {getConfiguredPlatform} from "../demand/platform.js";
  * The reason why a management cluster cannot be compact (run without worker nodes): sizing from the NKP scaling guide,
  * a managed control plane, the platform's requirements, hosted control planes or dedicated nodes.
  */
-export type CompactObstacle = "guide" | "managed" | "platform" | "hosted" | "dedicated";
+export type WorkerNodesRequiredReason = "guide" | "managed" | "platform" | "hosted" | "dedicated";
 
 /**
  * Returns the setting that prevents a management cluster from running without worker nodes, or `undefined` if none
  * does. The load is not checked, and may still require workers.
  */
-export function findCompactObstacle(demand: DemandValues, context: SizingContext): CompactObstacle | undefined {
+export function findSettingRequiringWorkerNodes(
+  demand: DemandValues,
+  context: SizingContext
+): WorkerNodesRequiredReason | undefined {
   const {scenario} = context;
   if (getSizingMethodTraits(scenario).usesScaleTiers) return "guide";
   if (scenario.managedControlPlane) return "managed";

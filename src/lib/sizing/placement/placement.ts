@@ -10,25 +10,32 @@ import {
 import {ceilRatioFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
-import {branchOn, figure, fromScenario, holdsForAllSamples, toConcreteNumber, type Value} from "../../engine/value.js";
+import {
+  branchOn,
+  citeScenarioField,
+  figure,
+  holdsForAllSamples,
+  type ModelValue,
+  toConcreteNumber
+} from "../../engine/value.js";
 import type {ClusterProfile} from "../../scenario/field-kinds.js";
-import {fields, type layoutIds, type Scenario} from "../../scenario/fields.js";
+import {type managementLayoutIds, type Scenario, scenarioFields} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
 import {upperFirst} from "../../text/format.js";
-import type {ClusterAndMachineCounts, FleetPartition, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, ManagementClusterAssignment, SizingContext} from "../base/context.js";
 import type {ScalingGuideLayoutAdvice} from "../base/guide.js";
-import {restoreExceedsOutageBudget} from "./recovery-time.js";
+import {isRestoreSlowerThanMaxOutage} from "./recovery-time.js";
 
 /** How the management clusters are arranged, such as "single", "sharded" or "regional". It is never "auto". */
-export type ManagementLayout = Exclude<(typeof layoutIds)[number], "auto">;
+export type ManagementLayout = Exclude<(typeof managementLayoutIds)[number], "auto">;
 
 /** The number of management clusters, their layout and their distribution over regions. */
 export interface ManagementPlacement {
   readonly layout: ManagementLayout;
-  readonly clusters: Value;
+  readonly clusters: ModelValue;
   readonly regions: readonly ManagedRegion[];
   /** The number of controller namespace shards in each management cluster. It is 1 unless the layout is sharded. */
-  readonly shards: Value;
+  readonly shards: ModelValue;
   /** Whether management clusters were added to stay within a capacity limit or the maximum management cluster size. */
   readonly raised: boolean;
   /**
@@ -39,7 +46,7 @@ export interface ManagementPlacement {
 }
 
 /** A group of environments that share management clusters, with the layout of that group. */
-interface ManagedEnvironment extends Pick<ManagementPlacement, "layout" | "regions">, RegionLoad {
+interface ManagedEnvironment extends Pick<ManagementPlacement, "layout" | "regions">, RegionClusterAndMachineCounts {
   /** The IDs of the group's management clusters. */
   readonly ids: readonly string[];
 }
@@ -47,7 +54,7 @@ interface ManagedEnvironment extends Pick<ManagementPlacement, "layout" | "regio
 /**
  * The count and regions of a plan's management clusters after sizing, with their scale tiers and the canary's region.
  */
-export interface ManagementTopology extends ManagementPlacement {
+export interface SizedManagementPlacement extends ManagementPlacement {
   /**
    * The scale tiers of the NKP scaling guide that the management clusters fall into, without duplicates and smallest
    * first.
@@ -58,15 +65,15 @@ export interface ManagementTopology extends ManagementPlacement {
 }
 
 /** The workload clusters and machines that run in one region. */
-export interface RegionLoad {
+export interface RegionClusterAndMachineCounts {
   readonly name: string;
-  readonly workloadClusters: Value;
-  readonly machines: Value;
+  readonly workloadClusters: ModelValue;
+  readonly machines: ModelValue;
 }
 
 /** A region with its management clusters. `managedFrom` names the region that manages its workload clusters. */
-export interface ManagedRegion extends RegionLoad {
-  readonly managementClusters: Value;
+export interface ManagedRegion extends RegionClusterAndMachineCounts {
+  readonly managementClusters: ModelValue;
   readonly managedFrom: string;
 }
 
@@ -83,7 +90,7 @@ function resolveLayout(
   if (scenario.layout !== "auto") return scenario.layout;
   if (advice?.isHierarchical) return "hierarchical";
   const needsSeveral =
-    count === "auto" ? needsClusterPerRegion(scenario) || needsSecondManagementCluster(context) : count > 1;
+    count === "auto" ? needsClusterPerRegion(scenario) || needsRedundantManagementClusters(context) : count > 1;
   if (!(advice || needsSeveral || hasResidencyOutsideFirstRegion(scenario))) return "single";
   return scenario.regions.length > 1 ? "regional" : "multi";
 }
@@ -112,8 +119,8 @@ const needsClusterPerRegion = (scenario: Scenario) =>
  * Returns whether at least two management clusters are needed, for staged upgrades or to recover within the maximum
  * outage time.
  */
-export const needsSecondManagementCluster = (context: SizingContext): boolean =>
-  context.scenario.upgradeFirst === "part" || restoreExceedsOutageBudget(context);
+export const needsRedundantManagementClusters = (context: SizingContext): boolean =>
+  context.scenario.upgradeFirst === "part" || isRestoreSlowerThanMaxOutage(context);
 
 /** Returns whether a layout puts all management clusters in the first region. */
 export function isSingleRegionLayout(layout: ManagementLayout): boolean {
@@ -167,29 +174,34 @@ function countManagementClusters(
   layout: ManagementLayout,
   advice: ScalingGuideLayoutAdvice | undefined,
   context: SizingContext
-): Value {
+): ModelValue {
   const {input} = context;
   if (layout === "single" || layout === "sharded")
-    return fromScenario("layout", `One management cluster (${upperFirst(layout)} layout)`, "clusters", 1);
+    return citeScenarioField("layout", `One management cluster (${upperFirst(layout)} layout)`, "clusters", 1);
   const initialCount = computeInitialCount(advice, context);
   if (holdsForAllSamples((count, clusters) => count <= clusters, initialCount, input("clusters"))) return initialCount;
   return figure("Management clusters, capped at the workload cluster count", "clusters")`
     min(${initialCount}, ${input("clusters")})`;
 }
 
-function computeInitialCount(advice: ScalingGuideLayoutAdvice | undefined, context: SizingContext): Value {
+function computeInitialCount(advice: ScalingGuideLayoutAdvice | undefined, context: SizingContext): ModelValue {
   const {managementClusters, regions, upgradeFirst} = context.scenario;
   if (managementClusters !== "auto")
-    return fromScenario("managementClusters", "Management clusters (your setting)", "clusters", managementClusters);
+    return citeScenarioField(
+      "managementClusters",
+      "Management clusters (your setting)",
+      "clusters",
+      managementClusters
+    );
   const minimumCount =
-    regions.length < 2 && needsSecondManagementCluster(context)
-      ? fromScenario(
+    regions.length < 2 && needsRedundantManagementClusters(context)
+      ? citeScenarioField(
           upgradeFirst === "part" ? "upgradeFirst" : "outageMinutes",
           "At least two management clusters required",
           "clusters",
           2
         )
-      : fromScenario("regions", "Number of regions", "regions", regions.length);
+      : citeScenarioField("regions", "Number of regions", "regions", regions.length);
 
   const initialCount = figure("Management clusters", "clusters");
   return advice
@@ -203,7 +215,7 @@ function computeInitialCount(advice: ScalingGuideLayoutAdvice | undefined, conte
  */
 function distributeManagementClusters(
   layout: ManagementLayout,
-  clusters: Value,
+  clusters: ModelValue,
   context: SizingContext
 ): ManagedRegion[] {
   const {scenario, input} = context;
@@ -223,7 +235,7 @@ function distributeManagementClusters(
   const isMultiRegion = !isSingleRegionLayout(layout);
   const countsByRegion = isMultiRegion ? branchOn((count) => allocateToRegions(count, regions), clusters) : [1];
   const shares = getRegionShares(regions);
-  const none = fromScenario("layout", "No management clusters outside the first region", "clusters", 0);
+  const none = citeScenarioField("layout", "No management clusters outside the first region", "clusters", 0);
   const allocation = (name: string, index: number) =>
     figure(`Management clusters in ${name}`, "clusters", createWeightedSplitFormula(index), clusters, ...shares);
 
@@ -242,21 +254,26 @@ function distributeManagementClusters(
 export function distributeFleetAcrossRegions(
   regions: Scenario["regions"],
   fleet: ClusterAndMachineCounts
-): RegionLoad[] {
+): RegionClusterAndMachineCounts[] {
   const shares = getRegionShares(regions);
   const counts = branchOn((count) => allocateToRegions(count, regions), fleet.clusters);
   const populated = regions.flatMap((_, index) => (counts[index] ? [index] : []));
   const populatedShares = populated.flatMap((index) => shares[index] ?? []);
 
   return regions.map(({name}, index) => {
-    const allocation = (quantity: string, unit: string, total: Value, weights: readonly Value[], at: number) =>
-      figure(`${quantity} in ${name}`, unit, createWeightedSplitFormula(at), total, ...weights);
+    const allocation = (
+      quantity: string,
+      unit: string,
+      total: ModelValue,
+      weights: readonly ModelValue[],
+      at: number
+    ) => figure(`${quantity} in ${name}`, unit, createWeightedSplitFormula(at), total, ...weights);
     return {
       name,
       workloadClusters: allocation("Workload clusters", "clusters", fleet.clusters, shares, index),
       machines: populated.includes(index)
         ? allocation("Machines", "machines", fleet.machines, populatedShares, populated.indexOf(index))
-        : fromScenario("clusters", `No clusters or machines in ${name}`, "machines", 0)
+        : citeScenarioField("clusters", `No clusters or machines in ${name}`, "machines", 0)
     };
   });
 }
@@ -269,8 +286,8 @@ const getRegionLoads = memoize(({scenario, input}: SizingContext) =>
   distributeFleetAcrossRegions(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
 );
 
-function getRegionShares(regions: Scenario["regions"]): Value[] {
-  return regions.map(({name, share}) => fromScenario("regions", `Fleet share in ${name}`, "", share));
+function getRegionShares(regions: Scenario["regions"]): ModelValue[] {
+  return regions.map(({name, share}) => citeScenarioField("regions", `Fleet share in ${name}`, "", share));
 }
 
 function allocateToRegions(total: number, regions: Scenario["regions"]): readonly number[] {
@@ -286,9 +303,9 @@ function findManagingRegionIndex(index: number, countsByRegion: readonly number[
   return countsByRegion.findIndex(Boolean);
 }
 
-function countShards(layout: ManagementLayout, {scenario: {shards}, rule, input}: SizingContext): Value {
-  if (layout !== "sharded") return fromScenario("layout", "Not sharded", "shards", 1);
-  if (shards !== "auto") return fromScenario("shards", "Namespace shards (your setting)", "shards", shards);
+function countShards(layout: ManagementLayout, {scenario: {shards}, rule, input}: SizingContext): ModelValue {
+  if (layout !== "sharded") return citeScenarioField("layout", "Not sharded", "shards", 1);
+  if (shards !== "auto") return citeScenarioField("shards", "Namespace shards (your setting)", "shards", shards);
   return figure("Namespace shards", "shards", ceilRatioFormula, input("clusters"), rule("clusters-per-shard"));
 }
 
@@ -299,18 +316,18 @@ function countShards(layout: ManagementLayout, {scenario: {shards}, rule, input}
 export function splitFleetAmongManagementClusters({
   regions,
   environments
-}: Pick<ManagementPlacement, "regions" | "environments">): FleetPartition[] {
+}: Pick<ManagementPlacement, "regions" | "environments">): ManagementClusterAssignment[] {
   let numbered = 0;
   const splitRegion = (region: ManagedRegion, _: number, regions: readonly ManagedRegion[]) => {
     const managed = regions.filter(({managedFrom}) => managedFrom === region.name);
-    const total = (unit: string, getValue: (region: ManagedRegion) => Value) =>
+    const total = (unit: string, getValue: (region: ManagedRegion) => ModelValue) =>
       sumValues(`All ${unit} managed from ${region.name}`, unit, managed.map(getValue));
     const clusters = total("clusters", ({workloadClusters}) => workloadClusters);
     const machines = total("machines", ({machines}) => machines);
 
     const count = toConcreteNumber(region.managementClusters);
     return Array.from({length: count}, (_, index) => {
-      const divideEvenly = (label: string, unit: string, whole: Value) =>
+      const divideEvenly = (label: string, unit: string, whole: ModelValue) =>
         count === 1 ? whole : figure(label, unit, createEvenSplitFormula(index), whole, region.managementClusters);
       const id = `mc${++numbered}`;
       return {
@@ -339,8 +356,8 @@ export const listManagedRegions = <Region>(management: {
  * Returns a copy of a scenario with `clusters` workload clusters, keeping its machines per cluster or its mix of
  * cluster profiles. If that would exceed the maximum machine count, the copy has that maximum and no profiles.
  */
-export function scaleScenario(scenario: Scenario, clusters: number): Scenario {
-  const {max} = fields.machines;
+export function scaleScenarioToClusterCount(scenario: Scenario, clusters: number): Scenario {
+  const {max} = scenarioFields.machines;
   const classes = scenario.classes.length ? scaleClusterProfiles(scenario.classes, clusters) : [];
   const uniformMachines = Math.min(
     max,
@@ -363,25 +380,27 @@ export const hasNoControlPlaneMachines = ({controlPlaneMachines}: {readonly cont
   controlPlaneMachines === 0;
 
 /** Counts the workload clusters whose control plane is run by a cloud service, such as EKS. */
-export function countCloudManagedClusters(scenario: Scenario): Value {
+export function countCloudManagedClusters(scenario: Scenario): ModelValue {
   const {classes, clusters, hostedControlPlanes} = scenario;
   const none = (field: "hostedControlPlanes" | "controlPlaneMachines" | "classes") =>
-    fromScenario(field, "No cloud-managed control planes", "clusters", 0);
+    citeScenarioField(field, "No cloud-managed control planes", "clusters", 0);
   if (hostedControlPlanes !== "managed") return none("hostedControlPlanes");
   if (!classes.length)
     return hasNoControlPlaneMachines(scenario)
-      ? fromScenario("clusters", "Workload clusters", "clusters", clusters)
+      ? citeScenarioField("clusters", "Workload clusters", "clusters", clusters)
       : none("controlPlaneMachines");
 
   const managed = classes
     .filter(hasNoControlPlaneMachines)
-    .map((profile) => fromScenario("classes", `Clusters in profile ${profile.name}`, "clusters", profile.clusters));
+    .map((profile) =>
+      citeScenarioField("classes", `Clusters in profile ${profile.name}`, "clusters", profile.clusters)
+    );
   if (managed.length < 2) return managed[0] ?? none("classes");
   return figure("Clusters with a managed control plane", "clusters", sumFormula, ...managed);
 }
 
 /** Divides the clusters with a cloud-managed control plane among regions, in the same proportions as the fleet. */
-export function distributeCloudManagedClusters(clusters: Value, regions: Scenario["regions"]): Value[] {
+export function distributeCloudManagedClusters(clusters: ModelValue, regions: Scenario["regions"]): ModelValue[] {
   if (regions.length < 2) return [clusters];
   const shares = getRegionShares(regions);
   return regions.map(({name}, index) =>

@@ -6,10 +6,18 @@ import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import type {Estimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
-import {branchOn, figure, fromScenario, fromTable, type Operand, toEstimate, type Value} from "../../engine/value.js";
-import {getLayoutConstant} from "../../model/catalog-lookup.js";
+import {
+  branchOn,
+  citeScenarioField,
+  citeTableCell,
+  figure,
+  type ModelValue,
+  type Operand,
+  toEstimate
+} from "../../engine/value.js";
+import {getManagementLayoutParameter} from "../../model/catalog-lookup.js";
 import {estimateClusterCreationWork, type SizingContext} from "../base/context.js";
-import {type DemandValues, estimateClusterDemand} from "../demand/demand.js";
+import {type DemandValues, estimateManagementClusterDemand} from "../demand/demand.js";
 import {resolvePlatformId} from "../demand/platform.js";
 import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 
@@ -23,7 +31,7 @@ export function estimateRecoveryMinutes(
   failedCount: number,
   survivorCount: number,
   context: SizingContext
-): Estimate<Value> {
+): Estimate<ModelValue> {
   const {catalog, input} = context;
   const minutes = figure("Restore and initial reconciliation time", "min")`
     ${estimateRestoreMinutes("Restore time", largest.objects.likely, context)}
@@ -33,14 +41,14 @@ export function estimateRecoveryMinutes(
     ...estimatePlatformRestoreMinutes(largest, context)
   ]);
 
-  const count = (label: string, value: number) => fromScenario("managementClusters", label, "clusters", value);
+  const count = (label: string, value: number) => citeScenarioField("managementClusters", label, "clusters", value);
   const recoveryTime = survivorCount
     ? figure("Recovery time for all failed management clusters", "min")`
       {minutes per management cluster}${minutesPerCluster}
       × ceil({failed}${count("Failed management clusters", failedCount)}
       / {surviving}${count("Surviving management clusters", survivorCount)})`
     : sumValues("Rebuild and recovery time", "min", [
-        getLayoutConstant("build-management-cluster", catalog),
+        getManagementLayoutParameter("build-management-cluster", catalog),
         minutesPerCluster
       ]);
 
@@ -55,7 +63,7 @@ export const initialReconcileSecondsFormula = formula(
   "{reconcile seconds} + {resync overhead} × max(0, {reconcile seconds} − {sync period in minutes} × 60)"
 );
 
-function estimateInitialReconcileSeconds(load: DemandValues, context: SizingContext): Estimate<Value> {
+function estimateInitialReconcileSeconds(load: DemandValues, context: SizingContext): Estimate<ModelValue> {
   const work = estimateClusterCreationWork(
     {label: "Time to reconcile all restored objects", unit: "s"},
     "takeover-seconds",
@@ -76,12 +84,16 @@ function estimateInitialReconcileSeconds(load: DemandValues, context: SizingCont
  * Returns whether the platform has its own backup to restore in addition to Cluster API's objects. It is false for
  * platforms without restore data in the catalog.
  */
-export const platformHasSeparateBackup = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
+export const needsSeparatePlatformRestore = ({
+  scenario,
+  catalog
+}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   catalog.layoutConstants.some(({id}) => id === `${resolvePlatformId(scenario)}-objects`);
 
-function estimatePlatformRestoreMinutes({clusters}: DemandValues, context: SizingContext): Estimate<Value>[] {
-  if (!platformHasSeparateBackup(context)) return [];
-  const constant = (id: string) => getLayoutConstant(`${resolvePlatformId(context.scenario)}-${id}`, context.catalog);
+function estimatePlatformRestoreMinutes({clusters}: DemandValues, context: SizingContext): Estimate<ModelValue>[] {
+  if (!needsSeparatePlatformRestore(context)) return [];
+  const constant = (id: string) =>
+    getManagementLayoutParameter(`${resolvePlatformId(context.scenario)}-${id}`, context.catalog);
   const objects = figure("Platform objects", "objects")`
     {base objects}${constant("objects")} + {objects per cluster}${constant("objects-per-cluster")}
     × {clusters}${clusters}`;
@@ -93,9 +105,13 @@ function estimatePlatformRestoreMinutes({clusters}: DemandValues, context: Sizin
  * Estimates the minutes to restore objects with sequential API calls, limited by the client rate limit or by call
  * latency.
  */
-function estimateRestoreMinutes(label: string, objects: Operand, {scenario, catalog}: SizingContext): Estimate<Value> {
-  const constant = (id: string) => getLayoutConstant(id, catalog);
-  const qps = fromTable("layouts/clusterctl.csv", findClusterctlRateLimit(scenario.capiVersion, catalog), "qps");
+function estimateRestoreMinutes(
+  label: string,
+  objects: Operand,
+  {scenario, catalog}: SizingContext
+): Estimate<ModelValue> {
+  const constant = (id: string) => getManagementLayoutParameter(id, catalog);
+  const qps = citeTableCell("layouts/clusterctl.csv", findClusterctlRateLimit(scenario.capiVersion, catalog), "qps");
   return toEstimate(figure(label, "min")`
     {objects}${objects} × {calls per object}${constant("restore-calls")}
     × max({throttling factor}${constant("move-limit-holds")}
@@ -110,10 +126,10 @@ export function findClusterctlRateLimit(version: string, {clusterctl}: Catalog):
 }
 
 /** Estimates the minutes to rebuild and restore a single management cluster that manages the whole fleet. */
-export function estimateSingleClusterRecoveryMinutes(context: SizingContext): Estimate<Value> {
+export function estimateSingleClusterRecoveryMinutes(context: SizingContext): Estimate<ModelValue> {
   const wholeFleet = {id: "mc1", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
   return estimateRecoveryMinutes(
-    estimateClusterDemand(wholeFleet, getAssumedManagementNodeCount(context), context),
+    estimateManagementClusterDemand(wholeFleet, getAssumedManagementNodeCount(context), context),
     1,
     0,
     context
@@ -124,7 +140,7 @@ export function estimateSingleClusterRecoveryMinutes(context: SizingContext): Es
  * Returns whether the likely estimate of the time to rebuild a single management cluster exceeds the maximum outage
  * time.
  */
-export function restoreExceedsOutageBudget(context: SizingContext): boolean {
+export function isRestoreSlowerThanMaxOutage(context: SizingContext): boolean {
   const {outageMinutes} = context.scenario;
   return (
     outageMinutes !== "none" &&

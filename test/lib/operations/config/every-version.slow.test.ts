@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import type {Provider} from "../../../../src/lib/catalog/vocabulary.js";
-import {checkConfigText} from "../../../../src/lib/operations/config/check/check.js";
+import {validateFlagsAndServiceAccounts} from "../../../../src/lib/operations/config/check/check.js";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import type {ConfigVersions} from "../../../../src/lib/operations/config/context.js";
+import type {TargetComponentVersions} from "../../../../src/lib/operations/config/context.js";
 import {
-  findFlagAtVersion,
+  findFlagDefinitionForVersion,
   getComponentVersion,
   isFlagDeprecated,
-  isFlagSupported
+  isFlagSupportedInVersion
 } from "../../../../src/lib/operations/config/flags.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {allVersions, contextFor, flagFiles, tables} from "../../../config-context.js";
@@ -27,7 +27,7 @@ const withName = (path: string, text: string) => {
 
 interface Output {
   readonly files: readonly ConfigFile[];
-  readonly versions: ConfigVersions;
+  readonly versions: TargetComponentVersions;
 }
 
 /** Generates the files of each fleet at every version of a provider. */
@@ -47,7 +47,7 @@ describe("generated flags at every version", () => {
         for (const file of files) {
           for (const {component, name} of file.values) {
             const version = getComponentVersion(component, versions) ?? "";
-            const flag = findFlagAtVersion(tables, component, name, version);
+            const flag = findFlagDefinitionForVersion(tables, component, name, version);
             if (!flag || isFlagDeprecated(flag, version)) expect.fail(`${file.path}: ${component} ${version} ${name}`);
           }
           const id = `${JSON.stringify(versions)} ${file.text}`;
@@ -58,16 +58,16 @@ describe("generated flags at every version", () => {
     });
 
   /** Asserts that each flag in the text is one of the file's declared values and passes the flag check. */
-  function expectValidFlags({path, language, text, values}: ConfigFile, versions: ConfigVersions): void {
+  function expectValidFlags({path, language, text, values}: ConfigFile, versions: TargetComponentVersions): void {
     const given = new Set(values.map(({name, value}) => `${name}=${value}`));
     const tuned = language === "yaml" ? /(--[\w-]+=[^\s"'}]+)/g : /^ {2}(--[\w-]+=[^\s"'\\]+)(?: \\)?$/gm;
     if (path !== "etcd/start-member.sh")
       for (const [, flag = ""] of text.matchAll(tuned)) expect(given, `${path} ${flag}`).toContain(flag);
     else
       for (const [, name = ""] of text.matchAll(/^ {2}(--[\w-]+)=/gm))
-        expect(isFlagSupported(tables, "etcd", name, versions.etcd), `${path} ${name}`).toBe(true);
+        expect(isFlagSupportedInVersion(tables, "etcd", name, versions.etcd), `${path} ${name}`).toBe(true);
     if (path.endsWith("-arguments.yaml") || path.endsWith("patch-controllers.sh"))
-      expect(checkConfigText(withName(path, text), versions, tables).findings, path).toEqual([]);
+      expect(validateFlagsAndServiceAccounts(withName(path, text), versions, tables).findings, path).toEqual([]);
   }
 
   test("are omitted when they equal the default", () => {

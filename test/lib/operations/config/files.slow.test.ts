@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import type {FleetConfigContext} from "../../../../src/lib/operations/config/context.js";
+import type {ConfigInputsWithAlerts} from "../../../../src/lib/operations/config/context.js";
 import {detectOptionalFileGroups, generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import {listDistinctSettings} from "../../../../src/lib/operations/config/notices.js";
 import {OPTIONAL_FILE_GROUPS} from "../../../../src/lib/operations/config/optional-files.js";
@@ -24,7 +24,7 @@ describe("generated file paths", () => {
   });
 });
 
-const listPaths = (context: FleetConfigContext, ...wanted: string[]) =>
+const listPaths = (context: ConfigInputsWithAlerts, ...wanted: string[]) =>
   generateConfigFiles(context, wanted).map(({path}) => path);
 
 describe("generated configuration files", () => {

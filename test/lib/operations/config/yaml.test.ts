@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {renderObjectTemplate} from "../../../../src/lib/operations/config/template-renderer.js";
+import {renderParsedYamlTemplate} from "../../../../src/lib/operations/config/template-renderer.js";
 
 describe("object templates", () => {
   const parameters = {count: 2, flags: ["--a", "--b"], shards: undefined, large: true, small: false};
@@ -14,7 +14,7 @@ describe("object templates", () => {
       "((if small))": {tier: "small"},
       empty: {}
     };
-    expect(renderObjectTemplate(template, parameters)).toEqual({
+    expect(renderParsedYamlTemplate(template, parameters)).toEqual({
       replicas: 2,
       args: ["query", "--a", "--b"],
       name: "mc-2",
@@ -24,7 +24,7 @@ describe("object templates", () => {
   });
 
   test("drop a list item whose condition is false", () => {
-    expect(renderObjectTemplate([{"((if small))": {kind: "Service"}}, "((flags))"], parameters)).toEqual([
+    expect(renderParsedYamlTemplate([{"((if small))": {kind: "Service"}}, "((flags))"], parameters)).toEqual([
       "--a",
       "--b"
     ]);
@@ -32,13 +32,13 @@ describe("object templates", () => {
 
   test("repeat the body of an `each` loop for every list item", () => {
     const pods = [{pod: "a"}, {pod: "b"}];
-    expect(renderObjectTemplate([{"((each pods))": {name: "((pod))-((count))"}}], {...parameters, pods})).toEqual([
+    expect(renderParsedYamlTemplate([{"((each pods))": {name: "((pod))-((count))"}}], {...parameters, pods})).toEqual([
       {name: "a-2"},
       {name: "b-2"}
     ]);
   });
 
   test("reject an unknown placeholder", () => {
-    expect(() => renderObjectTemplate("((other))", parameters)).toThrow("no value for ((other))");
+    expect(() => renderParsedYamlTemplate("((other))", parameters)).toThrow("no value for ((other))");
   });
 });

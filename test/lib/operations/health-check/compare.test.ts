@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {
-  applyMeasuredInputs,
+  applyMeasurementsToScenario,
   formatHealthCheckVerdict,
   listHealthCheckFailures
 } from "../../../../src/lib/operations/health-check/verdict.js";
@@ -21,7 +21,7 @@ const compareWithPlan = (answers: object, planned = fleet, managementCluster?: s
   });
 const inputs = (answers: object, input: ScenarioInput) => {
   const planned = plan(input, catalog);
-  return applyMeasuredInputs(compareWithPlan(answers, planned).values, planned, input);
+  return applyMeasurementsToScenario(compareWithPlan(answers, planned).values, planned, input);
 };
 
 describe("comparison of measurements with the plan", () => {

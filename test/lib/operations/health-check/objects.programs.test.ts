@@ -12,7 +12,7 @@ import {
   summarizeObjectLists
 } from "../../../../src/lib/operations/health-check/objects.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
-import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
+import {applyMeasurementsToScenario} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
 import {tempDirForTest} from "../../../temporary.js";
@@ -200,7 +200,7 @@ describe("object lists in a health check", () => {
     expect(measured?.values.flatMap(({query, value}) => (value === null ? [] : [`${query.id} ${value}`]))).toContain(
       "etcd-size 9"
     );
-    const input = applyMeasuredInputs(measured?.values ?? [], fleet, {clusters: 2});
+    const input = applyMeasurementsToScenario(measured?.values ?? [], fleet, {clusters: 2});
     expect(input).toMatchObject({clusters: 3, machines: 24, machineDeployments: 2, provider: "aws"});
     expect(runHealthCheck({}, fleet, {...verify(), catalog}).measured).toBeUndefined();
   });

@@ -16,7 +16,7 @@ import {
   parseFioResults
 } from "../../../../src/lib/operations/health-check/fio.js";
 import {buildPromqlScript, parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
-import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
+import {applyMeasurementsToScenario} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
 import {tempDirForFile} from "../../../temporary.js";
@@ -123,7 +123,7 @@ describe("headroom-promql.sh", () => {
         ["Reconcile rate (topology/cluster)", true],
         ["Reconcile rate (machine)", true]
       ]);
-      expect(applyMeasuredInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
+      expect(applyMeasurementsToScenario(measured.values, fleet, {clusters: 300})).toMatchObject({
         clusters: 12,
         machines: 240,
         machineDeployments: 2,

@@ -3,31 +3,35 @@
 
 import {greatest, group, sum} from "d3-array";
 import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
-import {type ConfigComponent, configComponents, fullyCatalogedComponents} from "../../../catalog/flags.js";
-import type {ConfigTables} from "../../../catalog/tables.js";
+import {
+  type ConfigurableComponentId,
+  configurableComponentIds,
+  fullyCatalogedComponents
+} from "../../../catalog/flags.js";
+import type {DeploymentConfigTables} from "../../../catalog/tables.js";
 import {isVersionAtLeast, toMinorVersion} from "../../../catalog/versions.js";
 import {formatCount, formatList} from "../../../text/format.js";
-import type {ConfigVersions} from "../context.js";
+import type {TargetComponentVersions} from "../context.js";
 import {
-  flagExistsInVersion,
   getComponentVersion,
   getComponentVersionKey,
   isFlagDeprecated,
+  isVersionInFlagLifetime,
   listFlagHistory
 } from "../flags.js";
 import {findKubernetesVersionRow} from "../versions.js";
 import {
+  type ContainerNotInFlagCatalog,
   type FlagOccurrence,
   findFlagsInText,
   findKnownFlagMistake,
   isFlagInCatalog,
-  type ServiceAccountReference,
-  type UnknownContainer
+  type ServiceAccountReference
 } from "./find.js";
-import {expandShellDefaults, type FlagValueProblem, isEffectiveFlagValue, validateFlagValue} from "./values.js";
+import {expandShellDefaults, type FlagValueProblem, isHonoredValueOfIgnoredFlag, validateFlagValue} from "./values.js";
 
 /** The result of checking the flags and service accounts in a configuration text. */
-export interface ConfigCheckResult {
+export interface FlagValidationResult {
   /** The errors and warnings, ordered by line number. */
   readonly findings: readonly FlagFinding[];
   /** The number of findings that are errors. The remaining findings are warnings. */
@@ -36,7 +40,7 @@ export interface ConfigCheckResult {
   readonly accounts: number;
   /** The number of flags that were not checked, because the flag catalog covers their component only partly. */
   readonly unlisted: number;
-  readonly unknown: readonly UnknownContainer[];
+  readonly unknown: readonly ContainerNotInFlagCatalog[];
   readonly isEmpty: boolean;
   readonly sentence: string;
 }
@@ -65,7 +69,7 @@ export interface FlagFinding extends Pick<FlagOccurrence, "component" | "name" |
 
 /** A summary of the flags that were checked for one component. */
 interface CheckedComponent {
-  component: ConfigComponent;
+  component: ConfigurableComponentId;
   /** The versions that the flags were checked against, taken from the text or else from the plan. */
   versions: string[];
   flags: number;
@@ -88,20 +92,20 @@ interface FlagResult extends Pick<FlagOccurrence, "component" | "name" | "versio
 }
 
 /** The component versions that flags are checked against. */
-export interface ConfigCheckVersions extends ConfigVersions {
+export interface VersionsToValidateAgainst extends TargetComponentVersions {
   /**
    * The names of the version fields, such as "etcd", that the user set explicitly. Those versions override any found in
    * the checked file, such as image tags.
    */
-  readonly asked?: readonly (keyof ConfigVersions)[];
+  readonly asked?: readonly (keyof TargetComponentVersions)[];
 }
 
 /** Checks the flags and service accounts in a manifest, script or systemd unit against the given component versions. */
-export function checkConfigText(
+export function validateFlagsAndServiceAccounts(
   text: string,
-  versions: ConfigCheckVersions,
-  {flagRanges, ...others}: ConfigTables
-): ConfigCheckResult {
+  versions: VersionsToValidateAgainst,
+  {flagRanges, ...others}: DeploymentConfigTables
+): FlagValidationResult {
   // Ignore a flag's bounds if the text sets the feature gate that lifts them.
   const expandedText = expandShellDefaults(text);
   const tables = {...others, flagRanges: flagRanges.filter(({unless}) => !unless || !expandedText.includes(unless))};
@@ -140,18 +144,22 @@ export function checkConfigText(
 /** Returns the errors and warnings for flags that have already been parsed. */
 export const validateFlagOccurrences = (
   uses: readonly FlagOccurrence[],
-  versions: ConfigCheckVersions,
-  tables: ConfigTables
+  versions: VersionsToValidateAgainst,
+  tables: DeploymentConfigTables
 ): FlagFinding[] => uses.flatMap((use) => checkFlagUse(use, versions, tables).finding ?? []);
 
-function checkFlagUse(original: FlagOccurrence, versions: ConfigCheckVersions, tables: ConfigTables): FlagResult {
+function checkFlagUse(
+  original: FlagOccurrence,
+  versions: VersionsToValidateAgainst,
+  tables: DeploymentConfigTables
+): FlagResult {
   const use = {...original, version: resolveVersion(original, versions, tables)};
   const {component, name, value, line, isGuess, version} = use;
   const oldest = tables.oldestVersions.find(({components}) => components.includes(component))?.version;
   const isTooOld = version !== undefined && oldest !== undefined && !isVersionAtLeast(version, oldest);
 
   const spans = listFlagHistory(tables, component, name);
-  const flag = spans.find((span) => version !== undefined && flagExistsInVersion(span, version)) ?? spans.at(-1);
+  const flag = spans.find((span) => version !== undefined && isVersionInFlagLifetime(span, version)) ?? spans.at(-1);
   const nameFinding = checkName(use, isTooOld, spans, tables);
   const valueFinding =
     (nameFinding && !isWarning(nameFinding)) || isTooOld || !flag ? undefined : validateFlagValue(use, flag, tables);
@@ -163,18 +171,23 @@ function checkFlagUse(original: FlagOccurrence, versions: ConfigCheckVersions, t
 
 type NameProblem = Pick<FlagFinding, "problem" | "message"> & Partial<Pick<FlagFinding, "replacement" | "source">>;
 
-function checkName(use: FlagOccurrence, isTooOld: boolean, spans: readonly ComponentFlagRow[], tables: ConfigTables) {
+function checkName(
+  use: FlagOccurrence,
+  isTooOld: boolean,
+  spans: readonly ComponentFlagRow[],
+  tables: DeploymentConfigTables
+) {
   const problem = isTooOld ? undefined : findNameProblem(use, spans);
   const wrong = findKnownFlagMistake(use, tables);
   const source = wrong?.source ?? spans[0]?.source ?? "";
-  if (!wrong || !(wrong.always || problem) || (!problem && isEffectiveFlagValue(use)))
+  if (!wrong || !(wrong.always || problem) || (!problem && isHonoredValueOfIgnoredFlag(use)))
     return problem && {...problem, source};
 
   const {replacement, why} = wrong;
   const instead = replacement === "nothing" ? "Remove the flag" : `Use ${replacement} instead`;
   const message = `${use.name} in ${formatComponent(use)}: ${why}. ${instead}`;
   const isAccepted = spans.some((span) =>
-    use.version && !isTooOld ? flagExistsInVersion(span, use.version) : isTooOld || !span.removed
+    use.version && !isTooOld ? isVersionInFlagLifetime(span, use.version) : isTooOld || !span.removed
   );
   return {problem: isAccepted ? (problem?.problem ?? "ignored") : "wrong", replacement, message, source} as const;
 }
@@ -190,7 +203,7 @@ function findNameProblem(use: FlagOccurrence, spans: readonly ComponentFlagRow[]
   if (!spans.length) return {problem: "not-listed", message: unlisted};
 
   if (!version) return undefined;
-  const flag = spans.find((span) => flagExistsInVersion(span, version));
+  const flag = spans.find((span) => isVersionInFlagLifetime(span, version));
   if (flag)
     return isFlagDeprecated(flag, version)
       ? {problem: "deprecated", message: `${name} is deprecated in ${label}`}
@@ -204,16 +217,17 @@ function findNameProblem(use: FlagOccurrence, spans: readonly ComponentFlagRow[]
   return {problem: "too-new", message: `${name} was added in ${since}, so ${label} would fail to start`};
 }
 
-const isComplete = (component: ConfigComponent) => fullyCatalogedComponents.some((complete) => complete === component);
+const isComplete = (component: ConfigurableComponentId) =>
+  fullyCatalogedComponents.some((complete) => complete === component);
 
 /** Returns the component that accepts the most flags in a list, or `undefined` if none accepts more than half. */
 function guessComponent(
   flags: readonly Pick<FlagOccurrence, "name">[],
-  tables: ConfigTables
-): ConfigComponent | undefined {
-  const countListed = (component: ConfigComponent) =>
+  tables: DeploymentConfigTables
+): ConfigurableComponentId | undefined {
+  const countListed = (component: ConfigurableComponentId) =>
     flags.filter(({name}) => isFlagInCatalog({component, name}, tables)).length;
-  const best = greatest(configComponents, countListed);
+  const best = greatest(configurableComponentIds, countListed);
   return best && countListed(best) * 2 > flags.length ? best : undefined;
 }
 
@@ -225,8 +239,8 @@ function guessComponent(
  */
 function resolveVersion(
   {component, version, kubernetes}: FlagOccurrence,
-  versions: ConfigCheckVersions,
-  tables: ConfigTables
+  versions: VersionsToValidateAgainst,
+  tables: DeploymentConfigTables
 ) {
   const key = getComponentVersionKey(component, versions);
   const isExplicit = key !== undefined && versions.asked?.includes(key);
@@ -242,7 +256,7 @@ function resolveVersion(
 /** Returns an error if a service account name is a known mistake from published guides, or is a Deployment's name. */
 function checkAccount(
   {namespace, name, line}: ServiceAccountReference,
-  {wrongFlags, managers}: ConfigTables
+  {wrongFlags, managers}: DeploymentConfigTables
 ): FlagFinding[] {
   const original = `${namespace}/${name}`;
   const knownMistake = wrongFlags.find((row) => row.what === "service-account" && row.name === original);
@@ -260,7 +274,7 @@ function checkAccount(
 }
 
 const summarizeComponent = (
-  component: ConfigComponent,
+  component: ConfigurableComponentId,
   uses: readonly FlagResult[],
   guessed: number
 ): CheckedComponent => ({
@@ -272,7 +286,7 @@ const summarizeComponent = (
   notKnown: [...new Set(uses.flatMap(({isTooOld, version}) => (isTooOld && version) || []))]
 });
 
-function formatSummary(result: Omit<ConfigCheckResult, "sentence">): string {
+function formatSummary(result: Omit<FlagValidationResult, "sentence">): string {
   const {findings, wrong, checked, accounts, unlisted, unknown, isEmpty} = result;
   const older = new Set(checked.flatMap(({notKnown}) => notKnown));
   const unvalidated = sum(checked, ({openValues}) => openValues.length);
@@ -304,7 +318,10 @@ function formatSummary(result: Omit<ConfigCheckResult, "sentence">): string {
 const MAX_LISTED_CONTAINERS = 20;
 
 /** Formats the lines that list which components were checked and which values and containers were skipped. */
-export function formatCheckCoverage({checked, unknown}: Pick<ConfigCheckResult, "checked" | "unknown">): string[] {
+export function formatCheckedAndSkippedSummary({
+  checked,
+  unknown
+}: Pick<FlagValidationResult, "checked" | "unknown">): string[] {
   const more = unknown.length - MAX_LISTED_CONTAINERS;
   return [
     ...checked.map(({component, versions, notKnown, flags}) => {

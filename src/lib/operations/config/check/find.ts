@@ -1,16 +1,16 @@
 // Finds command-line flags and service accounts in YAML, JSON, systemd units and scripts, and determines which
 // component each flag belongs to.
 
-import type {ConfigComponent} from "../../../catalog/flags.js";
-import type {ConfigTables} from "../../../catalog/tables.js";
-import {getProviderFacts, getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
+import type {ConfigurableComponentId} from "../../../catalog/flags.js";
+import type {DeploymentConfigTables} from "../../../catalog/tables.js";
+import {getProviderControllerId, getProviderMetadata, providersWithOwnController} from "../../../catalog/vocabulary.js";
 import {listFlagHistory} from "../flags.js";
-import {type ConfigLine, scanConfigDocuments, stripNamePunctuation} from "./lines.js";
-import {convertOperatorFieldToFlag, getOperatorProviderLabel} from "./operator.js";
+import {type ParsedConfigLine, scanConfigDocuments, trimQuotesAndPunctuation} from "./lines.js";
+import {convertCapiOperatorFieldToFlag, getCapiOperatorProviderLabel} from "./operator.js";
 
 /** One occurrence of a command-line flag in a configuration text. */
 export interface FlagOccurrence {
-  readonly component: ConfigComponent;
+  readonly component: ConfigurableComponentId;
   /** The name of the flag, with two leading dashes. */
   readonly name: string;
   readonly value: string;
@@ -32,7 +32,7 @@ export interface FlagOccurrence {
 type LooseFlag = Omit<FlagOccurrence, "component">;
 
 /** A container or program that has flags but is not in the flag catalog, such as a sidecar. */
-export interface UnknownContainer {
+export interface ContainerNotInFlagCatalog {
   readonly name: string;
   readonly flags: number;
   readonly line: number;
@@ -41,7 +41,7 @@ export interface UnknownContainer {
 /** The program, container or Kubernetes object (such as a Deployment) that a command-line flag is passed to. */
 interface Owner {
   readonly name: string;
-  readonly component?: ConfigComponent | undefined;
+  readonly component?: ConfigurableComponentId | undefined;
   /**
    * A second possible owner of the flag: a program named earlier on the flag's line, such as kubectl in `kubectl patch
    * deployment NAME`.
@@ -53,7 +53,7 @@ interface Owner {
  * Maps the names of programs, images, Deployments and providers to the component that they run. A recognized program
  * that is not in the flag catalog maps to `undefined`.
  */
-type ComponentsByName = ReadonlyMap<string, ConfigComponent | undefined>;
+type ComponentsByName = ReadonlyMap<string, ConfigurableComponentId | undefined>;
 
 /** The name of etcd's proxy subcommand, which has different flags than the etcd server. */
 const PROXY = "grpc-proxy";
@@ -62,14 +62,14 @@ const PROXY = "grpc-proxy";
  * Maps program, image and Deployment names to the components that they run, such as etcd. A name that `text` defines as
  * a shell function maps to `undefined`, because the function hides the program.
  */
-function indexComponentNames(text: string, {componentNames, managers}: ConfigTables): ComponentsByName {
+function indexComponentNames(text: string, {componentNames, managers}: DeploymentConfigTables): ComponentsByName {
   const functions = [...text.matchAll(/^[ \t]*([\w-]+)[ \t]*\(\)/gm)].map(([, name = ""]) => name);
-  const providers = providersWithManager.flatMap((id) =>
-    [getProviderManager(id), getProviderFacts(id).image, `infrastructure-${id}`].flatMap((name) =>
-      name ? [[name, getProviderManager(id)] as const] : []
+  const providers = providersWithOwnController.flatMap((id) =>
+    [getProviderControllerId(id), getProviderMetadata(id).image, `infrastructure-${id}`].flatMap((name) =>
+      name ? [[name, getProviderControllerId(id)] as const] : []
     )
   );
-  return new Map<string, ConfigComponent | undefined>([
+  return new Map<string, ConfigurableComponentId | undefined>([
     ...componentNames.map(({id, component}) => [id, component] as const),
     ...managers.map(({deployment, component}) => [deployment, component] as const),
     ...providers,
@@ -80,21 +80,21 @@ function indexComponentNames(text: string, {componentNames, managers}: ConfigTab
 type ComponentFlag = Pick<FlagOccurrence, "component" | "name">;
 
 /** Returns whether the catalog lists a flag for its component, either in some version or as a known mistake. */
-export const isFlagInCatalog = ({component, name}: ComponentFlag, tables: ConfigTables): boolean =>
+export const isFlagInCatalog = ({component, name}: ComponentFlag, tables: DeploymentConfigTables): boolean =>
   listFlagHistory(tables, component, name).length > 0 || findKnownFlagMistake({component, name}, tables) !== undefined;
 
 /** Returns the catalog entry that marks a flag as a known mistake, or `undefined` if there is none. */
 export const findKnownFlagMistake = (
   {component, name}: ComponentFlag,
-  {wrongFlags}: ConfigTables
-): ConfigTables["wrongFlags"][number] | undefined =>
+  {wrongFlags}: DeploymentConfigTables
+): DeploymentConfigTables["wrongFlags"][number] | undefined =>
   wrongFlags.find((row) => row.component === component && row.name === name);
 
 interface FoundFlags {
   flags: FlagOccurrence[];
   /** The flags that have no identifiable component, grouped by the list that they appear in. */
   loose: LooseFlag[][];
-  unknown: UnknownContainer[];
+  unknown: ContainerNotInFlagCatalog[];
   /** The service accounts that the text refers to but does not define. */
   accounts: ServiceAccountReference[];
 }
@@ -103,20 +103,20 @@ interface FoundFlags {
  * Finds the flags in a text. Each flag is attributed to the program that precedes it on its line, or else to the
  * enclosing container, workload or key.
  */
-export function findFlagsInText(text: string, tables: ConfigTables): FoundFlags {
+export function findFlagsInText(text: string, tables: DeploymentConfigTables): FoundFlags {
   const names = indexComponentNames(text, tables);
   const flags: FlagOccurrence[] = [];
-  const unknown = new Map<string, UnknownContainer>();
+  const unknown = new Map<string, ContainerNotInFlagCatalog>();
   const loose = new Map<string, LooseFlag[]>();
   const accounts: ServiceAccountReference[] = [];
   const defined = new Set<string>();
 
-  const addUnknown = (name: string, {number}: ConfigLine) => {
+  const addUnknown = (name: string, {number}: ParsedConfigLine) => {
     const {line, flags} = unknown.get(name) ?? {line: number, flags: 0};
     unknown.set(name, {name, flags: flags + 1, line});
   };
 
-  const scanLine = (line: ConfigLine, documentVersion?: string) => {
+  const scanLine = (line: ParsedConfigLine, documentVersion?: string) => {
     const {value, above} = line;
     if (/xtraArgs\b/.test(value)) addUnknown("inline extraArgs", line);
     for (const {before, isWeak, name, value, hasValue} of parseFlags(line)) {
@@ -156,8 +156,8 @@ const FLAG = new RegExp(
  * Returns the command-line flags on a line. A single-dash word such as `-name`, which etcd accepts, is marked `isWeak`,
  * meaning that it counts as a flag only if the flag catalog lists it.
  */
-function parseFlags(line: ConfigLine) {
-  const text = convertOperatorFieldToFlag(line) ?? normalizeFlags(line);
+function parseFlags(line: ParsedConfigLine) {
+  const text = convertCapiOperatorFieldToFlag(line) ?? normalizeFlags(line);
   if (!text.includes("-")) return [];
   const first = text.search(/(?<![\w./$-])--[A-Za-z]/);
   const before = first < 0 ? text : text.slice(0, first);
@@ -178,7 +178,7 @@ const PAIR = /^["']?(\w[\w.-]*)["']?(?:=|:\s*)/;
 const PAIRS = /(?:^[{[]|,\s)\s*["']?(\w[\w.-]*)["']?(?:=|:\s*)/g;
 
 /** Returns a line's text, with flag map entries and ETCD_* variables rewritten as command-line flags. */
-function normalizeFlags({key, value, above, siblings}: ConfigLine): string {
+function normalizeFlags({key, value, above, siblings}: ParsedConfigLine): string {
   const variable = (_: string, name: string) => ` etcd -${name.toLowerCase().replaceAll("_", "-")}=`;
   if (/\bETCD_/.test(key + value)) return `${key}=${value}`.replace(/\bETCD_([A-Z][A-Z_]*)=/g, variable);
   if (key.startsWith("--")) return `${key}=${value}`;
@@ -187,14 +187,14 @@ function normalizeFlags({key, value, above, siblings}: ConfigLine): string {
   if (!map || !FLAG_MAP.test(map.key)) return value;
   if (!key) return value.replace(PAIR, "--$1=");
   const other = siblings.get("value");
-  if (key === "name" && other) return `--${stripNamePunctuation(value)}=${other.value}`;
+  if (key === "name" && other) return `--${trimQuotesAndPunctuation(value)}=${other.value}`;
   return key === "value" && siblings.has("name") ? "" : `--${key}=${value}`;
 }
 
 /** Matches generic keys that do not identify the component that the nested flags belong to. */
 const GENERIC_KEY = /^(?:|args|command|containers|spec|template|patch|op|value|extraArgs)$/;
 
-function findOwner(line: ConfigLine, before: string, names: ComponentsByName): Owner | undefined {
+function findOwner(line: ParsedConfigLine, before: string, names: ComponentsByName): Owner | undefined {
   const {heading} = line;
   const directOwner =
     findProgram(before, names) ?? (heading ? {name: heading, component: names.get(heading)} : undefined);
@@ -202,7 +202,7 @@ function findOwner(line: ConfigLine, before: string, names: ComponentsByName): O
   let outermost = "";
 
   let isInMap = false;
-  for (let ancestor: ConfigLine | undefined = line; ancestor; ancestor = ancestor.above) {
+  for (let ancestor: ParsedConfigLine | undefined = line; ancestor; ancestor = ancestor.above) {
     isInMap ||= FLAG_MAP.test(ancestor.key);
     const command = ancestor === line || ancestor.key ? undefined : findProgram(ancestor.value, names);
     if (ancestor.above?.key === "additionalDeployments") return {name: `Deployment ${ancestor.key}`};
@@ -264,10 +264,10 @@ function keyOwner(key: string, isInMap: boolean, names: ComponentsByName): Owner
   return component && {name: key, component};
 }
 
-function containerOwner({key, siblings}: ConfigLine, names: ComponentsByName): Owner | undefined {
+function containerOwner({key, siblings}: ParsedConfigLine, names: ComponentsByName): Owner | undefined {
   if (!/^(?:args|command)$/.test(key)) return undefined;
   const image = parseImage(siblings).name;
-  const name = stripNamePunctuation(siblings.get("name")?.value) || image;
+  const name = trimQuotesAndPunctuation(siblings.get("name")?.value) || image;
   const component = names.get(image) ?? names.get(name);
   if (component) return findTool(component, siblings.get("command"), names) ?? {name, component};
   return name && name !== "manager" ? {name: `container ${name}`} : undefined;
@@ -278,8 +278,8 @@ const LAUNCHER = /(?:^|\/)(?:go-runner|tini|dumb-init|[\w.-]*entrypoint|[\w.-]+\
 
 /** Returns the tool, such as etcdctl, that a container runs instead of its image's main program, or `undefined`. */
 function findTool(
-  component: ConfigComponent,
-  command: ConfigLine | undefined,
+  component: ConfigurableComponentId,
+  command: ParsedConfigLine | undefined,
   names: ComponentsByName
 ): Owner | undefined {
   // Cluster API controllers are skipped, because their binaries can have any name.
@@ -294,14 +294,16 @@ function findTool(
  * Identifies a component by the name of a Deployment or patch target. If the name is just "controller-manager", as in
  * upstream source manifests and charts, the object's labels identify the component.
  */
-function workloadOwner({siblings}: ConfigLine, names: ComponentsByName): Owner | undefined {
+function workloadOwner({siblings}: ParsedConfigLine, names: ComponentsByName): Owner | undefined {
   const metadata = (siblings.get("metadata") ?? siblings.get("target"))?.children;
-  const raw = stripNamePunctuation(metadata?.get("name")?.value);
+  const raw = trimQuotesAndPunctuation(metadata?.get("name")?.value);
   if (!metadata || !raw) return undefined;
   const name = raw.replace(/^\{\{.*\}\}-/, "").replace(/(-controller-manager)-.*$/, "$1");
-  const labels = [...(metadata.get("labels")?.children.values() ?? [])].map(({value}) => stripNamePunctuation(value));
-  const kind = stripNamePunctuation((siblings.get("kind") ?? metadata.get("kind"))?.value);
-  const provider = getOperatorProviderLabel(kind, name);
+  const labels = [...(metadata.get("labels")?.children.values() ?? [])].map(({value}) =>
+    trimQuotesAndPunctuation(value)
+  );
+  const kind = trimQuotesAndPunctuation((siblings.get("kind") ?? metadata.get("kind"))?.value);
+  const provider = getCapiOperatorProviderLabel(kind, name);
   const known = [provider ?? name, ...(name === "controller-manager" ? labels : [])].find((word) => names.has(word));
   return {name: `${kind} ${raw}`, component: names.get(known ?? "")};
 }
@@ -310,10 +312,10 @@ function workloadOwner({siblings}: ConfigLine, names: ComponentsByName): Owner |
  * Returns the image name and version from the `image` field next to a line. The name is the last segment of the image
  * path, without a prefix such as "hardened-" or a suffix such as "-amd64".
  */
-function parseImage(siblings: ConfigLine["siblings"]) {
+function parseImage(siblings: ParsedConfigLine["siblings"]) {
   // CAPX's image path ends in "controller", so the segment before it is used.
   const [, path = "", tag = ""] =
-    /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(stripNamePunctuation(siblings.get("image")?.value)) ?? [];
+    /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(trimQuotesAndPunctuation(siblings.get("image")?.value)) ?? [];
   const name = path.split("/").findLast((segment) => segment !== "controller") ?? "";
   return {name: name.replace(/^(?:hardened|mirrored-coreos)-|-(?:amd64|arm64)$/g, ""), version: parseVersion(tag)};
 }
@@ -329,7 +331,7 @@ const CLUSTER_IMAGE = /(?:kindest\/node|\/kube-apiserver|\/kubelet|rancher\/k3s)
 const CLUSTER_VERSION = /^(?:kube|kubernetes|k3s|rke2)_version$/;
 
 function findKubernetesVersion(
-  {key, value}: Pick<ConfigLine, "key" | "value"> = {key: "", value: ""}
+  {key, value}: Pick<ParsedConfigLine, "key" | "value"> = {key: "", value: ""}
 ): string | undefined {
   if (key === "image") return parseVersion(CLUSTER_IMAGE.exec(value)?.[1]);
   return CLUSTER_VERSION.test(key) ? parseVersion(value) : undefined;
@@ -339,10 +341,15 @@ function findKubernetesVersion(
  * Returns the versions that apply to a flag's line: the component's version, from the enclosing container image or
  * Cluster API Operator resource, and the cluster's Kubernetes version. Each is `undefined` if it is not stated.
  */
-function findVersions(line: ConfigLine, component: ConfigComponent, names: ComponentsByName, documentVersion?: string) {
+function findVersions(
+  line: ParsedConfigLine,
+  component: ConfigurableComponentId,
+  names: ComponentsByName,
+  documentVersion?: string
+) {
   let version: string | undefined;
   let kubernetes: string | undefined;
-  for (let ancestor: ConfigLine | undefined = line; ancestor; ancestor = ancestor.above) {
+  for (let ancestor: ParsedConfigLine | undefined = line; ancestor; ancestor = ancestor.above) {
     const {key, siblings} = ancestor;
     const image = parseImage(siblings);
     const isCombinedImage = component.startsWith("kube") && /^(?:hyperkube|kubernetes)$/.test(image.name);
@@ -366,7 +373,7 @@ export interface ServiceAccountReference {
 
 /** Returns the service accounts that a line names as a user or subject, and adds those that it defines to `defined`. */
 function findAccounts(
-  {key, value, number: line, above, siblings}: ConfigLine,
+  {key, value, number: line, above, siblings}: ParsedConfigLine,
   defined: Set<string>
 ): ServiceAccountReference[] {
   const users = value.includes("system:")
@@ -376,8 +383,8 @@ function findAccounts(
   if (key !== "name" || !(above?.key ? above.siblings : siblings).get("kind")?.value.includes("ServiceAccount"))
     return [];
 
-  const namespace = stripNamePunctuation(siblings.get("namespace")?.value);
-  const name = stripNamePunctuation(value);
+  const namespace = trimQuotesAndPunctuation(siblings.get("namespace")?.value);
+  const name = trimQuotesAndPunctuation(value);
   if (above?.key === "metadata") defined.add(`${namespace}/${name}`);
   return namespace ? [{namespace, name, line}] : [];
 }

@@ -4,7 +4,7 @@
 import {tryParseJson} from "../../../text/parse.js";
 
 /** A line of a configuration text, linked to its parent, siblings and children by indentation. */
-export interface ConfigLine {
+export interface ParsedConfigLine {
   readonly number: number;
   /** The text before the line's colon, or "" if the line has no key. */
   readonly key: string;
@@ -12,12 +12,12 @@ export interface ConfigLine {
   readonly value: string;
   readonly depth: number;
   /** The enclosing line, or `undefined` for the root. */
-  readonly above?: ConfigLine | undefined;
+  readonly above?: ParsedConfigLine | undefined;
   /** The lines that share this line's parent, indexed by their YAML key. */
-  readonly siblings: ReadonlyMap<string, ConfigLine>;
+  readonly siblings: ReadonlyMap<string, ParsedConfigLine>;
   /** The nearest component name, such as "etcd", that is alone on an earlier line of this block, or "" if none is. */
   readonly heading: string;
-  children: Map<string, ConfigLine>;
+  children: Map<string, ParsedConfigLine>;
   childHeading: string;
   /** The `value` of the first line nested under this line, or `undefined` if it has no nested lines. */
   first?: string;
@@ -32,7 +32,7 @@ const PROSE =
 const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
 
 /** The empty map that all lines without children share, because a separate map for each would dominate memory use. */
-const NO_CHILDREN = new Map<string, ConfigLine>();
+const NO_CHILDREN = new Map<string, ParsedConfigLine>();
 
 /**
  * The line count above which a YAML list is assumed to hold whole Kubernetes objects, and is processed item by item.
@@ -47,10 +47,10 @@ const LONG_LIST_LINES = 2_000;
 export function* scanConfigDocuments(
   text: string,
   isHeading: (word: string) => boolean
-): Generator<readonly ConfigLine[]> {
-  let lines: ConfigLine[] = [];
+): Generator<readonly ParsedConfigLine[]> {
+  let lines: ParsedConfigLine[] = [];
   const root = {number: 0, key: "", value: "", depth: -1, siblings: NO_CHILDREN, heading: ""};
-  let last: ConfigLine = {...root, children: NO_CHILDREN, childHeading: ""};
+  let last: ParsedConfigLine = {...root, children: NO_CHILDREN, childHeading: ""};
   let proseDepth = Number.POSITIVE_INFINITY;
 
   for (const {number, content, depth} of expandQuotedFiles(splitFragments(text))) {
@@ -78,13 +78,13 @@ export function* scanConfigDocuments(
     last = {number, key, value, depth, above: parent, siblings, heading, children: NO_CHILDREN, childHeading: ""};
     if (key) siblings.set(key, last);
     parent.first ??= value;
-    if (isHeading(stripNamePunctuation(content))) parent.childHeading = stripNamePunctuation(content);
+    if (isHeading(trimQuotesAndPunctuation(content))) parent.childHeading = trimQuotesAndPunctuation(content);
     lines.push(last);
   }
   yield lines;
 }
 
-type Fragment = Pick<ConfigLine, "number" | "depth"> & {readonly content: string};
+type Fragment = Pick<ParsedConfigLine, "number" | "depth"> & {readonly content: string};
 
 /** Expands a file that is embedded in a JSON string into separate lines, as if it were a YAML block scalar. */
 function* expandQuotedFiles(fragments: Iterable<Fragment>): Generator<Fragment> {
@@ -202,5 +202,5 @@ function* splitJsonLines(text: string): Generator<string> {
 const MAX_NAME_LENGTH = 253;
 
 /** Strips quotes, whitespace and trailing punctuation from a name. Returns "" if the text is too long to be a name. */
-export const stripNamePunctuation = (text = ""): string =>
+export const trimQuotesAndPunctuation = (text = ""): string =>
   text.length > 2 * MAX_NAME_LENGTH ? "" : text.replace(/^["'\s]+|["',:\s]+$/g, "");

@@ -1,12 +1,12 @@
 // Translates Cluster API Operator resources into the provider names and flags that the operator derives from them.
 
-import {type ConfigLine, stripNamePunctuation} from "./lines.js";
+import {type ParsedConfigLine, trimQuotesAndPunctuation} from "./lines.js";
 
 /**
  * Returns the provider label of a Cluster API Operator resource, such as "infrastructure-azure", or `undefined` for any
  * other kind.
  */
-export function getOperatorProviderLabel(kind: string, name: string): string | undefined {
+export function getCapiOperatorProviderLabel(kind: string, name: string): string | undefined {
   if (kind === "CoreProvider") return "cluster-api";
   const [, type] = /^(Infrastructure|ControlPlane|Bootstrap)Provider$/.exec(kind) ?? [];
   return type && `${type.replace(/\B[A-Z]/, "-$&").toLowerCase()}-${name}`;
@@ -35,7 +35,12 @@ const FLAGS_BY_FIELD = new Map([
 ]);
 
 /** Converts a field under `spec.manager` to a flag such as "--sync-period=10m". Returns `undefined` for other lines. */
-export function convertOperatorFieldToFlag({key, value, above, children: below}: ConfigLine): string | undefined {
+export function convertCapiOperatorFieldToFlag({
+  key,
+  value,
+  above,
+  children: below
+}: ParsedConfigLine): string | undefined {
   let path = key;
   let ancestor = above;
   for (let steps = 0; steps < 2 && ancestor && ancestor.key !== "manager"; steps++) {
@@ -45,9 +50,9 @@ export function convertOperatorFieldToFlag({key, value, above, children: below}:
   if (ancestor?.key !== "manager" || ancestor.above?.key !== "spec") return undefined;
 
   if (path === "featureGates" && below.size)
-    return `--feature-gates=${[...below.values()].map((gate) => `${gate.key}=${stripNamePunctuation(gate.value)}`).join()}`;
+    return `--feature-gates=${[...below.values()].map((gate) => `${gate.key}=${trimQuotesAndPunctuation(gate.value)}`).join()}`;
   const name = path.startsWith("controller.groupKindConcurrency.")
     ? `${key.replace(/\..*/, "").toLowerCase()}-concurrency`
     : FLAGS_BY_FIELD.get(path);
-  return name && `--${name}=${stripNamePunctuation(value)}`;
+  return name && `--${name}=${trimQuotesAndPunctuation(value)}`;
 }

@@ -1,10 +1,10 @@
 // Validates flag values: their syntax, their allowed range, and the names of feature gates and admission plugins.
 
 import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
-import type {ConfigTables} from "../../../catalog/tables.js";
+import type {DeploymentConfigTables} from "../../../catalog/tables.js";
 import {isVersionAtLeast} from "../../../catalog/versions.js";
-import {findProviderFacts} from "../../../catalog/vocabulary.js";
-import {type FlagValueConstraint, flagExistsInVersion, listFlagValueConstraints} from "../flags.js";
+import {findProviderMetadata} from "../../../catalog/vocabulary.js";
+import {type FlagValueConstraint, isVersionInFlagLifetime, listFlagValueConstraints} from "../flags.js";
 import type {FlagOccurrence} from "./find.js";
 
 /** The reason that a flag value is invalid: it cannot be parsed, is out of range, or names an unknown feature gate. */
@@ -42,7 +42,7 @@ const CUSTOM_FORMATS = new Map([
  * Returns whether a normally ignored flag is set to one of the few values that still take effect, such as a size of 0
  * for --watch-cache-sizes. Returns false for all other flags.
  */
-export const isEffectiveFlagValue = ({name, value}: FlagOccurrence): boolean =>
+export const isHonoredValueOfIgnoredFlag = ({name, value}: FlagOccurrence): boolean =>
   CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
 
 /** Replaces each `${NAME:=value}` or `${NAME:-value}` in a text with its default value. */
@@ -59,7 +59,7 @@ const hasPlaceholder = (value: string) => /\$|\{\{|<[^<>]*>/.test(value);
 export function validateFlagValue(
   use: FlagOccurrence,
   flag: ComponentFlagRow,
-  tables: ConfigTables
+  tables: DeploymentConfigTables
 ): FlagValueProblem | "open" | undefined {
   const {component, name, hasValue = true} = use;
   const value = expandShellDefaults(use.value);
@@ -116,7 +116,7 @@ type AcceptedName = Pick<ComponentFlagRow, "name" | "since" | "removed" | "sourc
  */
 function listAcceptedNames(
   {component, name, version}: FlagOccurrence,
-  {featureGates, admissionPlugins}: ConfigTables
+  {featureGates, admissionPlugins}: DeploymentConfigTables
 ): AcceptedName[] {
   // All Kubernetes components share one package of feature gates.
   const isKubernetes = component.startsWith("kube");
@@ -131,7 +131,7 @@ function listAcceptedNames(
   if (version !== undefined && !accepted.some(({since}) => isVersionAtLeast(version, since))) return [];
 
   // Some providers also accept the core gates of whichever Cluster API version they were built with.
-  const acceptsCoreGates = gates.length > 0 && findProviderFacts(component)?.takesCoreGates;
+  const acceptsCoreGates = gates.length > 0 && findProviderMetadata(component)?.takesCoreGates;
   const coreGates = acceptsCoreGates ? featureGates.filter((row) => row.component === "core") : [];
   return [...accepted, ...coreGates.map((row) => ({...row, since: "v0.0", removed: null}))];
 }
@@ -145,7 +145,7 @@ function checkNames(use: FlagOccurrence, known: readonly AcceptedName[]): FlagVa
     const row = known.find((entry) => entry.name === itemName.replace(/^kube:/, ""));
     const source = row?.source ?? known[0]?.source ?? "";
     const isAll = isGates && /^All(?:Alpha|Beta)$/.test(itemName);
-    if (!isAll && !(row && (version === undefined || flagExistsInVersion(row, version)))) {
+    if (!isAll && !(row && (version === undefined || isVersionInFlagLifetime(row, version)))) {
       const span = row ? ` (added in ${row.since}${row.removed ? `, removed in ${row.removed}` : ""})` : "";
       const message = `${label} does not accept the ${isGates ? "feature gate" : "plugin"} ${JSON.stringify(itemName)}${span}. The component would fail to start`;
       return {problem: isGates ? "unknown-gate" : "out-of-range", message, source};

@@ -2,13 +2,13 @@
 
 import type {ClusterAddonRow} from "../../../catalog/flag-schemas.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
-import type {ConfigContext} from "../context.js";
+import type {ConfigGenerationInputs} from "../context.js";
 import {formatFlagArgument} from "../flags.js";
 import {needsClusterTemplates} from "../providers.js";
 import {
   type ManifestTemplateParams,
   renderComponentSettings,
-  renderObjectTemplatesById,
+  renderKubernetesObjectsByTemplateId,
   toClusterctlTemplateYaml
 } from "../template-renderer.js";
 
@@ -17,7 +17,7 @@ const PATH = "clusters/addons.yaml";
 /**
  * Returns the add-ons that the provider's clusters require, such as the CNI, cloud controller manager and CSI driver.
  */
-export function listRequiredAddons({plan, tables}: Pick<ConfigContext, "plan" | "tables">): ClusterAddonRow[] {
+export function listRequiredAddons({plan, tables}: Pick<ConfigGenerationInputs, "plan" | "tables">): ClusterAddonRow[] {
   return tables.addons.filter(({provider}) => provider === plan.scenario.provider);
 }
 
@@ -40,7 +40,7 @@ export function formatAddonComments(addons: readonly ClusterAddonRow[]): string[
   return ["Required add-ons:", ...lines];
 }
 
-export function generateAddonFiles(context: ConfigContext): ConfigFile[] {
+export function generateAddonFiles(context: ConfigGenerationInputs): ConfigFile[] {
   const charts = listRequiredAddons(context).filter(({by}) => by === "HelmChartProxy");
   if (!charts.length || !needsClusterTemplates(context)) return [];
 
@@ -57,21 +57,25 @@ export function generateAddonFiles(context: ConfigContext): ConfigFile[] {
 }
 
 /** Builds the HelmChartProxy objects for an add-on. Order does not matter: a chart is retried until its CRDs exist. */
-function buildChartProxies(row: ClusterAddonRow, context: ConfigContext) {
+function buildChartProxies(row: ClusterAddonRow, context: ConfigGenerationInputs) {
   const {id, addon, provider, crdChart, release} = row;
   const {tables} = context;
   const values = id === "aws/ccm" ? renderComponentSettings("aws-ccm", context) : [];
   const {mtu, isRouted} = tables.providerTemplates.find((template) => template.provider === provider) ?? {};
   const params = {isRouted, mtu, arguments: values.map(formatFlagArgument)};
   const text = toClusterctlTemplateYaml(
-    renderObjectTemplatesById(tables, `values/${addon === "cni" ? addon : id}`, params),
+    renderKubernetesObjectsByTemplateId(tables, `values/${addon === "cni" ? addon : id}`, params),
     {
       once: true
     }
   );
 
   const proxy = (overrides: ManifestTemplateParams) =>
-    renderObjectTemplatesById(tables, "chart-proxy", {...row, labels: buildAddonSelectorLabels([row]), ...overrides});
+    renderKubernetesObjectsByTemplateId(tables, "chart-proxy", {
+      ...row,
+      labels: buildAddonSelectorLabels([row]),
+      ...overrides
+    });
   const definitions = crdChart ? proxy({chart: crdChart, release: `${release}-definitions`, values: undefined}) : [];
   return {objects: [...definitions, ...proxy({values: text})], values};
 }

@@ -2,7 +2,7 @@
 
 import {isVersionAtLeast} from "../../../catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
-import {type FleetConfigContext, formatVariableReference} from "../context.js";
+import {type ConfigInputsWithAlerts, formatVariableReference} from "../context.js";
 import {toClusterctlTemplateYaml} from "../template-renderer.js";
 import {formatAddonComments, listRequiredAddons} from "./addons.js";
 import {CLUSTER_CLASS_FILE_NAME, listWorkloadClusterSizes} from "./sizes.js";
@@ -20,7 +20,7 @@ const DEFAULT_WORKER = "default-worker";
 /**
  * Generates the ClusterClass, and a Cluster manifest for each workload cluster size that has control plane machines.
  */
-export function generateClusterClassFiles(context: FleetConfigContext): ConfigFile[] {
+export function generateClusterClassFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
   const builder = createClusterObjectBuilder(context);
   const sizes = listWorkloadClusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0);
   if (!builder || !sizes.length || !supportsClusterClass(builder.infrastructure, context)) return [];
@@ -60,7 +60,7 @@ export function generateClusterClassFiles(context: FleetConfigContext): ConfigFi
 }
 
 /** Returns whether the provider version supports ClusterClass. Some early versions have no cluster template kind. */
-function supportsClusterClass({row}: InfrastructureTemplate, {versions}: FleetConfigContext): boolean {
+function supportsClusterClass({row}: InfrastructureTemplate, {versions}: ConfigInputsWithAlerts): boolean {
   const version = row.by === "capi" ? versions.capi : versions.provider;
   return row.classSince === null || version === "" || isVersionAtLeast(version, row.classSince);
 }

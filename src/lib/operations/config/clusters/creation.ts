@@ -1,14 +1,14 @@
 // Derives the timeouts for creating machines and clusters from the rollout plan, and generates the scale test script.
 
 import {getConfigParameterRow} from "../../../catalog/flags.js";
-import {getProviderFacts} from "../../../catalog/vocabulary.js";
+import {getProviderMetadata} from "../../../catalog/vocabulary.js";
 import {estimateRollout} from "../../../rollout/rollout.js";
-import {fields, type Scenario} from "../../../scenario/fields.js";
+import {type Scenario, scenarioFields} from "../../../scenario/fields.js";
 import {formatCount} from "../../../text/format.js";
-import {type ConfigFile, type ConfigSetting, formatBashArray} from "../config-file.js";
+import {type ConfigFile, type ExplainedConfigSetting, formatBashArray} from "../config-file.js";
 import {
-  type ConfigContext,
-  type FleetConfigContext,
+  type ConfigGenerationInputs,
+  type ConfigInputsWithAlerts,
   formatSixSignificantDigits,
   listWorkloadClusterNamespaces
 } from "../context.js";
@@ -22,7 +22,9 @@ const STEP_MINUTES = 5;
  * Returns the MachineHealthCheck `nodeStartupTimeout` in minutes: the time for one machine to start, plus the time that
  * it can wait in the provider's queue while a batch of clusters is created.
  */
-export function computeNodeStartupTimeout(context: ConfigContext): ConfigSetting & {readonly value: number} {
+export function computeNodeStartupTimeout(
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting & {readonly value: number} {
   // The timeout starts when a machine is requested or its control plane is ready, so it includes the wait in the queue.
   // A replaced machine goes to the back of the queue, so a shorter timeout could keep a batch from ever finishing. An
   // upgrade queues in the same way, because it requests a machine for every group at once. The long timeout can stay
@@ -51,26 +53,26 @@ interface BatchTimes {
 }
 
 /** Returns the minutes needed to start one machine, and to create the rollout's slowest batch of workload clusters. */
-export function estimateStartupAndBatchMinutes(context: ConfigContext): BatchTimes {
+export function estimateStartupAndBatchMinutes(context: ConfigGenerationInputs): BatchTimes {
   const {value, source} = findStartupRule(context);
   return {start: value, batch: batchMinutes(context, "longer"), source};
 }
 
 /** Returns the timeout for creating one workload cluster, as a duration such as "60m". */
-export function computeClusterCreationTimeout(context: ConfigContext): string {
+export function computeClusterCreationTimeout(context: ConfigGenerationInputs): string {
   // Control plane machines start one at a time, and the workers start together with the second control plane machine.
   const machines = Math.max(2, ...listWorkloadClusterSizes(context.plan).map((size) => size.controlPlaneMachines));
   return `${getConfigParameterRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
 }
 
-function findStartupRule(context: ConfigContext) {
+function findStartupRule(context: ConfigGenerationInputs) {
   return getConfigParameterRow(
     context,
-    getProviderFacts(context.plan.scenario.provider).machinesOn === "bare-metal" ? "host-startup" : "vm-startup"
+    getProviderMetadata(context.plan.scenario.provider).machinesOn === "bare-metal" ? "host-startup" : "vm-startup"
   );
 }
 
-function batchMinutes({plan, catalog}: ConfigContext, measure: "providerMinutes" | "longer"): number {
+function batchMinutes({plan, catalog}: ConfigGenerationInputs, measure: "providerMinutes" | "longer"): number {
   const hasQueue = providerHasQueue(plan.scenario);
   const times = estimateRollout(plan, catalog)
     .batches.phases.filter(({batches}) => batches > 0)
@@ -86,15 +88,15 @@ function batchMinutes({plan, catalog}: ConfigContext, measure: "providerMinutes"
  * unless the user set the provisioning concurrency or the machine creation time.
  */
 function providerHasQueue(scenario: Scenario): boolean {
-  const {machinesOn} = getProviderFacts(scenario.provider);
-  const isSet = PROVISIONING_FIELDS.some((key) => scenario[key] !== fields[key].default);
+  const {machinesOn} = getProviderMetadata(scenario.provider);
+  const isSet = PROVISIONING_FIELDS.some((key) => scenario[key] !== scenarioFields[key].default);
   return machinesOn !== "nothing" && (isSet || machinesOn !== "cloud");
 }
 
 const PROVISIONING_FIELDS = ["prismConcurrency", "prismCreateSeconds"] as const;
 
 /** Generates the scale test script, which creates the planned workload clusters batch by batch. */
-export function generateScaleTestScript(context: FleetConfigContext): ConfigFile {
+export function generateScaleTestScript(context: ConfigInputsWithAlerts): ConfigFile {
   const phases = estimateRollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
   const {start, batch} = estimateStartupAndBatchMinutes(context);
   const times = getConfigParameterRow(context, "batch-timeout-times");

@@ -3,12 +3,12 @@
 import type {Plan} from "../../../plan/plan.js";
 import type {Scenario} from "../../../scenario/fields.js";
 import {formatCount} from "../../../text/format.js";
-import type {ConfigSetting} from "../config-file.js";
-import {type ConfigContext, toUniqueSlugs} from "../context.js";
+import type {ExplainedConfigSetting} from "../config-file.js";
+import {type ConfigGenerationInputs, toUniqueSlugs} from "../context.js";
 import {findHostedControlPlaneProvider} from "../providers.js";
 
 /** The control plane and worker replica counts of a cluster that Headroom generates a template for. */
-export interface ClusterSize {
+export interface ClusterReplicaCounts {
   /** The identifier used in file names: "cluster", or the slug of the cluster profile's name. */
   readonly id: string;
   /** A noun phrase for use inside a sentence, such as "a workload cluster in the Edge profile". */
@@ -19,21 +19,21 @@ export interface ClusterSize {
   readonly controlPlaneMachines: number;
   /** The replica count of each MachineDeployment. */
   readonly workers: readonly number[];
-  readonly values: readonly ConfigSetting[];
+  readonly values: readonly ExplainedConfigSetting[];
 }
 
 export const CLUSTER_CLASS_FILE_NAME = "cluster-class";
-export const MANAGEMENT_CLUSTER_SIZE_ID = "management-cluster";
+export const MANAGEMENT_CLUSTER_TEMPLATE_ID = "management-cluster";
 
 /**
  * Returns the replica counts of each cluster profile (a group of workload clusters of the same size). If the scenario
  * has no profiles, returns those of the average cluster.
  */
-export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] {
+export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): ClusterReplicaCounts[] {
   const {classes, clusters, machines, controlPlaneMachines, machineDeployments} = scenario;
   const ids = toUniqueSlugs(
     classes.map(({name}) => name),
-    [CLUSTER_CLASS_FILE_NAME, MANAGEMENT_CLUSTER_SIZE_ID]
+    [CLUSTER_CLASS_FILE_NAME, MANAGEMENT_CLUSTER_TEMPLATE_ID]
   );
   if (classes.length)
     return classes.map((clusterProfile, index) => {
@@ -50,14 +50,14 @@ export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): Cl
   return [buildSize({id: "cluster", title: "a workload cluster", why}, shape)];
 }
 
-export const countClusterWorkers = ({workers}: Pick<ClusterSize, "workers">): number =>
+export const countClusterWorkers = ({workers}: Pick<ClusterReplicaCounts, "workers">): number =>
   workers.reduce((sum, count) => sum + count, 0);
 
 /**
  * Returns the workload cluster sizes that need a cluster template. Clusters that a hosted control plane provider
  * creates need none.
  */
-export function listClusterSizesNeedingTemplates(context: ConfigContext): ClusterSize[] {
+export function listClusterSizesNeedingTemplates(context: ConfigGenerationInputs): ClusterReplicaCounts[] {
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   return listWorkloadClusterSizes(context.plan).filter(
     ({controlPlaneMachines}) => controlPlaneMachines > 0 || !controlPlaneProvider
@@ -70,9 +70,9 @@ const largestOdd = (count: number) => (count > 0 && count % 2 === 0 ? count - 1 
 type Shape = Pick<Scenario["classes"][number], "controlPlaneMachines" | "workers" | "machineDeployments">;
 
 function buildSize(
-  {why, ...identity}: Pick<ClusterSize, "id" | "title" | "profile"> & {why: string},
+  {why, ...identity}: Pick<ClusterReplicaCounts, "id" | "title" | "profile"> & {why: string},
   shape: Shape
-): ClusterSize {
+): ClusterReplicaCounts {
   const {controlPlaneMachines, workers, machineDeployments} = shape;
   const groupCount = workers > 0 ? Math.max(1, Math.min(machineDeployments, workers)) : 0;
   const groupSizes = Array.from({length: groupCount}, (_, index) =>

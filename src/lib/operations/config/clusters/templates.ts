@@ -4,33 +4,35 @@
 import {group} from "d3-array";
 import type {InfrastructureKindsRow} from "../../../catalog/flag-schemas.js";
 import {getConfigParameterValue} from "../../../catalog/flags.js";
-import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
+import type {Catalog, DeploymentConfigTables} from "../../../catalog/tables.js";
 import {isActiveInVersion, isVersionAtLeast} from "../../../catalog/versions.js";
-import {getProviderManager} from "../../../catalog/vocabulary.js";
+import {getProviderControllerId} from "../../../catalog/vocabulary.js";
 import {getModelParameterRow} from "../../../model/catalog-lookup.js";
 import {formatCount, formatNumber} from "../../../text/format.js";
-import {type ConfigFile, type ConfigSetting, createConfigFile} from "../config-file.js";
-import {type ConfigContext, type FleetConfigContext, formatVariableReference} from "../context.js";
+import {type ConfigFile, createConfigFile, type ExplainedConfigSetting} from "../config-file.js";
+import {type ConfigGenerationInputs, type ConfigInputsWithAlerts, formatVariableReference} from "../context.js";
 import {CENTRAL_METRICS_CLUSTER_LABELS} from "../monitoring/prometheus.js";
-import {usesClusterApiForWorkloads} from "../providers.js";
+import {isAnyClusterCreatedByClusterApi} from "../providers.js";
 import {
   createKustomizationFile,
   type ManifestTemplateParams,
-  renderObjectTemplate,
-  renderObjectTemplatesById,
+  renderKubernetesObjectsByTemplateId,
+  renderParsedYamlTemplate,
   renderScriptFile,
   toClusterctlTemplateYaml
 } from "../template-renderer.js";
 import {resolveCapiObjectApiVersion} from "../versions.js";
 import {buildAddonSelectorLabels, formatAddonComments, listRequiredAddons} from "./addons.js";
 import {computeNodeStartupTimeout} from "./creation.js";
-import {type ClusterSize, listClusterSizesNeedingTemplates} from "./sizes.js";
+import {type ClusterReplicaCounts, listClusterSizesNeedingTemplates} from "./sizes.js";
 
 /**
  * The templates for an infrastructure provider's Kubernetes objects, with the plan's values filled in. `row` lists the
  * API kinds, such as AWSCluster, that the selected provider version uses.
  */
-export type InfrastructureTemplate = ConfigTables["providerTemplates"][number] & {row: InfrastructureKindsRow};
+export type InfrastructureTemplate = DeploymentConfigTables["providerTemplates"][number] & {
+  row: InfrastructureKindsRow;
+};
 
 /**
  * Returns the provider's API kinds and rendered template for the target versions. Returns `undefined` if the provider
@@ -38,7 +40,7 @@ export type InfrastructureTemplate = ConfigTables["providerTemplates"][number] &
  *
  * @throws Error if a provider table has no entry for the provider
  */
-export function resolveInfrastructureTemplate(context: ConfigContext): InfrastructureTemplate | undefined {
+export function resolveInfrastructureTemplate(context: ConfigGenerationInputs): InfrastructureTemplate | undefined {
   const {plan, catalog, tables, versions} = context;
   const {provider} = plan.scenario;
   const providerVersion = ({by}: InfrastructureKindsRow) => (by === "capi" ? versions.capi : versions.provider);
@@ -46,7 +48,7 @@ export function resolveInfrastructureTemplate(context: ConfigContext): Infrastru
     (candidate) => candidate.provider === provider && appliesToVersion(candidate, providerVersion(candidate))
   );
   const template = tables.providerTemplates.find(({id}) => id === row?.clusterKind);
-  if (getProviderManager(provider) && !tables.infrastructure.some((candidate) => candidate.provider === provider))
+  if (getProviderControllerId(provider) && !tables.infrastructure.some((candidate) => candidate.provider === provider))
     throw new Error(`providers/${provider}/infrastructure.csv: no rows`);
   if (!row) return undefined;
   if (!template) throw new Error(`providers/${provider}/template.yaml: no entry ${row.clusterKind}`);
@@ -60,7 +62,7 @@ export function resolveInfrastructureTemplate(context: ConfigContext): Infrastru
     diskGB: getSystemDiskSizeParameter(catalog).value,
     clusterNameArgument: api.isV1beta2 ? "2/value" : "cluster-name"
   };
-  return {row, ...(renderObjectTemplate(template, params) as typeof template)};
+  return {row, ...(renderParsedYamlTemplate(template, params) as typeof template)};
 }
 
 /**
@@ -80,9 +82,9 @@ const UPSTREAM = "clusters/upstream";
  * Returns the cluster template that the provider publishes, if it can create a cluster of this size, and otherwise
  * `undefined`. Published templates require control plane machines and exactly one worker group.
  */
-export function findUpstreamTemplate(
-  size: Pick<ClusterSize, "controlPlaneMachines" | "workers">,
-  context: ConfigContext
+export function findUpstreamClusterTemplate(
+  size: Pick<ClusterReplicaCounts, "controlPlaneMachines" | "workers">,
+  context: ConfigGenerationInputs
 ): InfrastructureTemplate["upstream"] {
   const {upstream} = resolveInfrastructureTemplate(context) ?? {};
   const {provider} = context.versions;
@@ -94,11 +96,11 @@ export function findUpstreamTemplate(
  * Returns the cluster sizes that the provider's published template cannot create, for which Headroom writes its own
  * template. Published templates are preferred because providers test them.
  */
-export const listSizesWithoutUpstreamTemplate = (context: ConfigContext): ClusterSize[] =>
-  listClusterSizesNeedingTemplates(context).filter((size) => !findUpstreamTemplate(size, context));
+export const listClusterSizesNeedingCustomTemplate = (context: ConfigGenerationInputs): ClusterReplicaCounts[] =>
+  listClusterSizesNeedingTemplates(context).filter((size) => !findUpstreamClusterTemplate(size, context));
 
 export function generateClusterTemplates(
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   sizes = listClusterSizesNeedingTemplates(context)
 ): ConfigFile[] {
   const builder = createClusterObjectBuilder(context);
@@ -115,9 +117,9 @@ export function generateClusterTemplates(
 }
 
 /** Generates the manifest of the resources that all clusters in a namespace share, if the provider has any. */
-export function generateSharedClusterResources(context: FleetConfigContext): ConfigFile[] {
+export function generateNamespaceSharedManifest(context: ConfigInputsWithAlerts): ConfigFile[] {
   const {shared = []} = resolveInfrastructureTemplate(context) ?? {};
-  if (!shared.length || !usesClusterApiForWorkloads(context)) return [];
+  if (!shared.length || !isAnyClusterCreatedByClusterApi(context)) return [];
   const about = `Resources shared by all clusters in a namespace (${shared.map(({kind}) => kind).join(", ")}). Fill in the variables and apply this file once per namespace, before you create the first cluster.`;
   return [createConfigFile({path: "clusters/shared.yaml", text: toClusterctlTemplateYaml(shared), about})];
 }
@@ -130,7 +132,7 @@ const CREDENTIALS = "clusters/credentials.yaml";
  */
 export function appendCredentialsFile(
   templates: ConfigFile[],
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   path = CREDENTIALS
 ): ConfigFile[] {
   const {credentials} = resolveInfrastructureTemplate(context) ?? {};
@@ -144,14 +146,14 @@ export const formatCredentialsNote = ({credentials}: Pick<InfrastructureTemplate
 
 function describeTemplate(
   {api, infrastructure}: ClusterObjectBuilder,
-  size: ClusterSize,
-  context: FleetConfigContext
+  size: ClusterReplicaCounts,
+  context: ConfigInputsWithAlerts
 ): string {
   const machines = size.workers.reduce((sum, count) => sum + count, size.controlPlaneMachines);
   const hosted = size.controlPlaneMachines
     ? ""
     : " The cluster requires a control plane provider such as Kamaji. Set CONTROL_PLANE_KIND to that provider's kind in controlplane.cluster.x-k8s.io (such as KamajiControlPlane), and add the control plane object yourself.";
-  const older = findUpstreamTemplate(size, context)
+  const older = findUpstreamClusterTemplate(size, context)
     ? ` Use this template only for clusters that were already created from it. For new clusters, use ${UPSTREAM}/template-${size.id}.yaml, which is based on the provider's template.`
     : "";
   return `Template for ${size.title} (${formatCount(machines, "machines")}). It targets Cluster API ${context.versions.capi} (${api}).${older} Render this file with clusterctl generate yaml --from FILE. The comments before the first object list the required add-ons.${formatCredentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
@@ -159,7 +161,7 @@ function describeTemplate(
 
 function buildClusterObjects(
   {render, healthCheck}: ClusterObjectBuilder,
-  {controlPlaneMachines, workers}: ClusterSize
+  {controlPlaneMachines, workers}: ClusterReplicaCounts
 ): object[] {
   const name = formatVariableReference("CLUSTER_NAME");
   const controlPlaneSelector = {matchLabels: {"cluster.x-k8s.io/control-plane": ""}};
@@ -193,11 +195,11 @@ export interface ClusterObjectBuilder {
   /** Renders a MachineHealthCheck. Cluster API applies the label selector only within the same cluster. */
   healthCheck: (name: string, selector: object, replicas: number) => object[];
   /** The configuration settings, each with the reason for its value, that apply to every cluster that is rendered. */
-  values: ConfigSetting[];
+  values: ExplainedConfigSetting[];
 }
 
 /** Creates the renderer for cluster objects, or returns `undefined` if the provider has no template in this version. */
-export function createClusterObjectBuilder(context: FleetConfigContext): ClusterObjectBuilder | undefined {
+export function createClusterObjectBuilder(context: ConfigInputsWithAlerts): ClusterObjectBuilder | undefined {
   const infrastructure = resolveInfrastructureTemplate(context);
   if (!infrastructure) return undefined;
   const {machines, row} = infrastructure;
@@ -225,7 +227,7 @@ export function createClusterObjectBuilder(context: FleetConfigContext): Cluster
   };
 
   const render = (id: string, params: ManifestTemplateParams = {}) =>
-    renderObjectTemplatesById(context.tables, id, {...common, ...params});
+    renderKubernetesObjectsByTemplateId(context.tables, id, {...common, ...params});
   return {
     api: api.version,
     infrastructure,
@@ -239,7 +241,7 @@ export function createClusterObjectBuilder(context: FleetConfigContext): Cluster
 const omitIfEmpty = (fields: object) => (Object.keys(fields).length ? fields : undefined);
 
 /** Returns the node drain and node deletion timeouts, in seconds. */
-function deletionSeconds(context: Pick<FleetConfigContext, "tables">) {
+function deletionSeconds(context: Pick<ConfigInputsWithAlerts, "tables">) {
   return {
     drainSeconds: getConfigParameterValue(context, "drain-timeout") * 60,
     deletionSeconds: getConfigParameterValue(context, "node-deletion-timeout") * 60
@@ -265,7 +267,7 @@ function kubeadmValues(
   };
 }
 
-function diskValue({disk}: InfrastructureTemplate, {catalog}: FleetConfigContext): ConfigSetting[] {
+function diskValue({disk}: InfrastructureTemplate, {catalog}: ConfigInputsWithAlerts): ExplainedConfigSetting[] {
   if (!disk) return [];
   const {value, why, source} = getSystemDiskSizeParameter(catalog);
   const isDefault = value === disk.default;
@@ -279,13 +281,13 @@ const formatExports = (variables: Readonly<Record<string, string>>) =>
  * Generates a script that downloads the provider's template, and a kustomization that patches it for each cluster size.
  */
 export function generateUpstreamTemplatePatches(
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   sizes = listClusterSizesNeedingTemplates(context),
   changes: object[] = []
 ): ConfigFile[] {
   const builder = createClusterObjectBuilder(context);
   return sizes.flatMap((size): ConfigFile[] => {
-    const upstream = findUpstreamTemplate(size, context);
+    const upstream = findUpstreamClusterTemplate(size, context);
     if (!builder || !upstream) return [];
 
     const params = {provider: context.plan.scenario.provider, values: formatExports(upstream.variables)};
@@ -307,9 +309,9 @@ export function generateUpstreamTemplatePatches(
   });
 }
 
-export function generateUpstreamVariablesFile(context: FleetConfigContext): ConfigFile[] {
+export function generateUpstreamVariablesFile(context: ConfigInputsWithAlerts): ConfigFile[] {
   const upstream = listClusterSizesNeedingTemplates(context).flatMap(
-    (size) => findUpstreamTemplate(size, context) ?? []
+    (size) => findUpstreamClusterTemplate(size, context) ?? []
   )[0];
   if (!upstream) return [];
   const text = ["# shellcheck shell=bash disable=SC2016", ...formatExports(upstream.variables), ""].join("\n");
@@ -319,9 +321,9 @@ export function generateUpstreamVariablesFile(context: FleetConfigContext): Conf
 }
 
 function plannedChanges(
-  {controlPlaneMachines, workers}: ClusterSize,
+  {controlPlaneMachines, workers}: ClusterReplicaCounts,
   builder: ClusterObjectBuilder,
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ) {
   const {only} = builder.infrastructure.upstream ?? {};
   const hasSingleApi =
@@ -333,7 +335,11 @@ function plannedChanges(
   return [
     ...builder.render("upstream-changes", {controlPlaneMachines, workers: workers[0]}),
     ...versions.flatMap(([api, version]) =>
-      renderObjectTemplatesById(context.tables, "upstream-deletion", {...deletionSeconds(context), api, version})
+      renderKubernetesObjectsByTemplateId(context.tables, "upstream-deletion", {
+        ...deletionSeconds(context),
+        api,
+        version
+      })
     )
   ];
 }
@@ -360,7 +366,7 @@ const patchText = ({metadata, ...fields}: {readonly metadata?: object; readonly 
   toClusterctlTemplateYaml([{apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields}]);
 
 function generateHealthChecks(
-  {id, title, controlPlaneMachines, workers}: ClusterSize,
+  {id, title, controlPlaneMachines, workers}: ClusterReplicaCounts,
   builder: ClusterObjectBuilder
 ): ConfigFile {
   const name = formatVariableReference("CLUSTER_NAME");

@@ -1,33 +1,33 @@
 // Generates the files that install and tune the Cluster API controllers with Kustomize, clusterctl, kubectl patches or
 // the Cluster API Operator.
 
-import {getBundledFile} from "../../../catalog/flags.js";
+import {getBundledScriptOrManifest} from "../../../catalog/flags.js";
 import {isMinorVersion} from "../../../catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {
-  type ConfigContext,
+  type ConfigGenerationInputs,
   formatShardControllerNamespace,
   formatVariableReference,
-  isSmallFleet,
+  isFleetTooSmallToNeedTuning,
   listShardNumbers
 } from "../context.js";
 import {formatFlagArgument, omitDefaultSettings} from "../flags.js";
 import {
   type ManifestTemplateParams,
+  renderKubernetesObjectsByTemplateId,
   renderManifestFile,
-  renderObjectTemplatesById,
   renderScriptFile,
   renderTextTemplate,
   toClusterctlTemplateYaml
 } from "../template-renderer.js";
 import {
-  findCompanionOperatorManifestUrl,
   findControllerCredentials,
   findControllerNeedingCredentials,
+  findPrerequisiteOperatorManifestUrl,
   getProviderControllerDependencies,
   getVersionVariableName,
   type InstallVersionArgument,
-  listAuxiliaryProviders,
+  listAddonAndIpamProviders,
   listInstallVersionArguments,
   listProvidersToInstall,
   type ProviderToInstall
@@ -46,7 +46,7 @@ import {
  * Generates the Kustomize patches and scripts that install the controllers. The clusterctl script is omitted for a
  * sharded plan, because clusterctl supports only one instance of each provider.
  */
-export function generateControllerInstallFiles(context: ConfigContext): ConfigFile[] {
+export function generateControllerInstallFiles(context: ConfigGenerationInputs): ConfigFile[] {
   const managers = tuneControllers(context);
   const params = buildInstallParams(managers, context);
   return [
@@ -62,13 +62,16 @@ export function generateControllerInstallFiles(context: ConfigContext): ConfigFi
         ]),
     createConfigFile({
       path: "controllers/README.md",
-      text: renderTextTemplate(getBundledFile(context.tables.scripts, "readme/controllers.md"), params),
+      text: renderTextTemplate(getBundledScriptOrManifest(context.tables.scripts, "readme/controllers.md"), params),
       about: "How to apply the patches, which settings keep their defaults and what is not generated."
     })
   ];
 }
 
-function buildInstallParams(managers: readonly TunedController[], context: ConfigContext): ManifestTemplateParams {
+function buildInstallParams(
+  managers: readonly TunedController[],
+  context: ConfigGenerationInputs
+): ManifestTemplateParams {
   const {plan, versions} = context;
   const {shards} = plan.management;
   const products = listInstallVersionArguments(managers, context);
@@ -91,7 +94,7 @@ function buildInstallParams(managers: readonly TunedController[], context: Confi
     hostOperator: bareMetalOperator?.version,
     hostNamespace: bareMetalOperator?.row.namespace,
     hostDeployment: bareMetalOperator?.row.deployment,
-    resourceController: findCompanionOperatorManifestUrl(managers, context),
+    resourceController: findPrerequisiteOperatorManifestUrl(managers, context),
     wanted: installedProviders.map((provider) => `want ${provider.kind} ${provider.flag} ${quotedName(provider)}`),
     fetched: [
       ...installedProviders.filter(({manager}) => manager).map(fetchLine),
@@ -100,13 +103,13 @@ function buildInstallParams(managers: readonly TunedController[], context: Confi
             `kubectl kustomize "${HOST_OPERATOR}?ref=$operator" >${getProviderManifestPath({manager: bareMetalOperator, name: ""})}`
           ]
         : []),
-      ...listAuxiliaryProviders(managers, context).map(fetchLine)
+      ...listAddonAndIpamProviders(managers, context).map(fetchLine)
     ],
     secrets: withoutCredentials(context),
     credentials,
     credentialsHere: credentials?.replace("controllers/", ""),
     hasInfrastructure: managers.some(({row}) => !row.shardable),
-    hasHelpers: listAuxiliaryProviders(managers, context).length > 0,
+    hasHelpers: listAddonAndIpamProviders(managers, context).length > 0,
     managers: managers.map(describeManager),
     noProvider: !infrastructureManagers.length,
     missing: [
@@ -149,7 +152,7 @@ const describeBundledComponents = ({row: {deployment, note, singletons}}: TunedC
 
 const CREDENTIALS = "controllers/credentials.yaml";
 
-function credentialsFile(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
+function credentialsFile(managers: readonly TunedController[], context: ConfigGenerationInputs): ConfigFile[] {
   const credentials = findControllerCredentials(context);
   const manager = findControllerNeedingCredentials(managers, context);
   if (!credentials || !manager) return [];
@@ -161,7 +164,7 @@ function credentialsFile(managers: readonly TunedController[], context: ConfigCo
  * Returns shell assignments that set the provider's credential variables to dummy values. They override clusterctl's
  * configuration file, so that clusterctl cannot write real credentials into manifests.
  */
-function withoutCredentials(context: ConfigContext): string | undefined {
+function withoutCredentials(context: ConfigGenerationInputs): string | undefined {
   const assignments = findControllerCredentials(context)?.variables.map((name) => `${name}=none`);
   return assignments
     ? assignments.join(" ")
@@ -170,7 +173,7 @@ function withoutCredentials(context: ConfigContext): string | undefined {
         .join(" ");
 }
 
-function credentialCommand(managers: readonly TunedController[], context: ConfigContext): string | undefined {
+function credentialCommand(managers: readonly TunedController[], context: ConfigGenerationInputs): string | undefined {
   const manager = findControllerNeedingCredentials(managers, context);
   if (!manager) return undefined;
   const {namespace, shardable} = manager.row;
@@ -183,17 +186,17 @@ function credentialCommand(managers: readonly TunedController[], context: Config
  * Generates the script that patches the installed controllers. Returns no file if the fleet is small and all
  * load-related flags keep their defaults.
  */
-export function generateControllerPatchScriptIfNeeded(context: ConfigContext): ConfigFile[] {
+export function generateControllerPatchScriptIfNeeded(context: ConfigGenerationInputs): ConfigFile[] {
   const changed = tuneControllers(context).flatMap((manager) =>
     omitDefaultSettings([...manager.settings, ...manager.environment])
   );
   // These flags do not indicate load: the burst follows the QPS limit, and up.sh enables leader election.
   const isTuned = changed.some(({name}) => !["--kube-api-burst", "--leader-elect"].includes(name));
-  return isTuned || !isSmallFleet(context) ? [generateControllerPatchScript(context)] : [];
+  return isTuned || !isFleetTooSmallToNeedTuning(context) ? [generateControllerPatchScript(context)] : [];
 }
 
 /** Generates the script that patches the planned flags and resources into controllers that are already installed. */
-export function generateControllerPatchScript(context: ConfigContext): ConfigFile {
+export function generateControllerPatchScript(context: ConfigGenerationInputs): ConfigFile {
   const managers = tuneControllers(context);
   return renderScriptFile("controllers/patch-controllers.sh", context, {
     params: {calls: managers.map((manager) => formatPatchCommand(manager, context))},
@@ -201,7 +204,7 @@ export function generateControllerPatchScript(context: ConfigContext): ConfigFil
   });
 }
 
-function formatPatchCommand(manager: TunedController, context: ConfigContext): string {
+function formatPatchCommand(manager: TunedController, context: ConfigGenerationInputs): string {
   const {row, settings, environment, resources} = manager;
   const {namespace, deployment, container} = row;
   const defaults = settings.filter(({isDefault}) => isDefault).map(formatFlagArgument);
@@ -228,7 +231,7 @@ function formatPatchCommand(manager: TunedController, context: ConfigContext): s
 const TOPOLOGY_COMPONENTS: readonly string[] = ["core", "kcp", "capd", "capim"];
 
 /** Generates the provider objects that make the Cluster API Operator install the tuned controllers. */
-export function generateOperatorProviderManifest(context: ConfigContext): ConfigFile {
+export function generateCapiOperatorProviderManifest(context: ConfigGenerationInputs): ConfigFile {
   const managers = tuneControllers(context);
   const installedProviders = listProvidersToInstall(managers, context);
   const credentials = findControllerCredentials(context);
@@ -247,7 +250,7 @@ export function generateOperatorProviderManifest(context: ConfigContext): Config
     labels: undefined
   }));
   const providers = installedProviders.flatMap(({manager, ...provider}) =>
-    renderObjectTemplatesById(context.tables, "operator-provider", {
+    renderKubernetesObjectsByTemplateId(context.tables, "operator-provider", {
       ...provider,
       version: manager && formatVersion(manager),
       configSecret: manager && manager === authenticatedManager ? secret : undefined,
@@ -259,10 +262,10 @@ export function generateOperatorProviderManifest(context: ConfigContext): Config
   return createConfigFile({
     path: "operator/providers.yaml",
     text: toClusterctlTemplateYaml([
-      ...renderObjectTemplatesById(context.tables, "namespaces", {namespaces}),
+      ...renderKubernetesObjectsByTemplateId(context.tables, "namespaces", {namespaces}),
       ...providers
     ]),
-    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${findCompanionOperatorManifestUrl(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
+    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${findPrerequisiteOperatorManifestUrl(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
     values: installedProviders.flatMap(({manager}) => (manager ? [...manager.settings, ...manager.resources] : []))
   });
 }
@@ -272,7 +275,7 @@ const formatVersion = (manager: TunedController) =>
     ? formatVariableReference(`${getVersionVariableName(manager).toUpperCase()}_VERSION`)
     : manager.version;
 
-function buildDeploymentSpec(manager: TunedController, context: ConfigContext): object {
+function buildDeploymentSpec(manager: TunedController, context: ConfigGenerationInputs): object {
   const args = Object.fromEntries(omitDefaultSettings(manager.settings).map(({name, value}) => [name, String(value)]));
   const container = {
     name: manager.row.container,

@@ -1,14 +1,14 @@
 // Lists the Cluster API providers to install, with their releases, credentials and dependencies.
 
-import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
+import type {Catalog, DeploymentConfigTables} from "../../../catalog/tables.js";
 import {isMinorVersion, isVersionAtLeast} from "../../../catalog/versions.js";
-import {getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
+import {getProviderControllerId, providersWithOwnController} from "../../../catalog/vocabulary.js";
 import {isVersionedSeparatelyFromCapi} from "../../../sizing/demand/controllers.js";
-import type {ConfigContext} from "../context.js";
-import {findCompanionOperatorVersion} from "../versions.js";
+import type {ConfigGenerationInputs} from "../context.js";
+import {findPrerequisiteOperatorVersion} from "../versions.js";
 import type {TunedController} from "./settings.js";
 
-type ProviderTemplate = ConfigTables["providerTemplates"][number];
+type ProviderTemplate = DeploymentConfigTables["providerTemplates"][number];
 
 /** A Cluster API provider to install, with its Cluster API Operator kind, its clusterctl flag and its name. */
 export interface ProviderToInstall {
@@ -40,36 +40,36 @@ const clusterctlNames: Readonly<Partial<Record<TunedController["component"], Pro
   core: {kind: "CoreProvider", flag: "--core", name: "cluster-api"},
   kcp: {kind: "ControlPlaneProvider", flag: "--control-plane", name: "kubeadm"},
   cabpk: {kind: "BootstrapProvider", flag: "--bootstrap", name: "kubeadm"},
-  ...Object.fromEntries(providersWithManager.map((id) => [getProviderManager(id), infrastructure(id)])),
+  ...Object.fromEntries(providersWithOwnController.map((id) => [getProviderControllerId(id), infrastructure(id)])),
   capim: infrastructure("in-memory"),
   capd: infrastructure("docker")
 };
 
 export function listProvidersToInstall(
   managers: readonly TunedController[],
-  context: ConfigContext
+  context: ConfigGenerationInputs
 ): ProviderToInstall[] {
   const tuned = managers.flatMap((manager) => {
     const identity = clusterctlNames[manager.component];
     return identity ? [{...identity, namespace: manager.row.namespace, manager}] : [];
   });
-  return [...tuned, ...listAuxiliaryProviders(managers, context)];
+  return [...tuned, ...listAddonAndIpamProviders(managers, context)];
 }
 
 /** Returns the infrastructure controller's requirements other than credentials, such as an IPAM provider. */
 export const getProviderControllerDependencies = ({
   plan,
   tables
-}: Pick<ConfigContext, "plan" | "tables">): NonNullable<ProviderTemplate["extras"]> =>
+}: Pick<ConfigGenerationInputs, "plan" | "tables">): NonNullable<ProviderTemplate["extras"]> =>
   tables.providerTemplates.find(({provider}) => provider === plan.scenario.provider)?.extras ?? {};
 
 const findProviderManager = (managers: readonly TunedController[]) =>
   managers.find(({component}) => isVersionedSeparatelyFromCapi(component));
 
 /** Returns the Helm add-on and IPAM providers that the clusters require. The plan does not tune them. */
-export function listAuxiliaryProviders(
+export function listAddonAndIpamProviders(
   managers: readonly TunedController[],
-  {plan, tables, versions}: ConfigContext
+  {plan, tables, versions}: ConfigGenerationInputs
 ): ProviderToInstall[] {
   // This release implements the v1beta2 contract, according to its metadata.yaml.
   const release = isVersionAtLeast(versions.capi, "v1.11") ? "v0.6.4" : undefined;
@@ -121,7 +121,7 @@ export interface InstallVersionArgument {
 /** Returns the versions that the install scripts take as arguments, in argument order. */
 export function listInstallVersionArguments(
   managers: readonly TunedController[],
-  {catalog}: Pick<ConfigContext, "catalog">
+  {catalog}: Pick<ConfigGenerationInputs, "catalog">
 ): InstallVersionArgument[] {
   const products = {capi: "Cluster API", provider: "the provider", operator: "the Bare Metal Operator"};
   return Object.entries(products).flatMap(([variable, displayName]) => {
@@ -134,13 +134,13 @@ export function listInstallVersionArguments(
 export const findControllerCredentials = ({
   plan,
   tables
-}: Pick<ConfigContext, "plan" | "tables">): ProviderTemplate["manager"] =>
+}: Pick<ConfigGenerationInputs, "plan" | "tables">): ProviderTemplate["manager"] =>
   tables.providerTemplates.find(({provider, manager}) => provider === plan.scenario.provider && manager)?.manager;
 
 /** Returns the infrastructure controller if it needs credentials, and otherwise `undefined`. */
 export const findControllerNeedingCredentials = (
   managers: readonly TunedController[],
-  context: ConfigContext
+  context: ConfigGenerationInputs
 ): TunedController | undefined =>
   findControllerCredentials(context) &&
   managers.find(({manager, component}) => manager === "infrastructure" && component !== "bmo");
@@ -149,15 +149,15 @@ export const findControllerNeedingCredentials = (
  * Returns the manifest URL of an additional operator that the infrastructure provider depends on, such as the OpenStack
  * Resource Controller. Returns `undefined` if the provider needs none.
  */
-export function findCompanionOperatorManifestUrl(
+export function findPrerequisiteOperatorManifestUrl(
   managers: readonly TunedController[],
-  context: Pick<ConfigContext, "plan" | "tables">
+  context: Pick<ConfigGenerationInputs, "plan" | "tables">
 ): string | undefined {
   const providerManager = findProviderManager(managers);
   const releases = getProviderControllerDependencies(context).operatorReleases;
   const version =
     providerManager &&
     releases &&
-    findCompanionOperatorVersion(providerManager.component, providerManager.version, context.tables);
+    findPrerequisiteOperatorVersion(providerManager.component, providerManager.version, context.tables);
   return version && `${releases}/${version}/install.yaml`;
 }

@@ -1,21 +1,26 @@
 // Generates the Kustomize patches and overlays that tune and shard the Cluster API controllers.
 
-import {findProviderFacts} from "../../../catalog/vocabulary.js";
+import {findProviderMetadata} from "../../../catalog/vocabulary.js";
 import {formatList} from "../../../text/format.js";
-import {type ConfigFile, type ConfigSetting, createConfigFile} from "../config-file.js";
+import {type ConfigFile, createConfigFile, type ExplainedConfigSetting} from "../config-file.js";
 import {
-  type ConfigContext,
+  type ConfigGenerationInputs,
   formatShardControllerNamespace,
   formatShardNameSuffix,
   formatShardWatchNamespace,
   listShardNumbers
 } from "../context.js";
-import {createFlagSetting, formatFlagArgument, isFlagSupported, omitDefaultSettings} from "../flags.js";
-import {createKustomizationFile, renderManifestFile, renderObjectTemplatesById, toYaml} from "../template-renderer.js";
+import {createFlagSetting, formatFlagArgument, isFlagSupportedInVersion, omitDefaultSettings} from "../flags.js";
+import {
+  createKustomizationFile,
+  renderKubernetesObjectsByTemplateId,
+  renderManifestFile,
+  toYaml
+} from "../template-renderer.js";
 import {
   findControllerCredentials,
   findControllerNeedingCredentials,
-  listAuxiliaryProviders,
+  listAddonAndIpamProviders,
   type ProviderToInstall
 } from "./installed.js";
 import {
@@ -44,7 +49,7 @@ const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
  */
 export function buildAppendArgsPatch(
   {row}: Pick<TunedController, "row">,
-  values: readonly ConfigSetting[]
+  values: readonly ExplainedConfigSetting[]
 ): {op: string; path: string; value: string}[] {
   const container = `/spec/template/spec/containers/${row.containerIndex}`;
   return [
@@ -62,8 +67,8 @@ export function buildDeploymentPatchTarget({
 /** Returns the merge patch, as YAML, that sets a controller's requests, limits and pod placement. */
 function formatMergePatch(
   manager: TunedController,
-  resources: readonly ConfigSetting[],
-  context: ConfigContext
+  resources: readonly ExplainedConfigSetting[],
+  context: ConfigGenerationInputs
 ): string {
   const env = omitDefaultSettings(manager.environment).map(({name, value}) => ({name, value: String(value)}));
   const {requests, limits} = toContainerResources(resources);
@@ -72,9 +77,9 @@ function formatMergePatch(
     replicas: chooseControllerReplicas(manager),
     affinity: buildControllerAffinity(manager, context),
     env: env.length ? env : undefined,
-    resources: {requests, limits: findProviderFacts(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}
+    resources: {requests, limits: findProviderMetadata(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}
   };
-  return toYaml(...renderObjectTemplatesById(context.tables, "manager", params));
+  return toYaml(...renderKubernetesObjectsByTemplateId(context.tables, "manager", params));
 }
 
 /**
@@ -87,9 +92,12 @@ export function buildDeletePatch(
   return {target: {kind, name}, patch: toYaml({$patch: "delete", apiVersion: "v1", kind, metadata: {name: "any"}})};
 }
 
-export function generateControllerPatches(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
+export function generateControllerPatches(
+  managers: readonly TunedController[],
+  context: ConfigGenerationInputs
+): ConfigFile[] {
   const folders = [...new Set(managers.map(getDirectory))];
-  const auxiliary = listAuxiliaryProviders(managers, context);
+  const auxiliary = listAddonAndIpamProviders(managers, context);
   return [
     ...managers.flatMap((manager) => generatePatches(manager, context)),
     ...folders.map((folder) => folderKustomization(folder, managers, context)),
@@ -99,17 +107,17 @@ export function generateControllerPatches(managers: readonly TunedController[], 
 
 export function generateControllersKustomization(
   managers: readonly TunedController[],
-  context: ConfigContext
+  context: ConfigGenerationInputs
 ): ConfigFile {
   const folders = [
     ...managers.map(getDirectory),
-    ...listAuxiliaryProviders(managers, context).map(() => AUXILIARY_DIRECTORY)
+    ...listAddonAndIpamProviders(managers, context).map(() => AUXILIARY_DIRECTORY)
   ];
   const about = "Installs all controllers. Run fetch-components.sh first, then kubectl apply -k controllers.";
   return createKustomizationFile("controllers", {resources: [...new Set(folders)]}, about);
 }
 
-function generatePatches(manager: TunedController, context: ConfigContext): ConfigFile[] {
+function generatePatches(manager: TunedController, context: ConfigGenerationInputs): ConfigFile[] {
   const {settings, environment, resources, row, component} = manager;
   const path = `controllers/${getDirectory(manager)}/${component}`;
   const changed = omitDefaultSettings(settings);
@@ -129,7 +137,11 @@ function generatePatches(manager: TunedController, context: ConfigContext): Conf
   return changed.length ? [argumentsFile, resourcesFile] : [resourcesFile];
 }
 
-function folderKustomization(folder: string, allTuned: readonly TunedController[], context: ConfigContext): ConfigFile {
+function folderKustomization(
+  folder: string,
+  allTuned: readonly TunedController[],
+  context: ConfigGenerationInputs
+): ConfigFile {
   const managers = allTuned.filter((manager) => getDirectory(manager) === folder);
   const tuned = managers.flatMap((manager) =>
     generatePatches(manager, context).map(({path}) => ({
@@ -172,7 +184,10 @@ function auxiliaryKustomization(
  * One more overlay keeps the original installation for the CRDs and webhooks. That instance sees all namespaces but
  * reconciles nothing.
  */
-export function generateShardOverlays(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
+export function generateShardOverlays(
+  managers: readonly TunedController[],
+  context: ConfigGenerationInputs
+): ConfigFile[] {
   const shardable = managers.filter(({row}) => row.shardable);
   const numbers = listShardNumbers(context);
   const namespaces = numbers.flatMap((shard) => [
@@ -200,7 +215,11 @@ const CLUSTER_WIDE_KINDS = [
   "MutatingWebhookConfiguration"
 ];
 
-function shardKustomization(shard: number, managers: readonly TunedController[], context: ConfigContext): ConfigFile {
+function shardKustomization(
+  shard: number,
+  managers: readonly TunedController[],
+  context: ConfigGenerationInputs
+): ConfigFile {
   const settings = managers.map((manager) => shardSettings(shard, manager, context));
   const singletons = managers.flatMap(({row}) => row.singletons.map((singleton) => singleton.split("/")));
   const params = {
@@ -222,8 +241,8 @@ function shardKustomization(shard: number, managers: readonly TunedController[],
 function shardSettings(
   shard: number,
   {component, version, row}: TunedController,
-  context: ConfigContext
-): ConfigSetting[] {
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting[] {
   const flags = {
     "--namespace": [formatShardWatchNamespace(shard), "Restricts the shard's caches and watches to a single namespace"],
     "--skip-crd-migration-phases": [
@@ -232,13 +251,13 @@ function shardSettings(
     ]
   };
   return Object.entries(flags)
-    .filter(([name]) => name === "--namespace" || isFlagSupported(context.tables, component, name, version))
+    .filter(([name]) => name === "--namespace" || isFlagSupportedInVersion(context.tables, component, name, version))
     .map(([name, [value = "", why = ""]]) =>
       createFlagSetting(context, {component, name, value, why, source: row.source})
     );
 }
 
-const argumentsPatch = (manager: TunedController, values: readonly ConfigSetting[]) => ({
+const argumentsPatch = (manager: TunedController, values: readonly ExplainedConfigSetting[]) => ({
   target: buildDeploymentPatchTarget(manager),
   patch: toYaml(buildAppendArgsPatch(manager, values))
 });
@@ -246,7 +265,7 @@ const argumentsPatch = (manager: TunedController, values: readonly ConfigSetting
 /** A watch filter value or namespace that matches no object. It keeps the webhook-only instance from reconciling. */
 const NO_OBJECT = "webhooks-only";
 
-function webhookOwner(managers: readonly TunedController[], context: ConfigContext): ConfigFile {
+function webhookOwner(managers: readonly TunedController[], context: ConfigGenerationInputs): ConfigFile {
   const owners = managers.map((manager) => ({
     manager,
     filter: idleSetting(manager, context),
@@ -269,10 +288,13 @@ function webhookOwner(managers: readonly TunedController[], context: ConfigConte
 }
 
 /** Returns the flag that makes a controller serve webhooks without reconciling anything. */
-function idleSetting({component, version, row}: TunedController, context: ConfigContext): ConfigSetting {
+function idleSetting(
+  {component, version, row}: TunedController,
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting {
   // The Bare Metal Operator has no watch filter. It can watch an empty namespace instead, because its webhooks read no
   // other objects.
-  const hasFilter = isFlagSupported(context.tables, component, "--watch-filter", version);
+  const hasFilter = isFlagSupportedInVersion(context.tables, component, "--watch-filter", version);
   const why = hasFilter
     ? "No object matches this filter, so the instance only serves webhooks. Using --namespace would hide other namespaces from the webhooks"
     : "This namespace is empty, so the instance only serves webhooks. The webhooks read only the object in each request";
@@ -284,7 +306,7 @@ function idleSetting({component, version, row}: TunedController, context: Config
  * Returns the requests and limits of the controller instance that only serves webhooks. It gets the CPU of one shard,
  * but the memory of all shards combined, because it caches all of their objects.
  */
-function ownerResources(manager: TunedController, context: ConfigContext): ConfigSetting[] {
+function ownerResources(manager: TunedController, context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const unsharded = computeControllerResources(manager, context, 1);
   return [
     ...manager.resources.filter(({name}) => name.endsWith(".cpu")),

@@ -10,18 +10,18 @@ import {
   getConfiguredPlatform
 } from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
-import {type ConfigContext, isSmallFleet, requireLargestClusterDemand} from "../context.js";
+import {type ConfigGenerationInputs, getLargestManagementClusterLoad, isFleetTooSmallToNeedTuning} from "../context.js";
 import {renderScriptFile} from "../template-renderer.js";
 
 /**
  * Generates limit-memory.sh, which sets memory requests and limits on platform pods whose caches grow with the fleet.
  * Returns no file if the fleet is small and has no custom operators.
  */
-export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
+export function generateMemoryLimitScript(config: ConfigGenerationInputs): ConfigFile[] {
   // Each memory limit covers the high estimate of the pod's cache plus its component's request. cert-manager is always
   // included, because clusterctl installs it.
   const {plan, catalog} = config;
-  const demand = requireLargestClusterDemand(config);
+  const demand = getLargestManagementClusterLoad(config);
   const context = findManagementClusterContext(demand.id, plan.management, createSizingContext(plan.scenario, catalog));
   const {components} = getConfiguredPlatform(context);
   const floor = getConfigParameterValue(config, "manager-memory-floor");
@@ -46,5 +46,7 @@ export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
       toEstimate(estimateComponentRequestRange({...operators, count: undefined}, demand, context).memoryGiB)
     );
   const params = {calls: commands, own: gib && formatRounded(1_024 * gib.likely, 1_024 * gib.high)};
-  return isSmallFleet(config) && !operators ? [] : [renderScriptFile("controllers/limit-memory.sh", config, {params})];
+  return isFleetTooSmallToNeedTuning(config) && !operators
+    ? []
+    : [renderScriptFile("controllers/limit-memory.sh", config, {params})];
 }

@@ -2,13 +2,13 @@
 // demand.
 
 import {getConfigParameterValue} from "../../../catalog/flags.js";
-import type {CapiDefault} from "../../../catalog/reference-schemas.js";
+import type {CapiControllerDefaultRow} from "../../../catalog/reference-schemas.js";
 import {getControllerDefault as capiDefault} from "../../../catalog/versions.js";
-import {type CapiComponent, type ControllerManagerId, findProviderFacts} from "../../../catalog/vocabulary.js";
+import {type CapiControllerId, type ControllerManagerId, findProviderMetadata} from "../../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
 import type {PlanBomLine} from "../../../model/bill.js";
 import {getModelParameterValue} from "../../../model/catalog-lookup.js";
-import {getDemandConstantRow, getLimitRow} from "../../../sizing/base/context.js";
+import {getCapacityLimitRow, getDemandConstantRow} from "../../../sizing/base/context.js";
 import {findControllerNodeGroup} from "../../../sizing/cluster/limit-usage.js";
 import {
   getProvisioningPace,
@@ -17,32 +17,35 @@ import {
   tunedClientQpsFormula
 } from "../../../sizing/demand/controllers.js";
 import {formatRoundedNumber} from "../../../text/format.js";
-import type {ConfigSetting} from "../config-file.js";
-import {type ConfigContext, formatSixSignificantDigits, requireLargestClusterDemand} from "../context.js";
+import type {ExplainedConfigSetting} from "../config-file.js";
+import {type ConfigGenerationInputs, formatSixSignificantDigits, getLargestManagementClusterLoad} from "../context.js";
 import {
   createFlagSetting,
-  findFlagAtVersion,
   findFlagDefault,
-  findScaleTestedDefault,
+  findFlagDefinitionForVersion,
+  findScaleTestedFlagDefault,
   isFlagDeprecated,
-  isFlagSupported,
+  isFlagSupportedInVersion,
   listFlagValueConstraints
 } from "../flags.js";
 import {
   type ControllerDeployment,
   countControllerInstances,
-  isPlannedTuningApplicable,
+  isUnshardedAtPlannedVersion,
   listControllerDeployments
 } from "../providers.js";
-import {renderObjectTemplatesById} from "../template-renderer.js";
+import {renderKubernetesObjectsByTemplateId} from "../template-renderer.js";
 
 /**
  * Returns the flag that enables leader election, if the upstream manifest omits it. Without leader election, two CAPM3
  * pods can assign one host to two machines.
  */
-function leaderSettings({component, version, row}: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
+function leaderSettings(
+  {component, version, row}: ControllerDeployment,
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting[] {
   const name = "--leader-elect";
-  if (row.elects || !isFlagSupported(context.tables, component, name, version)) return [];
+  if (row.elects || !isFlagSupportedInVersion(context.tables, component, name, version)) return [];
   const why =
     "The upstream manifest omits this flag. Without leader election, two active pods can create duplicate resources";
   return [createFlagSetting(context, {component, name, value: true, why, source: row.source})];
@@ -52,14 +55,14 @@ function leaderSettings({component, version, row}: ControllerDeployment, context
  * Returns the setting for how many workload cluster connections a controller reconciles concurrently:
  * --clustercache-concurrency or --clustercachetracker-concurrency, whichever the controller's version supports.
  */
-function cacheSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
+function cacheSettings(deployment: ControllerDeployment, context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const {component, version} = deployment;
   const names = ["--clustercache-concurrency", "--clustercachetracker-concurrency"];
   return names
-    .filter((name) => isFlagSupported(context.tables, component, name, version))
+    .filter((name) => isFlagSupportedInVersion(context.tables, component, name, version))
     .map((name) => {
       const defaultValue = defaultNumber(name, deployment, context);
-      const scaled = findScaleTestedDefault(deployment, "--clustercache-concurrency", context) ?? defaultValue;
+      const scaled = findScaleTestedFlagDefault(deployment, "--clustercache-concurrency", context) ?? defaultValue;
       const why =
         scaled > defaultValue
           ? explainScaledDefault(scaled)
@@ -68,19 +71,19 @@ function cacheSettings(deployment: ControllerDeployment, context: ConfigContext)
     });
 }
 
-function syncSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
+function syncSettings(deployment: ControllerDeployment, context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const {component, version} = deployment;
   const name = "--sync-period";
-  if (!isFlagSupported(context.tables, component, name, version)) return [];
+  if (!isFlagSupportedInVersion(context.tables, component, name, version)) return [];
 
   const {syncPeriodMin} = context.plan.scenario;
-  const limit = findExceededSyncPeriodMaximum(deployment, context);
+  const limit = findSyncPeriodCapIfExceeded(deployment, context);
   if (limit) {
     const why = `Capped at ${limit.minutes} minutes instead of the planned ${syncPeriodMin}. ${limit.reason}`;
     return [createFlagSetting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
 
-  const restart = requireLargestClusterDemand(context).controllers.find(
+  const restart = getLargestManagementClusterLoad(context).controllers.find(
     ({id}) => id === deployment.manager
   )?.tunedRestartMinutes;
   const catchUp = Math.ceil(restart?.likely ?? 0);
@@ -107,9 +110,9 @@ interface SyncPeriodCap {
  * Returns the longest --sync-period that a controller accepts if the planned period is longer, and otherwise
  * `undefined`.
  */
-export function findExceededSyncPeriodMaximum(
+export function findSyncPeriodCapIfExceeded(
   {component, version}: ControllerDeployment,
-  {plan, tables}: ConfigContext
+  {plan, tables}: ConfigGenerationInputs
 ): SyncPeriodCap | undefined {
   const {syncPeriodMin} = plan.scenario;
   const row = listFlagValueConstraints({component, name: "--sync-period", version}, tables).find(
@@ -122,23 +125,31 @@ export function findExceededSyncPeriodMaximum(
 /** The only concurrency flag of controllers that have no separate flag per reconciler. */
 const SHARED_CONCURRENCY_FLAG = "--max-concurrent-reconciles";
 
-function concurrencySettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
+function concurrencySettings(
+  deployment: ControllerDeployment,
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting[] {
   const {component, version} = deployment;
   const rows = context.catalog.capiDefaults.filter(
     (row) => row.component === component && row.what === "concurrency" && row.flag !== ""
   );
   const flags = new Map(rows.map((row) => [row.flag, row]));
   return [...flags.values()].flatMap((row) => {
-    const flag = findFlagAtVersion(context.tables, component, row.flag, version);
+    const flag = findFlagDefinitionForVersion(context.tables, component, row.flag, version);
     return flag && !isFlagDeprecated(flag, version) ? [computeConcurrency(row, deployment, context)] : [];
   });
 }
 
-function computeConcurrency(row: CapiDefault, deployment: ControllerDeployment, context: ConfigContext): ConfigSetting {
+function computeConcurrency(
+  row: CapiControllerDefaultRow,
+  deployment: ControllerDeployment,
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting {
   const {component} = deployment;
   const name = row.flag;
   const defaultValue = defaultNumber(name, deployment, context);
-  if (findProviderFacts(component)?.hasOneConcurrency) return soleConcurrency(component, name, defaultValue, context);
+  if (findProviderMetadata(component)?.hasOneConcurrency)
+    return soleConcurrency(component, name, defaultValue, context);
   if (component === "bmo")
     return createFlagSetting(context, {
       component,
@@ -152,7 +163,7 @@ function computeConcurrency(row: CapiDefault, deployment: ControllerDeployment, 
     row,
     context
   );
-  const scaled = findScaleTestedDefault(deployment, name, context);
+  const scaled = findScaleTestedFlagDefault(deployment, name, context);
   const isScaled = scaled !== undefined && scaled > needed.value;
   const value = isScaled
     ? {value: scaled, why: explainScaledDefault(scaled)}
@@ -172,8 +183,8 @@ interface Workers {
  */
 function raiseToProvisioningConcurrency(
   needed: Workers,
-  {component, reconciler, flag}: CapiDefault,
-  context: ConfigContext
+  {component, reconciler, flag}: CapiControllerDefaultRow,
+  context: ConfigGenerationInputs
 ): Workers {
   const concurrentCreates = countConcurrentCreates(context);
   const makesMachines = countedBy(component, reconciler, context) === "machine" || flag === SHARED_CONCURRENCY_FLAG;
@@ -185,9 +196,9 @@ function computeWorkers(
   id: string,
   defaultValue: number,
   deployment: ControllerDeployment,
-  context: ConfigContext
+  context: ConfigGenerationInputs
 ): Workers {
-  const {id: cluster, reconcilers} = requireLargestClusterDemand(context);
+  const {id: cluster, reconcilers} = getLargestManagementClusterLoad(context);
   const reconciler = reconcilers.find((candidate) => candidate.id === id && candidate.manager === deployment.manager);
   const rate = reconciler?.perSecond ?? providerRate(id, deployment, context);
   if (rate === undefined) {
@@ -201,7 +212,7 @@ function computeWorkers(
     context
   );
   const matchesPlan =
-    reconciler && isPlannedTuningApplicable(deployment, context) && value === reconciler.concurrency.likely;
+    reconciler && isUnshardedAtPlannedVersion(deployment, context) && value === reconciler.concurrency.likely;
   const path = `demand.managementClusters.${cluster}.reconcilers.${id}.concurrency.likely`;
   const why = `Enough workers for ${load}, and at least the default of ${defaultValue}. Formula: ${formula}`;
   return {value, why, explain: matchesPlan ? path : undefined};
@@ -212,30 +223,30 @@ function computeWorkers(
  * create at once.
  */
 function soleConcurrency(
-  component: CapiComponent,
+  component: CapiControllerId,
   name: string,
   defaultValue: number,
-  context: ConfigContext
-): ConfigSetting {
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting {
   const concurrentCreates = countConcurrentCreates(context);
   return createFlagSetting(context, {
     component,
     name,
     value: Math.max(defaultValue, concurrentCreates),
-    why: `Covers the ${concurrentCreates} machines that ${findProviderFacts(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${defaultValue}`,
+    why: `Covers the ${concurrentCreates} machines that ${findProviderMetadata(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${defaultValue}`,
     source: "headroom"
   });
 }
 
-const defaultNumber = (name: string, {component, version}: ControllerDeployment, context: ConfigContext) =>
+const defaultNumber = (name: string, {component, version}: ControllerDeployment, context: ConfigGenerationInputs) =>
   Number(findFlagDefault(context, component, name, version) ?? 0);
 
 const QPS = "--kube-api-qps";
 const BURST = "--kube-api-burst";
 
-function rateSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
+function rateSettings(deployment: ControllerDeployment, context: ConfigGenerationInputs): ExplainedConfigSetting[] {
   const {component, version} = deployment;
-  if (!isFlagSupported(context.tables, component, QPS, version)) return [];
+  if (!isFlagSupportedInVersion(context.tables, component, QPS, version)) return [];
   const rate = computeQpsLimit(deployment, context);
   const defaultBurst = defaultNumber(BURST, deployment, context);
   return [
@@ -250,20 +261,20 @@ function rateSettings(deployment: ControllerDeployment, context: ConfigContext):
   ];
 }
 
-function computeQpsLimit(deployment: ControllerDeployment, context: ConfigContext) {
-  const {id: cluster, controllers} = requireLargestClusterDemand(context);
+function computeQpsLimit(deployment: ControllerDeployment, context: ConfigGenerationInputs) {
+  const {id: cluster, controllers} = getLargestManagementClusterLoad(context);
   const controller = controllers.find(({id}) => id === deployment.manager);
   const calls = estimateControllerQps(deployment, context);
   const share = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "qps-used"));
 
   const defaultValue = defaultNumber(QPS, deployment, context);
   const needed = tunedClientQpsFormula.apply(defaultValue, calls, share);
-  const scaled = findScaleTestedDefault(deployment, QPS, context);
+  const scaled = findScaleTestedFlagDefault(deployment, QPS, context);
   const value = Math.max(needed, scaled ?? 0);
 
   const formula = tunedClientQpsFormula.format(String(defaultValue), formatSixSignificantDigits(calls), String(share));
   const why = `Enough for ${formatRoundedNumber(calls)} requests/s at ${share}% utilization, and at least the default of ${defaultValue}. Formula: ${formula}`;
-  const matchesPlan = isPlannedTuningApplicable(deployment, context) && value === controller?.tunedQps;
+  const matchesPlan = isUnshardedAtPlannedVersion(deployment, context) && value === controller?.tunedQps;
   return {
     value,
     why: scaled !== undefined && scaled > needed ? explainScaledDefault(scaled) : why,
@@ -275,7 +286,7 @@ function computeQpsLimit(deployment: ControllerDeployment, context: ConfigContex
 const explainScaledDefault = (scaled: number) =>
   `Newer versions raised the default to ${scaled} after scale testing. The plan uses that value in the Medium scale tier and above`;
 
-function computeWorkersForRate(rate: number, defaultValue: number, context: ConfigContext) {
+function computeWorkersForRate(rate: number, defaultValue: number, context: ConfigGenerationInputs) {
   const seconds = getDemandConstantRow("seconds-per-reconcile", context.catalog).likely;
   const busy = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "workers-busy"));
   return {
@@ -290,25 +301,29 @@ function computeWorkersForRate(rate: number, defaultValue: number, context: Conf
   };
 }
 
-function providerRate(id: string, {component}: ControllerDeployment, context: ConfigContext): number | undefined {
+function providerRate(
+  id: string,
+  {component}: ControllerDeployment,
+  context: ConfigGenerationInputs
+): number | undefined {
   const counts = countedBy(component, id, context);
-  const {clusters, machines} = requireLargestClusterDemand(context);
+  const {clusters, machines} = getLargestManagementClusterLoad(context);
   return (
     counts && resyncRateFormula.apply(counts === "cluster" ? clusters : machines, context.plan.scenario.syncPeriodMin)
   );
 }
 
-const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext) =>
+const countedBy = (component: CapiControllerId, id: string, {tables}: ConfigGenerationInputs) =>
   tables.providerReconcilers.find((row) => row.component === component && row.reconciler === id)?.counts;
 
 /**
  * Returns the Bare Metal Operator's reconcile concurrency, where 0 selects a default based on the node's CPU count. The
  * value stays below Ironic's provisioning limit, because a higher one could start provisioning too many hosts.
  */
-function computeBareMetalWorkers(deployment: ControllerDeployment, context: ConfigContext) {
+function computeBareMetalWorkers(deployment: ControllerDeployment, context: ConfigGenerationInputs) {
   // The operator polls one host per machine, regardless of the sync period.
   const perSecond =
-    requireLargestClusterDemand(context).machines / getConfigParameterValue(context, "bmo-poll-seconds");
+    getLargestManagementClusterLoad(context).machines / getConfigParameterValue(context, "bmo-poll-seconds");
   const {value, load} = computeWorkersForRate(perSecond / countControllerInstances(deployment, context), 0, context);
   const minDefaultWorkers = getConfigParameterValue(context, "bmo-fewest-workers");
   const maxDefaultWorkers = getConfigParameterValue(context, "bmo-default-workers");
@@ -323,10 +338,10 @@ function computeBareMetalWorkers(deployment: ControllerDeployment, context: Conf
 }
 
 /** Returns the likely estimate of the API requests per second that one controller instance makes. */
-export function estimateControllerQps(deployment: ControllerDeployment, context: ConfigContext): number {
+export function estimateControllerQps(deployment: ControllerDeployment, context: ConfigGenerationInputs): number {
   // The Bare Metal Operator calls the API server only for hosts that it is provisioning or cleaning, and polls Ironic
   // for the others.
-  const controller = requireLargestClusterDemand(context).controllers.find(({id}) => id === deployment.manager);
+  const controller = getLargestManagementClusterLoad(context).controllers.find(({id}) => id === deployment.manager);
   const calls =
     deployment.component === "bmo"
       ? (countConcurrentHosts(context) / getConfigParameterValue(context, "bmo-busy-seconds")) *
@@ -341,17 +356,20 @@ const LIMIT = "PROVISIONING_LIMIT";
  * Returns how many hosts Ironic provisions or cleans concurrently: the default or the planned number, whichever is
  * higher.
  */
-function countConcurrentHosts(context: ConfigContext): number {
+function countConcurrentHosts(context: ConfigGenerationInputs): number {
   const defaultValue = Number(findFlagDefault(context, "bmo", LIMIT, context.versions.bmo ?? ""));
   return Math.max(defaultValue, countConcurrentCreates(context));
 }
 
-function countConcurrentCreates({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
+function countConcurrentCreates({plan, catalog}: Pick<ConfigGenerationInputs, "plan" | "catalog">): number {
   return evaluateAsNumbers(() => getProvisioningPace({scenario: plan.scenario, catalog}).atOnce);
 }
 
 /** Returns a controller's environment variables. Only the Bare Metal Operator has a scaling setting without a flag. */
-function environmentSettings({component}: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
+function environmentSettings(
+  {component}: ControllerDeployment,
+  context: ConfigGenerationInputs
+): ExplainedConfigSetting[] {
   if (component !== "bmo") return [];
   const why = `The number of machines that the plan provisions concurrently (${countConcurrentCreates(context)}), and at least the default. Ironic must keep up, so check its response times before you raise this limit`;
   return [
@@ -361,13 +379,13 @@ function environmentSettings({component}: ControllerDeployment, context: ConfigC
 
 /** A Cluster API controller with the flags, environment variables and resources that the plan calls for. */
 export interface TunedController extends ControllerDeployment {
-  settings: ConfigSetting[];
-  environment: ConfigSetting[];
-  resources: ConfigSetting[];
+  settings: ExplainedConfigSetting[];
+  environment: ExplainedConfigSetting[];
+  resources: ExplainedConfigSetting[];
 }
 
 /** Returns each Cluster API controller with its planned flags, environment variables and resources. */
-export function tuneControllers(context: ConfigContext): TunedController[] {
+export function tuneControllers(context: ConfigGenerationInputs): TunedController[] {
   return listControllerDeployments(context).map((deployment) => ({
     ...deployment,
     settings: [leaderSettings, rateSettings, concurrencySettings, cacheSettings, syncSettings].flatMap(
@@ -379,9 +397,9 @@ export function tuneControllers(context: ConfigContext): TunedController[] {
 }
 
 /** Returns a Markdown list item for each tuning flag that this version of the controller lacks. */
-export function describeUnsupportedFlags(deployment: ControllerDeployment, context: ConfigContext): string[] {
+export function describeUnsupportedFlags(deployment: ControllerDeployment, context: ConfigGenerationInputs): string[] {
   const {component, version, row} = deployment;
-  const has = (name: string) => isFlagSupported(context.tables, component, name, version);
+  const has = (name: string) => isFlagSupportedInVersion(context.tables, component, name, version);
   const describeMissing = (what: string, instead: string) =>
     `- ${row.deployment} ${version} has no flag for ${what}: ${instead}.`;
   return [
@@ -395,21 +413,21 @@ export function describeUnsupportedFlags(deployment: ControllerDeployment, conte
   ];
 }
 
-function describeFixedRateLimit({component, version}: ControllerDeployment, {catalog}: ConfigContext): string {
+function describeFixedRateLimit({component, version}: ControllerDeployment, {catalog}: ConfigGenerationInputs): string {
   const rate = capiDefault(catalog, component, "qps", version);
   return rate == null
     ? "its requests are throttled only by API Priority and Fairness"
     : `the limit is fixed at ${rate} QPS`;
 }
 
-function describeFixedSyncPeriod({component, version}: ControllerDeployment, context: ConfigContext): string {
+function describeFixedSyncPeriod({component, version}: ControllerDeployment, context: ConfigGenerationInputs): string {
   if (component === "bmo")
     return `it polls each host every ${getConfigParameterValue(context, "bmo-poll-seconds")} seconds`;
   const minutes = capiDefault(context.catalog, component, "sync-period-min", version);
   return minutes == null ? "the controller-runtime default applies" : `the period is fixed at ${minutes} minutes`;
 }
 
-type Tuned = Pick<ControllerDeployment, "row" | "component"> & {readonly settings: readonly ConfigSetting[]};
+type Tuned = Pick<ControllerDeployment, "row" | "component"> & {readonly settings: readonly ExplainedConfigSetting[]};
 
 const resourceKinds = [
   {
@@ -444,9 +462,9 @@ type ResourceKind = (typeof resourceKinds)[number];
  */
 export function computeControllerResources(
   deployment: ControllerDeployment,
-  context: ConfigContext,
+  context: ConfigGenerationInputs,
   instances = countControllerInstances(deployment, context)
-): ConfigSetting[] {
+): ExplainedConfigSetting[] {
   return resourceKinds.flatMap((kind) => computeResourceSettings(kind, deployment, context, instances));
 }
 
@@ -456,7 +474,7 @@ interface ContainerResources {
 }
 
 /** Converts resource settings to the `resources` field of a container. */
-export function toContainerResources(values: readonly ConfigSetting[]): ContainerResources {
+export function toContainerResources(values: readonly ExplainedConfigSetting[]): ContainerResources {
   const findValue = (end: string) => String(values.find(({name}) => name.endsWith(end))?.value);
   return {
     requests: {cpu: findValue("requests.cpu"), memory: findValue("requests.memory")},
@@ -467,13 +485,13 @@ export function toContainerResources(values: readonly ConfigSetting[]): Containe
 function computeResourceSettings(
   kind: ResourceKind,
   deployment: ControllerDeployment,
-  context: ConfigContext,
+  context: ConfigGenerationInputs,
   instances: number
-): ConfigSetting[] {
+): ExplainedConfigSetting[] {
   const {manager, component, row} = deployment;
   const {key, unit, figure} = kind;
   const {request, limit, whyRequest, whyLimit, isWholeNode} = computeRequestAndLimit(kind, manager, context, instances);
-  const path = `demand.managementClusters.${requireLargestClusterDemand(context).id}.controllers`;
+  const path = `demand.managementClusters.${getLargestManagementClusterLoad(context).id}.controllers`;
   const share = instances > 1 ? ` per shard (${instances} shards)` : "";
 
   const createSetting = (end: "requests" | "limits", amount: number, why: string, level: Level) => {
@@ -506,23 +524,23 @@ function selectDemand(
   manager: ControllerManagerId,
   figure: ResourceKind["figure"],
   level: Level,
-  {plan}: Pick<ConfigContext, "plan">
+  {plan}: Pick<ConfigGenerationInputs, "plan">
 ) {
   // The infrastructure controller could be overestimated, because it is scaled from a CAPM3 test with one machine per
   // cluster. In that test, the core controller used more of every resource. Source: Metal3 scaling experiments,
   // "Resource usage at 1,000 clusters".
-  const {controllers} = requireLargestClusterDemand({plan});
+  const {controllers} = getLargestManagementClusterLoad({plan});
   const [controller, core] = [manager, "core"].map((wanted) => controllers.find(({id}) => id === wanted));
   const exceedsCore = controller && core && controller[figure][level] > core[figure][level];
   return manager === "infrastructure" && level === "likely" && exceedsCore ? core : controller;
 }
 
 /** Returns a sentence to append if a controller's estimate is borrowed from another controller, and otherwise "". */
-function explainBorrowedEstimate(from: ControllerManagerId | undefined, component: CapiComponent): string {
+function explainBorrowedEstimate(from: ControllerManagerId | undefined, component: CapiControllerId): string {
   if (from === "core" && component !== "core")
     return ". Capped at the value for the core controller, which used more in a test with 1,000 clusters";
   const isMeasured =
-    ["core", "kcp", "cabpk"].includes(component) || findProviderFacts(component)?.measured === "manager";
+    ["core", "kcp", "cabpk"].includes(component) || findProviderMetadata(component)?.measured === "manager";
   return isMeasured ? "" : ". This controller has no benchmark, so the estimate is scaled from CAPM3 by object count";
 }
 
@@ -533,7 +551,7 @@ function explainBorrowedEstimate(from: ControllerManagerId | undefined, componen
 function computeRequestAndLimit(
   kind: ResourceKind,
   manager: ControllerManagerId,
-  context: ConfigContext,
+  context: ConfigGenerationInputs,
   instances: number
 ) {
   const demandAt = (level: Level) =>
@@ -542,7 +560,7 @@ function computeRequestAndLimit(
   const floor = rule(kind.floor);
   const step = rule(kind.step);
   const multiplier = rule("manager-limit-times");
-  const share = getLimitRow(kind.share, context.catalog).value;
+  const share = getCapacityLimitRow(kind.share, context.catalog).value;
   const roundUp = (amount: number) => Math.ceil(amount / step - 1e-9) * step;
 
   const request = roundUp(Math.max(floor, demandAt("likely")));
@@ -562,7 +580,7 @@ function computeRequestAndLimit(
  * Returns the BOM line for the nodes that run the controllers in the largest management cluster. These can be the
  * control plane nodes.
  */
-function managerNode({plan}: Pick<ConfigContext, "plan">): PlanBomLine {
+function managerNode({plan}: Pick<ConfigGenerationInputs, "plan">): PlanBomLine {
   const {largestManagementCluster: id} = plan.ladder;
   const lines = plan.bill.filter(({managementCluster}) => managementCluster === id);
   const line = findControllerNodeGroup(lines)?.row ?? lines[0];
@@ -583,5 +601,5 @@ export function chooseControllerReplicas({row, component, settings}: Tuned): num
 
 export const buildControllerAffinity = (
   {row}: Pick<ControllerDeployment, "row">,
-  {tables}: Pick<ConfigContext, "tables">
-): object | undefined => renderObjectTemplatesById(tables, "manager-affinity", {podLabel: row.podLabel})[0];
+  {tables}: Pick<ConfigGenerationInputs, "tables">
+): object | undefined => renderKubernetesObjectsByTemplateId(tables, "manager-affinity", {podLabel: row.podLabel})[0];

@@ -3,15 +3,15 @@
 import {group} from "d3-array";
 import {ALERT_THRESHOLD_PATTERN, getConfigParameterValue, parseAlertThreshold} from "../../../catalog/flags.js";
 import type {AlertRow} from "../../../catalog/operations-schemas.js";
-import type {TargetMetricId} from "../../../catalog/vocabulary.js";
-import {isMetricAvailable} from "../../../plan/plan.js";
+import type {ControlPlaneTargetId} from "../../../catalog/vocabulary.js";
+import {arePromqlMetricsAvailable} from "../../../plan/plan.js";
 import {estimateRollout} from "../../../rollout/rollout.js";
 import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
 import {formatCount, formatRoundedNumber, lowerFirst} from "../../../text/format.js";
 import {excludeForwardedSeries} from "../../../text/promql.js";
 import {estimateStartupAndBatchMinutes} from "../clusters/creation.js";
-import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
-import {type FleetConfigContext, formatSixSignificantDigits, requireLargestClusterDemand} from "../context.js";
+import {type ConfigFile, createSettingWithoutDefault, type ExplainedConfigSetting} from "../config-file.js";
+import {type ConfigInputsWithAlerts, formatSixSignificantDigits, getLargestManagementClusterLoad} from "../context.js";
 import {renderManifestFile} from "../template-renderer.js";
 import {listClusterApiStateMetrics} from "./kube-state-metrics.js";
 
@@ -20,7 +20,7 @@ import {listClusterApiStateMetrics} from "./kube-state-metrics.js";
  * PromQL expression, meaning that Prometheus lacks the metrics that it needs.
  */
 export function generatePrometheusRuleManifest(
-  context: FleetConfigContext,
+  context: ConfigInputsWithAlerts,
   isServed = (_expr: string) => true
 ): ConfigFile {
   const rules = buildAlertRules(context).filter(({expr}) => isServed(expr));
@@ -48,22 +48,22 @@ function toPrometheusRule({row, expr}: AlertRule) {
 interface AlertRule {
   row: AlertRow;
   expr: string;
-  value: ConfigSetting;
+  value: ExplainedConfigSetting;
 }
 
 /** Returns the alerts whose metrics exist for the plan's versions and control plane, with the planned thresholds. */
-export function buildAlertRules(context: FleetConfigContext): AlertRule[] {
+export function buildAlertRules(context: ConfigInputsWithAlerts): AlertRule[] {
   const defined = new Set(listClusterApiStateMetrics(context).map(({metric}) => metric));
   const hasStateMetrics = ({expr}: AlertRow) => (expr.match(STATE_METRIC) ?? []).every((metric) => defined.has(metric));
   return context.operations.alerts
-    .filter((row) => hasStateMetrics(row) && isMetricAvailable(row.expr, context))
+    .filter((row) => hasStateMetrics(row) && arePromqlMetricsAvailable(row.expr, context))
     .map((row) => buildAlertRule(row, context));
 }
 
 /** Matches kube-state-metrics series for Cluster API objects. Some depend on conditions that older versions lack. */
 const STATE_METRIC = /\bcapi_(?:cluster|machine)(?!_cache)[a-z]*_[a-z_]*[a-z]/g;
 
-function buildAlertRule(row: AlertRow, context: FleetConfigContext): AlertRule {
+function buildAlertRule(row: AlertRow, context: ConfigInputsWithAlerts): AlertRule {
   const {scenario} = context.plan;
   const expr = excludeForwardedSeries(widenPromqlRangeWindows(row.expr, scenario, context.catalog), scenario);
   const defaultThreshold = parseAlertThreshold(row.expr);
@@ -84,11 +84,11 @@ function buildAlertRule(row: AlertRow, context: FleetConfigContext): AlertRule {
 const withBound = (expr: string, bound: number) =>
   expr.replace(ALERT_THRESHOLD_PATTERN, `$1 ${Number(bound.toPrecision(10))}`);
 
-interface Threshold extends Pick<ConfigSetting, "why" | "source" | "explain"> {
+interface Threshold extends Pick<ExplainedConfigSetting, "why" | "source" | "explain"> {
   readonly value: number;
 }
 
-type ThresholdFunction = (context: FleetConfigContext, defaultThreshold: number) => Threshold | undefined;
+type ThresholdFunction = (context: ConfigInputsWithAlerts, defaultThreshold: number) => Threshold | undefined;
 
 /**
  * Maps alert ids to functions that derive a threshold from the plan. Other alerts keep their threshold from
@@ -107,12 +107,12 @@ const thresholds: Readonly<Record<string, ThresholdFunction>> = {
   "series-high": seriesThreshold
 };
 
-function findNumericTarget({plan}: FleetConfigContext, metric: TargetMetricId) {
+function findNumericTarget({plan}: ConfigInputsWithAlerts, metric: ControlPlaneTargetId) {
   const target = plan.targets.find((candidate) => candidate.metric === metric);
   return target && typeof target.value === "number" ? {...target, value: target.value} : undefined;
 }
 
-function inSeconds(metric: TargetMetricId): ThresholdFunction {
+function inSeconds(metric: ControlPlaneTargetId): ThresholdFunction {
   return (context) => {
     const target = findNumericTarget(context, metric);
     if (!target) return undefined;
@@ -122,7 +122,7 @@ function inSeconds(metric: TargetMetricId): ThresholdFunction {
   };
 }
 
-function quotaShare(context: FleetConfigContext): Threshold | undefined {
+function quotaShare(context: ConfigInputsWithAlerts): Threshold | undefined {
   const quota = findNumericTarget(context, "quota");
   const alarm = findNumericTarget(context, "quota-alarm");
   if (!quota || !alarm) return undefined;
@@ -131,7 +131,7 @@ function quotaShare(context: FleetConfigContext): Threshold | undefined {
 }
 
 /** Returns the etcd peer latency threshold in seconds, which allows for the planned round-trip time between members. */
-function peerLatency(context: FleetConfigContext, defaultThreshold: number): Threshold {
+function peerLatency(context: ConfigInputsWithAlerts, defaultThreshold: number): Threshold {
   const {rttMs} = context.plan.scenario;
   const times = getConfigParameterValue(context, "peer-rtt-times");
   const why = `${defaultThreshold} s or ${times}× the RTT between etcd members (${rttMs} ms), whichever is higher`;
@@ -139,8 +139,8 @@ function peerLatency(context: FleetConfigContext, defaultThreshold: number): Thr
 }
 
 /** Returns the work queue depth threshold. A queue no deeper than the reconcile concurrency is not a backlog. */
-function queueDepth(context: FleetConfigContext, defaultThreshold: number): Threshold {
-  const concurrencies = requireLargestClusterDemand(context).reconcilers.map(({concurrency}) =>
+function queueDepth(context: ConfigInputsWithAlerts, defaultThreshold: number): Threshold {
+  const concurrencies = getLargestManagementClusterLoad(context).reconcilers.map(({concurrency}) =>
     Math.ceil(concurrency.likely)
   );
   const maxConcurrency = Math.max(...concurrencies);
@@ -152,7 +152,7 @@ function queueDepth(context: FleetConfigContext, defaultThreshold: number): Thre
  * Returns the age at which a machine counts as stuck. It allows for two machine startups in sequence, because workers
  * wait for the control plane.
  */
-function machineAge(context: FleetConfigContext): Threshold {
+function machineAge(context: ConfigInputsWithAlerts): Threshold {
   return ageAfter(2, "the first control plane machine, then the workers", context);
 }
 
@@ -160,7 +160,7 @@ function machineAge(context: FleetConfigContext): Threshold {
  * Returns the age at which a new cluster counts as stuck. It allows for control plane machines joining one at a time,
  * and for workers joining together with the second control plane machine.
  */
-function clusterAge(context: FleetConfigContext): Threshold {
+function clusterAge(context: ConfigInputsWithAlerts): Threshold {
   const {classes, controlPlaneMachines} = context.plan.scenario;
   const counts = classes.length ? classes.map((profile) => profile.controlPlaneMachines) : [controlPlaneMachines];
   const startupOrder = "control plane machines one at a time, with the workers in parallel after the first";
@@ -171,7 +171,7 @@ function clusterAge(context: FleetConfigContext): Threshold {
  * Returns the age in seconds at which to alert on a stuck machine or cluster: the time to create one batch of machines,
  * plus `starts` consecutive machine startups.
  */
-function ageAfter(starts: number, startupOrder: string, context: FleetConfigContext): Threshold {
+function ageAfter(starts: number, startupOrder: string, context: ConfigInputsWithAlerts): Threshold {
   const {start, batch, source} = estimateStartupAndBatchMinutes(context);
   const minutes = Math.ceil(batch + starts * start);
   const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatRoundedNumber(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${startupOrder})`;
@@ -182,14 +182,14 @@ function ageAfter(starts: number, startupOrder: string, context: FleetConfigCont
  * Returns the threshold for the alert on too many new clusters: the size of the largest planned rollout batch, or
  * `defaultThreshold` if that is higher.
  */
-function largestBatch({plan, catalog}: FleetConfigContext, defaultThreshold: number): Threshold {
+function largestBatch({plan, catalog}: ConfigInputsWithAlerts, defaultThreshold: number): Threshold {
   const sizes = estimateRollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
   const maxBatchSize = Math.max(...sizes.map(({size}) => size));
   const why = `High enough that the largest rollout batch (${maxBatchSize}) does not trigger the alert, and at least ${defaultThreshold}`;
   return {value: Math.max(defaultThreshold, maxBatchSize), why, source: "S001"};
 }
 
-function objectsPerType(context: FleetConfigContext): Threshold | undefined {
+function objectsPerType(context: ConfigInputsWithAlerts): Threshold | undefined {
   const limit = context.plan.limits.find(({id}) => id === "objects-per-type");
   const isTenantResource = context.catalog.tenants.some(({label}) => label === limit?.of);
   // The alert counts only Cluster API objects.
@@ -208,8 +208,8 @@ function objectsPerType(context: FleetConfigContext): Threshold | undefined {
 /** Multiplies and rounds up, with a tolerance for floating-point error so that 1.1 × 756,000 is 831,600. */
 const scaleUp = (count: number, growth: number) => Math.ceil(count * growth - 1e-9);
 
-function seriesThreshold(context: FleetConfigContext): Threshold {
-  const {id, series: demand} = requireLargestClusterDemand(context);
+function seriesThreshold(context: ConfigInputsWithAlerts): Threshold {
+  const {id, series: demand} = getLargestManagementClusterLoad(context);
   const growth = getConfigParameterValue(context, "alert-growth");
   const why = `Slightly above the plan's high estimate of the series count. Formula: ceil(${growth} × ${formatSixSignificantDigits(demand.high)})`;
   return {

@@ -1,28 +1,31 @@
 // Generates the Grafana dashboard, with panel thresholds derived from the plan's capacity.
 
 import type {DashboardPanelRow} from "../../../catalog/flag-schemas.js";
-import {getBundledFile} from "../../../catalog/flags.js";
-import {isMetricAvailable} from "../../../plan/plan.js";
+import {getBundledScriptOrManifest} from "../../../catalog/flags.js";
+import {arePromqlMetricsAvailable} from "../../../plan/plan.js";
 import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
 import {addLabelMatcher, excludeForwardedSeries} from "../../../text/promql.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
-import {type FleetConfigContext, MANAGEMENT_CLUSTER_LABEL, requireLargestClusterDemand} from "../context.js";
+import {type ConfigInputsWithAlerts, getLargestManagementClusterLoad, MANAGEMENT_CLUSTER_LABEL} from "../context.js";
 import {
   type ManifestTemplateParams,
-  renderObjectTemplate,
+  renderParsedYamlTemplate,
   renderSettingsWithoutDefaults
 } from "../template-renderer.js";
 
 /** Generates the Grafana dashboard JSON. `isServed` filters out panels whose metrics the target Prometheus lacks. */
-export function generateGrafanaDashboard(context: FleetConfigContext, isServed = (_expr: string) => true): ConfigFile {
+export function generateGrafanaDashboard(
+  context: ConfigInputsWithAlerts,
+  isServed = (_expr: string) => true
+): ConfigFile {
   const {panels, manifests} = context.tables;
-  const {about, documents} = getBundledFile(manifests, "monitoring/dashboard.yaml");
+  const {about, documents} = getBundledScriptOrManifest(manifests, "monitoring/dashboard.yaml");
   const thresholds = renderSettingsWithoutDefaults(context, "dashboard", buildThresholdParams(context));
   const findThreshold = ({id}: DashboardPanelRow) => thresholds.find(({name}) => name === id);
 
   const served = panels.filter((panel) => {
     const expr = buildPanelQuery(panel, context);
-    return isServed(expr) && isMetricAvailable(expr, context);
+    return isServed(expr) && arePromqlMetricsAvailable(expr, context);
   });
   const panelParams = served.map((panel, index) => ({
     ...panel,
@@ -36,7 +39,7 @@ export function generateGrafanaDashboard(context: FleetConfigContext, isServed =
 
   return createConfigFile({
     path: "monitoring/dashboard.json",
-    text: `${JSON.stringify(renderObjectTemplate(documents[0], {panels: panelParams}), null, 2)}\n`,
+    text: `${JSON.stringify(renderParsedYamlTemplate(documents[0], {panels: panelParams}), null, 2)}\n`,
     about,
     values: served.flatMap((panel) =>
       [findThreshold(panel) ?? []].flat().map((threshold) => ({...threshold, name: `${panel.title} (red threshold)`}))
@@ -47,7 +50,7 @@ export function generateGrafanaDashboard(context: FleetConfigContext, isServed =
 /** Returns a panel's PromQL query, restricted to the management clusters selected in the dashboard. */
 export function buildPanelQuery(
   {id}: Pick<DashboardPanelRow, "id">,
-  {operations, plan, catalog}: FleetConfigContext
+  {operations, plan, catalog}: ConfigInputsWithAlerts
 ): string {
   const row = operations.queries.find((query) => query.id === id);
   if (!row) throw new Error(`operations/queries.yaml: no row ${id}`);
@@ -59,14 +62,14 @@ export function buildPanelQuery(
  * Returns the thresholds that the dashboard panels show: the etcd size that triggers an alert, and the maximum cluster
  * and machine counts that the plan supports.
  */
-function buildThresholdParams(context: FleetConfigContext): ManifestTemplateParams {
+function buildThresholdParams(context: ConfigInputsWithAlerts): ManifestTemplateParams {
   const {scenario, room: capacity, targets} = context.plan;
   const atCapacity = (count: number) => Math.max(count, Math.floor((capacity.clusters * count) / scenario.clusters));
   const clusters = atCapacity(scenario.clusters);
   const machines = atCapacity(scenario.machines);
 
   const alarm = targets.find(({metric, value}) => metric === "quota-alarm" && typeof value === "number");
-  const {id, etcdAlarmMB} = requireLargestClusterDemand(context);
+  const {id, etcdAlarmMB} = getLargestManagementClusterLoad(context);
   const bytes = alarm ? Number(alarm.value) * 1_073_741_824 : etcdAlarmMB.likely * 1e6;
   return {...alarm, alarm, id, bytes, clusters, machines, moreClusters: clusters + 1, moreMachines: machines + 1};
 }

@@ -6,13 +6,13 @@ import type {KubeStateMetricRow} from "../../../catalog/flag-schemas.js";
 import {isActiveInVersion} from "../../../catalog/versions.js";
 import {resolvePlatformId} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
-import {type ConfigContext, type FleetConfigContext, requireLargestClusterDemand} from "../context.js";
+import {type ConfigGenerationInputs, type ConfigInputsWithAlerts, getLargestManagementClusterLoad} from "../context.js";
 import {formatFlagArgument} from "../flags.js";
 import {
   type ManifestTemplateParams,
   renderComponentSettings,
+  renderKubernetesObjectsByTemplateId,
   renderManifestFile,
-  renderObjectTemplatesById,
   renderSettingsWithoutDefaults,
   toYaml
 } from "../template-renderer.js";
@@ -25,10 +25,10 @@ import {computeScrapeTiming, formatMemoryRequestAndLimit} from "./prometheus.js"
  */
 const MIN_MEMORY_MIB = 256;
 
-export function generateMonitoringHelmValues(context: FleetConfigContext): ConfigFile {
+export function generateMonitoringHelmValues(context: ConfigInputsWithAlerts): ConfigFile {
   const flags = renderComponentSettings("kube-state-metrics", context);
   // Every management cluster uses this file, so it is sized for the largest.
-  const {id, stateMetricsMemoryGB} = requireLargestClusterDemand(context);
+  const {id, stateMetricsMemoryGB} = getLargestManagementClusterLoad(context);
   const params = {
     ...computeScrapeTiming(context).params,
     ...formatMemoryRequestAndLimit(stateMetricsMemoryGB, MIN_MEMORY_MIB),
@@ -40,7 +40,7 @@ export function generateMonitoringHelmValues(context: FleetConfigContext): Confi
   return renderManifestFile("monitoring/stack-values.yaml", context, {params, values});
 }
 
-export function generateKubeStateMetricsFiles(context: FleetConfigContext): ConfigFile[] {
+export function generateKubeStateMetricsFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
   const metrics = listClusterApiStateMetrics(context);
   const version = resolveCapiObjectApiVersion(context).version;
   const resources = [...group(metrics, ({object}) => object).values()].map((definitions) =>
@@ -56,7 +56,9 @@ export function generateKubeStateMetricsFiles(context: FleetConfigContext): Conf
     renderManifestFile("monitoring/kube-state-metrics-config.yaml", context, {
       params: {
         count: metrics.length,
-        definitions: toYaml(...renderObjectTemplatesById(context.tables, "state-definitions", {resources, version}))
+        definitions: toYaml(
+          ...renderKubernetesObjectsByTemplateId(context.tables, "state-definitions", {resources, version})
+        )
       },
       values: renderSettingsWithoutDefaults(context, "state-definitions", {...context.versions, version})
     }),
@@ -69,17 +71,17 @@ export function generateKubeStateMetricsFiles(context: FleetConfigContext): Conf
 export const listClusterApiStateMetrics = ({
   tables,
   versions
-}: Pick<ConfigContext, "tables" | "versions">): KubeStateMetricRow[] =>
+}: Pick<ConfigGenerationInputs, "tables" | "versions">): KubeStateMetricRow[] =>
   tables.stateMetrics.filter((row) => isActiveInVersion(row, versions.capi));
 
 function buildResourceParams(
   definitions: readonly KubeStateMetricRow[],
-  {tables}: FleetConfigContext
+  {tables}: ConfigInputsWithAlerts
 ): ManifestTemplateParams {
   const prefix = `capi_${definitions[0]?.object.toLowerCase()}`;
   const metrics = definitions.flatMap(({metric, help, type, path, labels, states}) => {
     const paths = labels.map((label) => label.split("=")).map(([name, path = ""]) => [name, path.split(".")]);
-    return renderObjectTemplatesById(tables, `state-metric/${type}`, {
+    return renderKubernetesObjectsByTemplateId(tables, `state-metric/${type}`, {
       name: metric.slice(prefix.length + 1),
       help,
       states,

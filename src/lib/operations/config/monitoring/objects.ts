@@ -4,10 +4,10 @@
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
 import {
-  type FleetConfigContext,
+  type ConfigInputsWithAlerts,
   findPlatformInstaller,
   hasExternalEtcd,
-  isSmallFleet,
+  isFleetTooSmallToNeedTuning,
   listManagementClusterLocations
 } from "../context.js";
 import {generateApfManifest} from "../control-plane.js";
@@ -24,13 +24,13 @@ import {generateThanosSidecarServices} from "./thanos.js";
  */
 export const BUNDLED_PROMETHEUS_LABEL = "headroom/own-prometheus";
 
-const forAnyPrometheus = (context: FleetConfigContext, isServed?: (expr: string) => boolean) => [
+const forAnyPrometheus = (context: ConfigInputsWithAlerts, isServed?: (expr: string) => boolean) => [
   renderManifestFile("monitoring/namespace.yaml", context),
   generatePrometheusRuleManifest(context, isServed),
   ...generateControllerMonitors(context)
 ];
 
-const forBundledPrometheus = (context: FleetConfigContext) => [
+const forBundledPrometheus = (context: ConfigInputsWithAlerts) => [
   generateControlPlaneMonitors(context),
   renderManifestFile("monitoring/prometheus-access.yaml", context),
   ...generateKubeStateMetricsFiles(context),
@@ -41,7 +41,7 @@ const forBundledPrometheus = (context: FleetConfigContext) => [
  * Returns whether the plan uses more than half of any capacity limit. A less loaded management cluster does not benefit
  * from API Priority and Fairness tuning.
  */
-const isBusy = ({plan}: FleetConfigContext) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
+const isBusy = ({plan}: ConfigInputsWithAlerts) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
 
 /** Compacts the dashboard JSON to one panel per line, since it goes into a ConfigMap that nobody edits by hand. */
 const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).replaceAll('{"id":', '\n{"id":')}\n`;
@@ -50,10 +50,12 @@ const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).r
  * Generates the combined manifest of monitors, alerts and related objects that every management cluster applies. If the
  * platform's installer provides Prometheus, alerts and panels whose metrics it lacks are omitted.
  */
-export function generateManagementObjectsManifest(context: FleetConfigContext): ConfigFile {
+export function generateMonitoringBackupAndApfManifest(context: ConfigInputsWithAlerts): ConfigFile {
   const installer = findPlatformInstaller(context);
   const isServed = (expr: string) => !installer || !new RegExp(installer.unread).test(expr);
-  const alerts = context.operations.alerts.filter(({ofLargeFleets}) => !ofLargeFleets || !isSmallFleet(context));
+  const alerts = context.operations.alerts.filter(
+    ({ofLargeFleets}) => !ofLargeFleets || !isFleetTooSmallToNeedTuning(context)
+  );
   const alertContext = {
     ...context,
     operations: {...context.operations, alerts},
@@ -82,27 +84,30 @@ export function generateManagementObjectsManifest(context: FleetConfigContext): 
  * Generates the monitoring Helm values, the alert routing, and each management cluster's Prometheus with its Thanos
  * Services.
  */
-export function generateMonitoringStackFiles(context: FleetConfigContext): ConfigFile[] {
+export function generateMonitoringStackFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
   const sidecars = usesThanos(context.plan)
     ? listManagementClusterLocations(context.plan).map((site) => generateThanosSidecarServices(site, context))
     : [];
   return [
     generateMonitoringHelmValues(context),
-    renderManifestFile("alerting/routing.yaml", context, {params: {isLarge: !isSmallFleet(context)}}),
+    renderManifestFile("alerting/routing.yaml", context, {params: {isLarge: !isFleetTooSmallToNeedTuning(context)}}),
     ...generatePrometheusManifests(context).map((file, index) =>
       joinYamlFiles(file.path, file.about, [file, ...sidecars.slice(index, index + 1)])
     )
   ];
 }
 
-const objectFiles = (context: FleetConfigContext) => [...forAnyPrometheus(context), ...forBundledPrometheus(context)];
+const objectFiles = (context: ConfigInputsWithAlerts) => [
+  ...forAnyPrometheus(context),
+  ...forBundledPrometheus(context)
+];
 
-export const generateMonitorAlertAndDashboardFiles = (context: FleetConfigContext): ConfigFile[] => [
+export const generateMonitorAlertAndDashboardFiles = (context: ConfigInputsWithAlerts): ConfigFile[] => [
   ...objectFiles(context),
   generateGrafanaDashboard(context)
 ];
 
-export function generateMonitoringKustomization(context: FleetConfigContext): ConfigFile {
+export function generateMonitoringKustomization(context: ConfigInputsWithAlerts): ConfigFile {
   const resources = objectFiles(context).map(({path}) => path.slice(path.indexOf("/") + 1));
   return renderManifestFile("monitoring/kustomization.yaml", context, {params: {resources}});
 }

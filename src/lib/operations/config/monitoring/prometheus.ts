@@ -5,25 +5,25 @@ import {range} from "d3-array";
 import type {Estimate} from "../../../engine/estimates.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
 import {getModelParameterRow} from "../../../model/catalog-lookup.js";
-import {listAllClusterDemands} from "../../../plan/plan.js";
+import {listManagementClusterDemands} from "../../../plan/plan.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
 import type {ManagementClusterDemand} from "../../../sizing/demand/demand.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {countPrometheusShards, sizePrometheusVolumeGB} from "../../../sizing/nodes/node-sizes.js";
-import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
+import {type ConfigFile, createSettingWithoutDefault, type ExplainedConfigSetting} from "../config-file.js";
 import {
+  type ConfigInputsWithAlerts,
   ETCD_METRICS_FILE_NAME,
   ETCD_METRICS_PORT,
-  type FleetConfigContext,
   formatShardControllerNamespace,
   formatVariableReference,
+  getLargestManagementClusterLoad,
   hasExternalEtcd,
   listEtcdPlaceholderHosts,
   listManagementClusterLocations,
   listShardNumbers,
   listWorkloadClusterNamespaces,
-  type ManagementClusterLocation,
-  requireLargestClusterDemand
+  type ManagementClusterLocation
 } from "../context.js";
 import {type ControllerDeployment, listControllerDeployments} from "../providers.js";
 import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../template-renderer.js";
@@ -33,12 +33,12 @@ import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
  * Returns the number of Prometheus shards. All management clusters use the same number, because they share one remote
  * write proxy configuration.
  */
-export function countPlannedPrometheusShards(context: Pick<FleetConfigContext, "plan" | "catalog">): number {
+export function countPlannedPrometheusShards(context: Pick<ConfigInputsWithAlerts, "plan" | "catalog">): number {
   const {plan, catalog} = context;
   const hasDedicatedNodes = plan.bill.some(({role}) => role === "observability");
   return evaluateAsNumbers(() =>
     countPrometheusShards(
-      requireLargestClusterDemand(context),
+      getLargestManagementClusterLoad(context),
       hasDedicatedNodes,
       createSizingContext(plan.scenario, catalog)
     )
@@ -49,7 +49,7 @@ export function countPlannedPrometheusShards(context: Pick<FleetConfigContext, "
  * Returns the suffixes of the Prometheus pod names, such as 0, 1 and shard-1-0. Source: Prometheus Operator,
  * prometheusNameByShard.
  */
-export function listPrometheusPodSuffixes(context: Pick<FleetConfigContext, "plan" | "catalog">): string[] {
+export function listPrometheusPodSuffixes(context: Pick<ConfigInputsWithAlerts, "plan" | "catalog">): string[] {
   const replicas = range(getModelParameterRow(context.catalog, "prometheus-replicas").value);
   return range(countPlannedPrometheusShards(context)).flatMap((shard) =>
     replicas.map((replica) => (shard ? `shard-${shard}-${replica}` : String(replica)))
@@ -59,15 +59,15 @@ export function listPrometheusPodSuffixes(context: Pick<FleetConfigContext, "pla
 /** The Prometheus Operator's default scrape timeout is 10 seconds. */
 const TIMEOUT_SECONDS = 10;
 
-const formatInterval = ({plan}: FleetConfigContext) => `${Math.round(plan.scenario.scrapeSeconds)}s`;
+const formatInterval = ({plan}: ConfigInputsWithAlerts) => `${Math.round(plan.scenario.scrapeSeconds)}s`;
 
 interface ScrapeTiming {
   params: {interval: string; timeout: string};
-  values: ConfigSetting[];
+  values: ExplainedConfigSetting[];
 }
 
 /** Returns the scrape interval and timeout. The timeout never exceeds the interval, which the operator would reject. */
-export function computeScrapeTiming(context: FleetConfigContext): ScrapeTiming {
+export function computeScrapeTiming(context: ConfigInputsWithAlerts): ScrapeTiming {
   const interval = formatInterval(context);
   const params = {interval, timeout: `${Math.min(TIMEOUT_SECONDS, Number.parseInt(interval, 10))}s`};
   return {params, values: renderSettingsWithoutDefaults(context, "monitor", params)};
@@ -76,7 +76,7 @@ export function computeScrapeTiming(context: FleetConfigContext): ScrapeTiming {
 /**
  * Generates the PodMonitors and ServiceMonitors for the Cluster API controllers, and the token for secured endpoints.
  */
-export function generateControllerMonitors(context: FleetConfigContext): ConfigFile[] {
+export function generateControllerMonitors(context: ConfigInputsWithAlerts): ConfigFile[] {
   const {params, values} = computeScrapeTiming(context);
   const managers = listControllerDeployments(context);
   const byPod = managers.filter(({row}) => row.metricsBy === "pod");
@@ -116,14 +116,14 @@ export function generateControllerMonitors(context: FleetConfigContext): ConfigF
   ];
 }
 
-function listNamespaces(managers: readonly ControllerDeployment[], context: FleetConfigContext): string[] {
+function listNamespaces(managers: readonly ControllerDeployment[], context: ConfigInputsWithAlerts): string[] {
   const shardNamespaces = managers.some(({row}) => row.shardable)
     ? listShardNumbers(context).map(formatShardControllerNamespace)
     : [];
   return [...new Set([...managers.map(({row}) => row.namespace), ...shardNamespaces])];
 }
 
-export function generateControlPlaneMonitors(context: FleetConfigContext): ConfigFile {
+export function generateControlPlaneMonitors(context: ConfigInputsWithAlerts): ConfigFile {
   const managed = context.plan.scenario.managedControlPlane;
   const externalEtcd = hasExternalEtcd(context);
   const etcd = externalEtcd ? "external" : "stacked";
@@ -138,7 +138,7 @@ export function generateControlPlaneMonitors(context: FleetConfigContext): Confi
 }
 
 /** Generates each management cluster's scrape configuration for external etcd, which lists the members by address. */
-export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFile[] {
+export function generateEtcdScrapeConfigs(context: ConfigInputsWithAlerts): ConfigFile[] {
   if (!hasExternalEtcd(context)) return [];
   const {params, values} = computeScrapeTiming(context);
   return listManagementClusterLocations(context.plan).map(({id, path}) => {
@@ -159,9 +159,9 @@ export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFi
  */
 const LOOKBACK_SECONDS = 300;
 
-export function generatePrometheusManifests(context: FleetConfigContext): ConfigFile[] {
+export function generatePrometheusManifests(context: ConfigInputsWithAlerts): ConfigFile[] {
   return listManagementClusterLocations(context.plan).flatMap((site, index) => {
-    const totalDemand = listAllClusterDemands(context.plan)[index];
+    const totalDemand = listManagementClusterDemands(context.plan)[index];
     if (!totalDemand) return [];
     const demand = computeShardDemand(totalDemand, countPlannedPrometheusShards(context));
     const params = buildPrometheusParams(site, demand, context);
@@ -177,7 +177,7 @@ export function generatePrometheusManifests(context: FleetConfigContext): Config
 function buildPrometheusParams(
   {id, regionSlug: region}: ManagementClusterLocation,
   demand: ManagementClusterDemand,
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ) {
   const {scrapeSeconds, centraliseMetrics} = context.plan.scenario;
   const shardCount = countPlannedPrometheusShards(context);
@@ -222,7 +222,7 @@ const millicores = (cores: number) => Math.max(100, Math.ceil(cores * 10) * 100)
 /**
  * Returns Prometheus's memory request and limit. On a dedicated node, the limit leaves 10% of memory for the system.
  */
-function computeMemory(demand: ManagementClusterDemand, {plan}: FleetConfigContext) {
+function computeMemory(demand: ManagementClusterDemand, {plan}: ConfigInputsWithAlerts) {
   const node = plan.bill.find(
     ({role, managementCluster}) => role === "observability" && managementCluster === demand.id
   );
@@ -234,7 +234,7 @@ function computeMemory(demand: ManagementClusterDemand, {plan}: FleetConfigConte
 /**
  * Returns the size of Prometheus's volume claim. It matches the BOM, because a larger claim would not fit on the disk.
  */
-const formatVolumeSize = ({prometheusDiskGB}: ManagementClusterDemand, {plan, catalog}: FleetConfigContext) =>
+const formatVolumeSize = ({prometheusDiskGB}: ManagementClusterDemand, {plan, catalog}: ConfigInputsWithAlerts) =>
   `${Math.max(
     10,
     evaluateAsNumbers(() =>
@@ -269,7 +269,7 @@ const RATE_MULTIPLIER = 10;
 const MIN_REQUESTS_PER_SECOND = 5;
 
 /** Generates a TLS proxy in front of Prometheus and an agent for each workload cluster, if metrics are centralized. */
-export function generateRemoteWriteFiles(context: FleetConfigContext): ConfigFile[] {
+export function generateRemoteWriteFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
   if (!context.plan.scenario.centraliseMetrics) return [];
   const rate = computeRateLimit(context);
   const replicas = range(getModelParameterRow(context.catalog, "prometheus-replicas").value).map((replica) => ({
@@ -300,9 +300,9 @@ export function generateRemoteWriteFiles(context: FleetConfigContext): ConfigFil
 }
 
 /** Returns the remote write limit per cluster in requests per second: 10× the expected rate, and at least 5. */
-function computeRateLimit(context: FleetConfigContext) {
+function computeRateLimit(context: ConfigInputsWithAlerts) {
   const {scrapeSeconds} = context.plan.scenario;
-  const {series, clusters} = requireLargestClusterDemand(context);
+  const {series, clusters} = getLargestManagementClusterLoad(context);
   const seriesPerCluster = Math.ceil(series.high / clusters);
   const needed = seriesPerCluster / scrapeSeconds / SAMPLES_PER_REQUEST;
   const value = Math.max(MIN_REQUESTS_PER_SECOND, Math.ceil(RATE_MULTIPLIER * needed));

@@ -1,14 +1,18 @@
 // Generates the Thanos components, their flags and the object store Secret for centralized metrics.
 
 import {range} from "d3-array";
-import {getProviderFacts} from "../../../catalog/vocabulary.js";
+import {getProviderMetadata} from "../../../catalog/vocabulary.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {type ConfigFile, type ConfigSetting, joinYamlFiles} from "../config-file.js";
-import {type FleetConfigContext, listManagementClusterLocations, type ManagementClusterLocation} from "../context.js";
+import {type ConfigFile, type ExplainedConfigSetting, joinYamlFiles} from "../config-file.js";
+import {
+  type ConfigInputsWithAlerts,
+  listManagementClusterLocations,
+  type ManagementClusterLocation
+} from "../context.js";
 import {
   formatFlagArgument,
   getComponentVersion,
-  isFlagSupported,
+  isFlagSupportedInVersion,
   LATEST_THANOS_VERSION,
   omitDefaultSettings
 } from "../flags.js";
@@ -24,7 +28,7 @@ import {resolveCapiObjectApiVersion} from "../versions.js";
 import {listPrometheusPodSuffixes} from "./prometheus.js";
 
 /** Generates one manifest for the fleet-wide Thanos components, plus the setup script and the object store Secret. */
-export function generateThanosFiles(context: FleetConfigContext): ConfigFile[] {
+export function generateThanosFiles(context: ConfigInputsWithAlerts): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   const about =
     "Thanos Query, Store Gateway and Compactor for the whole fleet. Set the sidecar addresses with THANOS_SIDECARS_* in values.sh. Apply this file only to the management cluster that hosts the centralized metrics: kubectl apply --server-side -f thanos.yaml.";
@@ -36,7 +40,7 @@ export function generateThanosFiles(context: FleetConfigContext): ConfigFile[] {
 }
 
 /** Generates the Thanos manifests for the GitOps tree, with each component in a separate file. */
-export function generateThanosKustomizeTree(context: FleetConfigContext): ConfigFile[] {
+export function generateThanosKustomizeTree(context: ConfigInputsWithAlerts): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   return [
     ...listManagementClusterLocations(context.plan).map((site) => generateThanosSidecarServices(site, context)),
@@ -49,7 +53,7 @@ export function generateThanosKustomizeTree(context: FleetConfigContext): Config
 
 export function generateThanosSidecarServices(
   {id, path}: ManagementClusterLocation,
-  context: FleetConfigContext
+  context: ConfigInputsWithAlerts
 ): ConfigFile {
   const params = {id, pods: listPrometheusPodSuffixes(context).map((pod) => ({pod}))};
   return renderManifestFile("monitoring/thanos-sidecar.yaml", context, {
@@ -58,7 +62,7 @@ export function generateThanosSidecarServices(
   });
 }
 
-function generateFleetComponents(context: FleetConfigContext): ConfigFile[] {
+function generateFleetComponents(context: ConfigInputsWithAlerts): ConfigFile[] {
   const sidecars = listManagementClusterLocations(context.plan).flatMap(({id}) => {
     const placeholders = listPrometheusPodSuffixes(context).map(
       (pod) => `thanos-sidecar-${pod}.${id}.example.com:10901`
@@ -77,13 +81,16 @@ function generateFleetComponents(context: FleetConfigContext): ConfigFile[] {
 const objectStores = ["aws", "gcp", "azure"] as const;
 
 /** Returns whether the object store needs no access keys, so that its Secret is safe to commit to Git. */
-export const hasKeylessObjectStore = ({plan}: Pick<FleetConfigContext, "plan">): boolean =>
-  getProviderFacts(plan.scenario.provider).objectStore !== undefined;
+export const hasKeylessObjectStore = ({plan}: Pick<ConfigInputsWithAlerts, "plan">): boolean =>
+  getProviderMetadata(plan.scenario.provider).objectStore !== undefined;
 
 /** Generates the object store Secret. Every management cluster needs it, because each Prometheus uploads its blocks. */
-function objectStoreSecret(context: FleetConfigContext): ConfigFile {
+function objectStoreSecret(context: ConfigInputsWithAlerts): ConfigFile {
   const {plan} = context;
-  const stores = objectStores.map((store) => [store, store === getProviderFacts(plan.scenario.provider).objectStore]);
+  const stores = objectStores.map((store) => [
+    store,
+    store === getProviderMetadata(plan.scenario.provider).objectStore
+  ]);
   const terabytes = Number(plan.demand.fleet.objectStorageTB.likely.toPrecision(3));
   return renderManifestFile("object-store/secret.yaml", context, {
     params: {
@@ -101,7 +108,7 @@ const thanosComponents = [
   {name: "compact", role: "thanos-compactor"}
 ] as const;
 
-const countStoreGateways = ({plan}: FleetConfigContext) =>
+const countStoreGateways = ({plan}: ConfigInputsWithAlerts) =>
   plan.bill.find(({role}) => role === "thanos-store")?.instances ?? 1;
 
 /**
@@ -110,7 +117,7 @@ const countStoreGateways = ({plan}: FleetConfigContext) =>
  *
  * Returns `undefined` for one or two gateways, because each then serves all blocks. Source: Thanos, sharding.md.
  */
-function buildStoreSharding(context: FleetConfigContext): Readonly<Record<string, string>> | undefined {
+function buildStoreSharding(context: ConfigInputsWithAlerts): Readonly<Record<string, string>> | undefined {
   const stores = countStoreGateways(context);
   if (stores <= 2) return undefined;
   const hashRule = {action: "hashmod", source_labels: ["__block_id"], modulus: stores, target_label: "part"};
@@ -128,10 +135,13 @@ function buildStoreSharding(context: FleetConfigContext): Readonly<Record<string
  * Returns the Store Gateway address for Thanos Query. Identical gateways share a Service; sharded ones are found by
  * DNS.
  */
-const storeAddress = (context: FleetConfigContext) =>
+const storeAddress = (context: ConfigInputsWithAlerts) =>
   `${buildStoreSharding(context) ? "dns+thanos-stores" : "thanos-store"}.monitoring.svc:10901`;
 
-function generateComponent({name, role}: (typeof thanosComponents)[number], context: FleetConfigContext): ConfigFile {
+function generateComponent(
+  {name, role}: (typeof thanosComponents)[number],
+  context: ConfigInputsWithAlerts
+): ConfigFile {
   const {plan, tables, versions} = context;
   const version = versions.thanos ?? LATEST_THANOS_VERSION;
   const values = computeThanosFlags(`thanos-${name}`, context);
@@ -153,7 +163,7 @@ function generateComponent({name, role}: (typeof thanosComponents)[number], cont
 }
 
 /** Formats a flag, and omits the value of an enabled Boolean flag. */
-const formatFlag = (value: ConfigSetting) => (value.value === true ? value.name : formatFlagArgument(value));
+const formatFlag = (value: ExplainedConfigSetting) => (value.value === true ? value.name : formatFlagArgument(value));
 
 /**
  * The age in days at which Thanos downsamples data to 1-hour resolution. (It downsamples to 5-minute resolution after
@@ -167,11 +177,11 @@ const DAYS_TO_HOURLY = 10;
  */
 export function computeThanosFlags(
   component: `thanos-${"sidecar" | "query" | "store" | "compact"}`,
-  context: FleetConfigContext
-): ConfigSetting[] {
+  context: ConfigInputsWithAlerts
+): ExplainedConfigSetting[] {
   const {objectRetentionDays, resolutions} = context.plan.scenario;
   const version = getComponentVersion("thanos-query", context.versions) ?? "";
-  const byFile = isFlagSupported(context.tables, "thanos-query", "--endpoint.sd-config-file", version);
+  const byFile = isFlagSupportedInVersion(context.tables, "thanos-query", "--endpoint.sd-config-file", version);
   const days = Math.ceil(objectRetentionDays);
   return renderComponentSettings(component, context, {
     byFile,

@@ -3,8 +3,8 @@
 
 import {parseAllDocuments} from "yaml";
 import {
+  type ConfigInputsWithAlerts,
   ETCD_METRICS_FILE_NAME,
-  type FleetConfigContext,
   hasExternalEtcd,
   listManagementClusterLocations,
   type ManagementClusterLocation
@@ -21,7 +21,7 @@ import {
  * A variable in values.sh in which the user lists endpoints or URLs, such as the etcd endpoints. Headroom copies them
  * into the generated manifests.
  */
-export interface AddressVariable {
+export interface EndpointShellVariable {
   /** The name of the shell variable in values.sh, which holds a space-separated list of addresses. */
   readonly name: string;
   readonly description: string;
@@ -45,7 +45,10 @@ const PLACEHOLDER =
 export const isPlaceholderAddress = (address: string): boolean => PLACEHOLDER.test(address);
 
 /** Returns the endpoint and URL variables in values.sh that the generated files at `paths` use. */
-export function listAddressVariables(paths: readonly string[], context: FleetConfigContext): AddressVariable[] {
+export function listEndpointShellVariables(
+  paths: readonly string[],
+  context: ConfigInputsWithAlerts
+): EndpointShellVariable[] {
   const sites = listManagementClusterLocations(context.plan);
   const settings = [
     gitRepository,
@@ -56,7 +59,7 @@ export function listAddressVariables(paths: readonly string[], context: FleetCon
   return settings.filter((setting) => setting.paths.some((path) => paths.includes(path)));
 }
 
-const gitRepository: AddressVariable = {
+const gitRepository: EndpointShellVariable = {
   name: GIT_REPOSITORY_URL_VARIABLE,
   description: "URL of the Git repository that Argo CD syncs this directory from",
   example: "https://github.com/acme/fleet.git",
@@ -70,7 +73,7 @@ const gitRepository: AddressVariable = {
   }
 };
 
-function etcdEndpoints(context: FleetConfigContext): AddressVariable {
+function etcdEndpoints(context: ConfigInputsWithAlerts): EndpointShellVariable {
   return {
     name: ETCD_ENDPOINTS_VARIABLE,
     description: "External etcd client URLs for kubeadm",
@@ -82,7 +85,7 @@ function etcdEndpoints(context: FleetConfigContext): AddressVariable {
   };
 }
 
-function etcdTargets({id, path}: ManagementClusterLocation, context: FleetConfigContext): AddressVariable {
+function etcdTargets({id, path}: ManagementClusterLocation, context: ConfigInputsWithAlerts): EndpointShellVariable {
   return {
     name: formatEtcdTargetsVariableName(id),
     description: `Metrics addresses of the etcd members in ${id}`,
@@ -94,7 +97,7 @@ function etcdTargets({id, path}: ManagementClusterLocation, context: FleetConfig
   };
 }
 
-function thanosSidecars({id}: ManagementClusterLocation, context: FleetConfigContext): AddressVariable {
+function thanosSidecars({id}: ManagementClusterLocation, context: ConfigInputsWithAlerts): EndpointShellVariable {
   return {
     name: formatThanosSidecarsVariableName(id),
     description: `Load balancer addresses of the thanos-sidecar-* Services in ${id}`,
@@ -113,7 +116,7 @@ function thanosSidecars({id}: ManagementClusterLocation, context: FleetConfigCon
   };
 }
 
-function countEtcdMembers(id: string, {plan}: FleetConfigContext): number {
+function countEtcdMembers(id: string, {plan}: ConfigInputsWithAlerts): number {
   return plan.bill.find((line) => line.hostsEtcd && line.managementCluster === id)?.nodes.plan ?? 0;
 }
 

@@ -3,24 +3,24 @@
 
 import {getErrorMessage} from "../../../text/parse.js";
 import type {ConfigFile} from "../config-file.js";
-import type {FleetConfigContext} from "../context.js";
+import type {ConfigInputsWithAlerts} from "../context.js";
 import {detectOptionalFileGroups, generateConfigFiles, hasGeneratedHeader, listShellVariables} from "../files.js";
 import type {ConfigNotice} from "../notices.js";
 import {findVariableReferences} from "../template-renderer.js";
-import {type AddressVariable, isPlaceholderAddress, listAddressVariables} from "./addresses.js";
+import {type EndpointShellVariable, isPlaceholderAddress, listEndpointShellVariables} from "./addresses.js";
 import {findLastNonEmptyAssignment, parseShellAssignments, type ShellAssignment} from "./assignments.js";
 import {
   describeAddressCountMismatches,
+  describeEditsToMoveToValuesFile,
   describeFileNotOverwritten,
-  describeMigratedValues,
   describeMissingAddresses,
-  describeMissingVariables,
-  describePreservedEdits
+  describeMissingShellVariables,
+  describeValuesCopiedToValuesFile
 } from "./value-notices.js";
 import {
   findUserEditedAssignments,
   generateUserValuesFile,
-  SOURCE_VALUES_LINE_PATTERN,
+  LOAD_VALUES_FILE_LINE_PATTERN,
   USER_VALUES_FILE_NAME
 } from "./values-file.js";
 
@@ -39,15 +39,15 @@ export interface ConfigFolderUpdate {
  * Determines which files to write to an output directory, without losing the user's values. Optional file groups that
  * are already in the directory are regenerated too.
  */
-export function planConfigFolderUpdate(
-  context: FleetConfigContext,
+export function computeConfigFolderUpdate(
+  context: ConfigInputsWithAlerts,
   requestedGroups: readonly string[],
   read: OutputFileReader
 ): ConfigFolderUpdate {
   const groups = [...requestedGroups, ...findExistingGroups(context, read)];
   const defaultFiles = generateConfigFiles(context, groups);
   const variables = listShellVariables(context);
-  const settings = listAddressVariables(
+  const settings = listEndpointShellVariables(
     defaultFiles.map(({path}) => path),
     context
   );
@@ -69,7 +69,7 @@ export function planConfigFolderUpdate(
   const isNewFolder = valuesText === undefined && previous === "";
   const entries = valuesText === undefined ? parseShellAssignments(previous) : [...values, ...edits];
   const notices = [
-    ...(isNewFolder ? [] : describeMissingVariables(variables, entries)),
+    ...(isNewFolder ? [] : describeMissingShellVariables(variables, entries)),
     ...(isNewFolder ? [] : describeMissingAddresses(settings, addresses, values)),
     ...describeAddressCountMismatches(settings, addresses),
     ...keptPaths.map(describeFileNotOverwritten)
@@ -80,17 +80,17 @@ export function planConfigFolderUpdate(
     return {
       files: [...files.slice(0, 1), valuesFile, ...files.slice(1)], // after the README
       keptPaths,
-      notices: [...describeMigratedValues(edits, [...addresses.keys()], variables), ...notices]
+      notices: [...describeValuesCopiedToValuesFile(edits, [...addresses.keys()], variables), ...notices]
     };
   }
   return {
     files: files.map((file) => (file.path === "variables.sh" ? restoreEdits(file, edits) : file)),
     keptPaths,
-    notices: [...describePreservedEdits(edits), ...notices]
+    notices: [...describeEditsToMoveToValuesFile(edits), ...notices]
   };
 }
 
-function findExistingGroups(context: FleetConfigContext, read: OutputFileReader): string[] {
+function findExistingGroups(context: ConfigInputsWithAlerts, read: OutputFileReader): string[] {
   if (read("README.md") === undefined && read("variables.sh") === undefined) return [];
 
   // A manifest or script without Headroom's header belongs to the user, even if an optional file has the same path.
@@ -106,7 +106,7 @@ function findExistingGroups(context: FleetConfigContext, read: OutputFileReader)
  * generated manifest that the user has edited.
  */
 function resolveAddresses(
-  settings: readonly AddressVariable[],
+  settings: readonly EndpointShellVariable[],
   values: readonly ShellAssignment[],
   read: OutputFileReader
 ): Map<string, readonly string[]> {
@@ -121,7 +121,7 @@ function resolveAddresses(
 
 function parseAddresses(
   {name, value, isLiteral}: ShellAssignment,
-  setting: AddressVariable,
+  setting: EndpointShellVariable,
   read: OutputFileReader
 ): string[] {
   const {format, example} = setting;
@@ -136,7 +136,7 @@ function parseAddresses(
   throw new Error(`${name} in ${USER_VALUES_FILE_NAME} ${problem}. Example: ${name}='${example}'`);
 }
 
-function findEditedAddresses({paths, extract}: AddressVariable, read: OutputFileReader): string[] | undefined {
+function findEditedAddresses({paths, extract}: EndpointShellVariable, read: OutputFileReader): string[] | undefined {
   const lists = paths.map((path) => {
     const text = read(path) ?? "";
     try {
@@ -180,5 +180,5 @@ function normalize(text: string): string {
  */
 function restoreEdits(file: ConfigFile, edits: readonly ShellAssignment[]): ConfigFile {
   const statements = edits.map(({statement}) => statement);
-  return {...file, text: file.text.replace(SOURCE_VALUES_LINE_PATTERN, (line) => [line, ...statements].join("\n"))};
+  return {...file, text: file.text.replace(LOAD_VALUES_FILE_LINE_PATTERN, (line) => [line, ...statements].join("\n"))};
 }

@@ -3,14 +3,14 @@
 import {formatList} from "../../../text/format.js";
 import type {ConfigNotice} from "../notices.js";
 import type {ShellVariable} from "../setup.js";
-import type {AddressVariable} from "./addresses.js";
+import type {EndpointShellVariable} from "./addresses.js";
 import type {ShellAssignment} from "./assignments.js";
 import {USER_VALUES_FILE_NAME} from "./values-file.js";
 
 const uniqueNames = (items: readonly {readonly name: string}[]): string[] => [...new Set(items.map(({name}) => name))];
 
 /** Returns a note that lists the values copied to a new values.sh, and a warning if any of them is a secret. */
-export function describeMigratedValues(
+export function describeValuesCopiedToValuesFile(
   edits: readonly ShellAssignment[],
   addressNames: readonly string[],
   variables: readonly ShellVariable[]
@@ -36,7 +36,7 @@ export function describeMigratedValues(
 }
 
 /** Returns a note that asks the user to move their edits from variables.sh to values.sh, if there are any. */
-export function describePreservedEdits(edits: readonly ShellAssignment[]): ConfigNotice[] {
+export function describeEditsToMoveToValuesFile(edits: readonly ShellAssignment[]): ConfigNotice[] {
   if (!edits.length) return [];
   const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${USER_VALUES_FILE_NAME}.`;
   return [{level: "note", code: "values-misplaced", message}];
@@ -46,7 +46,7 @@ export function describePreservedEdits(edits: readonly ShellAssignment[]): Confi
  * Returns a warning about the required variables that values.sh does not mention. An empty assignment is accepted,
  * because the value can come from the environment.
  */
-export function describeMissingVariables(
+export function describeMissingShellVariables(
   variables: readonly ShellVariable[],
   values: readonly ShellAssignment[]
 ): ConfigNotice[] {
@@ -65,7 +65,7 @@ export function describeMissingVariables(
  * because some addresses exist only after setup.
  */
 export function describeMissingAddresses(
-  settings: readonly AddressVariable[],
+  settings: readonly EndpointShellVariable[],
   addresses: ReadonlyMap<string, readonly string[]>,
   values: readonly ShellAssignment[]
 ): ConfigNotice[] {
@@ -79,7 +79,7 @@ export function describeMissingAddresses(
 
 /** Returns a warning for each variable that lists more or fewer addresses than the plan needs. */
 export function describeAddressCountMismatches(
-  settings: readonly AddressVariable[],
+  settings: readonly EndpointShellVariable[],
   addresses: ReadonlyMap<string, readonly string[]>
 ): ConfigNotice[] {
   return settings.flatMap(({name, count}): ConfigNotice[] => {

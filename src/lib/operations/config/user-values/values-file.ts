@@ -2,7 +2,7 @@
 
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ShellVariable} from "../setup.js";
-import type {AddressVariable} from "./addresses.js";
+import type {EndpointShellVariable} from "./addresses.js";
 import {formatShellExport, parseShellAssignments, quoteForShell, type ShellAssignment} from "./assignments.js";
 
 export const USER_VALUES_FILE_NAME = "values.sh";
@@ -23,11 +23,11 @@ const ADDRESS_HEADER = [
 const PLAN_SECTION = /^# From the plan\n(?:export(?: \w+=true)+\n)?/m;
 
 /** Matches the line of variables.sh that loads values.sh. */
-export const SOURCE_VALUES_LINE_PATTERN = /^.*BASH_SOURCE.*values\.sh.*$/m;
+export const LOAD_VALUES_FILE_LINE_PATTERN = /^.*BASH_SOURCE.*values\.sh.*$/m;
 
 interface ValuesInput {
   readonly variables: readonly ShellVariable[];
-  readonly settings: readonly AddressVariable[];
+  readonly settings: readonly EndpointShellVariable[];
   readonly addresses: ReadonlyMap<string, readonly string[]>;
   /** The text of the existing variables.sh, or "" if there is none. */
   readonly previous: string;
@@ -84,7 +84,7 @@ function migrateUserSection(previous: string, variables: readonly ShellVariable[
   let text = userSection
     .replace(/^(?:#.*\n)+\n/, "")
     .replace(/^# (?:Fill in what is yours|Set your values in values\.sh).*\n/m, "")
-    .replace(SOURCE_VALUES_LINE_PATTERN, "");
+    .replace(LOAD_VALUES_FILE_LINE_PATTERN, "");
 
   for (const assignment of parseShellAssignments(text)) {
     if (isDefault(assignment, variables))

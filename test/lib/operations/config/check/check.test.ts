@@ -1,12 +1,15 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
-import {checkConfigText, validateFlagOccurrences} from "../../../../../src/lib/operations/config/check/check.js";
+import {
+  validateFlagOccurrences,
+  validateFlagsAndServiceAccounts
+} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {newest, tables} from "../../../../config-context.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
 
-const check = (text: string, versions = {}) => checkConfigText(text, {...newest, ...versions}, tables);
+const check = (text: string, versions = {}) => validateFlagsAndServiceAccounts(text, {...newest, ...versions}, tables);
 const listFindings = (text: string, versions = {}) =>
   check(text, versions).findings.map(({line, component, name, problem}) => [line, component, name, problem]);
 const fixture = (name: string) => readFileSync(`test/fixtures/manifests/${name}`, "utf8");
@@ -314,7 +317,7 @@ describe("flag check: findings", () => {
       const context = fleetContextFor(fleet, {capi: "v1.9"});
       let flags = 0;
       for (const {path, text, values} of everyFile(context)) {
-        const {findings, checked} = checkConfigText(text, context.versions, tables);
+        const {findings, checked} = validateFlagsAndServiceAccounts(text, context.versions, tables);
         expect([path, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([path, []]);
         flags += checked.reduce((sum, entry) => sum + entry.flags, 0);
         const isSet = values.some(({name, isDefault}) => name.startsWith("--") && !isDefault);

@@ -1,12 +1,15 @@
 import {describe, expect, test} from "vitest";
-import type {ConfigComponent} from "../../../../../src/lib/catalog/flags.js";
+import type {ConfigurableComponentId} from "../../../../../src/lib/catalog/flags.js";
 import {compareVersions} from "../../../../../src/lib/catalog/versions.js";
-import {checkConfigText, validateFlagOccurrences} from "../../../../../src/lib/operations/config/check/check.js";
+import {
+  validateFlagOccurrences,
+  validateFlagsAndServiceAccounts
+} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {listFlagHistory} from "../../../../../src/lib/operations/config/flags.js";
 import {newest, tables} from "../../../../config-context.js";
 
-const problems = (component: ConfigComponent, name: string, value: string, versions = {}) =>
+const problems = (component: ConfigurableComponentId, name: string, value: string, versions = {}) =>
   validateFlagOccurrences(
     [{component, name, value, line: 1, isGuess: false, hasValue: true}],
     {...newest, ...versions},
@@ -15,7 +18,7 @@ const problems = (component: ConfigComponent, name: string, value: string, versi
 
 describe("flag value validation", () => {
   test("rejects values that Go cannot parse as the flag's type", () => {
-    const invalidCases: readonly (readonly [ConfigComponent, string, readonly string[]])[] = [
+    const invalidCases: readonly (readonly [ConfigurableComponentId, string, readonly string[]])[] = [
       ["core", "--sync-period", ["600", "10 m", "", "10min", "1h 5m"]],
       ["core", "--kube-api-qps", ["abc", "1,5", "", "20/s"]],
       ["core", "--machine-concurrency", ["10.5", "ten", "", "1e3"]],
@@ -28,7 +31,7 @@ describe("flag value validation", () => {
   });
 
   test("accepts values that Go can parse, and template placeholders", () => {
-    const validCases: readonly (readonly [ConfigComponent, string, readonly string[]])[] = [
+    const validCases: readonly (readonly [ConfigurableComponentId, string, readonly string[]])[] = [
       [
         "core",
         "--sync-period",
@@ -96,7 +99,7 @@ describe("flag value validation", () => {
   });
 
   test("validates feature gate names and values for each component version", () => {
-    const gates = (component: ConfigComponent, value: string, versions = {}) =>
+    const gates = (component: ConfigurableComponentId, value: string, versions = {}) =>
       problems(component, "--feature-gates", value, versions);
     expect(gates("core", "ClusterTopology=true,MachinePool=false")).toEqual([]);
     expect(gates("core", "ClusterTopologies=true")).toEqual(["unknown-gate"]);
@@ -151,7 +154,8 @@ describe("flag value validation", () => {
   test("rejects a CAPA sync period above 10 minutes unless EKS support is off", () => {
     const capa = (...flags: readonly string[]) => {
       const text = ["capa:", ...flags.map((flag) => `- ${flag}`)].join("\n");
-      return checkConfigText(text, {...newest, infrastructure: "capa", provider: "v2.11"}, tables).findings;
+      return validateFlagsAndServiceAccounts(text, {...newest, infrastructure: "capa", provider: "v2.11"}, tables)
+        .findings;
     };
     expect(capa("--sync-period=10m")).toEqual([]);
     expect(capa("--sync-period=10m1s")).toMatchObject([

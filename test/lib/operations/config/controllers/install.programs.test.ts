@@ -5,7 +5,7 @@ import {join} from "node:path";
 import {Deployment} from "kubernetes-models/apps/v1/Deployment";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {getProviderFacts, providerManagers} from "../../../../../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata, providerControllerIds} from "../../../../../src/lib/catalog/vocabulary.js";
 import type {ConfigFile} from "../../../../../src/lib/operations/config/config-file.js";
 import {tuneControllers} from "../../../../../src/lib/operations/config/controllers/settings.js";
 import {omitDefaultSettings} from "../../../../../src/lib/operations/config/flags.js";
@@ -199,7 +199,7 @@ describe("controller manifests", () => {
           }
         }
     expect([...replicatedComponents].sort()).toEqual(
-      ["bmo", "cabpk", "core", "kcp", ...providerManagers].sort() // Only the simulated providers are missing.
+      ["bmo", "cabpk", "core", "kcp", ...providerControllerIds].sort() // Only the simulated providers are missing.
     );
   });
 
@@ -224,7 +224,7 @@ describe("controller manifests", () => {
   /** Pairs each provider's oldest and newest version with the oldest and newest Cluster API that support it. */
   function listVersionExtremes() {
     return providers.flatMap((name) => {
-      const {versions} = getProviderFacts(name);
+      const {versions} = getProviderMetadata(name);
       return [
         [name, "v1.5", versions[0] ?? ""],
         [name, "v1.14", versions.at(-1) ?? ""]

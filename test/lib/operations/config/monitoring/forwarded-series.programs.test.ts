@@ -7,7 +7,7 @@ import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {parseAlertThreshold} from "../../../../../src/lib/catalog/flags.js";
-import {buildChecklists} from "../../../../../src/lib/operations/checklists/checklists.js";
+import {buildScalingChecklists} from "../../../../../src/lib/operations/checklists/checklists.js";
 import {generatePrometheusRuleManifest} from "../../../../../src/lib/operations/config/monitoring/alerts.js";
 import {generateGrafanaDashboard} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
 import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
@@ -145,7 +145,7 @@ describe("series forwarded from workload clusters are excluded", () => {
 
   test("from checklist queries", () => {
     const ids = operations.steps.filter(({query, command}) => query && !command).map(({id}) => id);
-    const steps = buildChecklists(context.plan, operations, catalog).flatMap(({groups}) =>
+    const steps = buildScalingChecklists(context.plan, operations, catalog).flatMap(({groups}) =>
       groups.flatMap(({steps}) => steps)
     );
     expectOnlyLocalSeries(steps.filter(({id}) => ids.includes(id)).map(({command}) => command ?? ""));

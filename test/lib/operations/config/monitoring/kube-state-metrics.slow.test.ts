@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {generateClusterTemplates} from "../../../../../src/lib/operations/config/clusters/templates.js";
-import type {ConfigVersions} from "../../../../../src/lib/operations/config/context.js";
+import type {TargetComponentVersions} from "../../../../../src/lib/operations/config/context.js";
 import {
   generateKubeStateMetricsFiles,
   generateMonitoringHelmValues
@@ -35,16 +35,16 @@ interface Resource {
   readonly metrics: readonly Metric[];
 }
 
-const createFileReader = (versions: Partial<ConfigVersions> = {}) => {
+const createFileReader = (versions: Partial<TargetComponentVersions> = {}) => {
   const files = generateKubeStateMetricsFiles(fleetContextFor({clusters: 60}, versions));
   return (end: string) =>
     parseAllDocuments(files.find(({path}) => path.endsWith(end))?.text ?? "").map((document) => document.toJS());
 };
-const parseConfig = (versions: Partial<ConfigVersions> = {}) =>
+const parseConfig = (versions: Partial<TargetComponentVersions> = {}) =>
   parse(createFileReader(versions)("-config.yaml")[0]?.data["cluster-api.yaml"]);
-const listResources = (versions: Partial<ConfigVersions> = {}): readonly Resource[] =>
+const listResources = (versions: Partial<TargetComponentVersions> = {}): readonly Resource[] =>
   parseConfig(versions).spec.resources;
-const listMetrics = (versions: Partial<ConfigVersions> = {}) =>
+const listMetrics = (versions: Partial<TargetComponentVersions> = {}) =>
   listResources(versions).flatMap(({metricNamePrefix, metrics}) =>
     metrics.map((metric) => ({...metric, full: `${metricNamePrefix}_${metric.name}`}))
   );

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {
-  findFlagAtVersion,
+  findFlagDefinitionForVersion,
   isFlagDeprecated,
   LATEST_THANOS_VERSION
 } from "../../../../../src/lib/operations/config/flags.js";
@@ -26,7 +26,7 @@ describe("Thanos configuration", () => {
     for (const thanos of ["v0.28", "v0.37", "v0.38", LATEST_THANOS_VERSION])
       for (const component of components)
         for (const {name} of computeThanosFlags(component, fleetContextFor({clusters: 300}, {thanos}))) {
-          const flag = findFlagAtVersion(tables, component, name, thanos);
+          const flag = findFlagDefinitionForVersion(tables, component, name, thanos);
           expect(flag, `${component} ${name}`).toBeDefined();
           expect(flag && isFlagDeprecated(flag, thanos), `${component} ${thanos} ${name}`).toBe(false);
         }
