@@ -18,9 +18,9 @@ export function generateLibraryDeclarations(): string {
   );
   const exported = [...extractDocumentedExports(readFileSync("src/library.ts", "utf8")), ...others];
   return [
-    `/** What differs from the defaults. */\nexport interface ScenarioInput ${convertJsonSchemaToType(readPublishedSchema("scenario"))}`,
+    `/** The settings that differ from the defaults. */\nexport interface ScenarioInput ${convertJsonSchemaToType(readPublishedSchema("scenario"))}`,
     `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${convertJsonSchemaToType(readPublishedSchema("plan"))}`,
-    `/** hard: it fails when passed; advice: a published maximum; policy: a cap of one's own. */\nexport type LimitClass = ${classes};`,
+    `/** A limit is "hard" if exceeding it causes a failure, "advice" if it is a published maximum, and "policy" if you set it. */\nexport type LimitClass = ${classes};`,
     ...exported.map(({comment, code, isFunction}) => `${comment}\nexport ${isFunction ? "declare " : ""}${code}`)
   ].join("\n\n");
 }

@@ -161,9 +161,9 @@ export const auxiliaryControllerNames = {
 export type AuxiliaryControllerId = keyof typeof auxiliaryControllerNames;
 export const auxiliaryControllerIds = listKeys(auxiliaryControllerNames);
 
-export type LimitSeverity = (typeof limitSeverities)[number];
+export type LimitClass = (typeof limitSeverities)[number];
 
-export const limitSeverityLabels: Readonly<Record<LimitSeverity, string>> = {
+export const limitSeverityLabels: Readonly<Record<LimitClass, string>> = {
   hard: "hard limit",
   advice: "soft limit",
   policy: "policy limit"

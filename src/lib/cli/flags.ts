@@ -1,7 +1,7 @@
 // Defines the CLI's commands and every flag that is not a scenario setting, each with its parser and help text.
 
 import {cloudsWithPublicPriceList} from "../catalog/price-books.js";
-import {type LimitSeverity, limitSeverities} from "../catalog/vocabulary.js";
+import {type LimitClass, limitSeverities} from "../catalog/vocabulary.js";
 import type {ParameterDistribution} from "../risk/distributions.js";
 import {parseSimulationSetting} from "../risk/link.js";
 import {parseDistribution} from "../risk/overrides.js";
@@ -267,7 +267,7 @@ function readUncertainRanges(given: string): DistributionOverrides {
 /** The parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
 export interface FailOnConditions {
   /** Which exceeded limits fail the command: hard limits ("hard"), soft limits too ("advice"), or all ("policy"). */
-  readonly limit?: LimitSeverity;
+  readonly limit?: LimitClass;
   readonly quota?: true;
   readonly usdPerMonth?: number;
 }

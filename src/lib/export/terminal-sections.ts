@@ -2,7 +2,7 @@
 
 import {buildBom} from "../bom/bom.js";
 import {sumBomLines} from "../bom/groups.js";
-import {formatLimitSubject, type LimitSeverity} from "../catalog/vocabulary.js";
+import {formatLimitSubject, type LimitClass} from "../catalog/vocabulary.js";
 import {buildActionPlan, formatActionLine} from "../growth/actions.js";
 import {formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
@@ -24,7 +24,7 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 /** A growth forecast together with its P90 budget in USD, if that was simulated. */
 export type ForecastWithBudget = GrowthForecast & {readonly budget?: number | undefined};
 
-export const terminalLimitTypeLabels: Readonly<Record<LimitSeverity, string>> = {
+export const terminalLimitTypeLabels: Readonly<Record<LimitClass, string>> = {
   hard: "hard",
   advice: "soft",
   policy: "policy"

@@ -2,7 +2,7 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {BomRole, LimitSeverity} from "../catalog/vocabulary.js";
+import type {BomRole, LimitClass} from "../catalog/vocabulary.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../cost/purchase-summary.js";
 import {
   exactCostSumFormula,
@@ -185,7 +185,7 @@ function toInstanceChanges(line: ModelBomLine, plan: PlanValues, added: number):
 /** A hard or soft limit that is exceeded after failover. */
 export interface LimitExceededAfterFailover {
   readonly id: string;
-  readonly class: LimitSeverity;
+  readonly class: LimitClass;
   /** A description of the limit and its utilization. */
   readonly words: string;
   /** Whether the limit was already exceeded before the failure. */

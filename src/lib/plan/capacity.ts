@@ -3,7 +3,7 @@
 
 import {groups, maxIndex, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitSeverity, limitSeverities} from "../catalog/vocabulary.js";
+import {type LimitClass, limitSeverities} from "../catalog/vocabulary.js";
 import {memoize} from "../engine/memoize.js";
 import {evaluateAsNumbers, type WithPlainNumbers} from "../engine/value.js";
 import type {BomLineHardware} from "../model/bill.js";
@@ -30,7 +30,7 @@ import {getPlannedHardware, type Plan, type PlannedHardware, plan} from "./plan.
 /**
  * Returns whether a limit's class (hard, soft or policy) is `upTo` or stricter. `--fail-on` selects limits this way.
  */
-export function isLimitInClassOrStricter(limit: Pick<EvaluatedCapacityLimit, "class">, upTo: LimitSeverity): boolean {
+export function isLimitInClassOrStricter(limit: Pick<EvaluatedCapacityLimit, "class">, upTo: LimitClass): boolean {
   return limitSeverities.indexOf(limit.class) <= limitSeverities.indexOf(upTo);
 }
 

@@ -3,7 +3,7 @@
 import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {
-  type LimitSeverity,
+  type LimitClass,
   limitSeverities,
   type ScalingGuideTierId,
   scalingGuideTierIds
@@ -43,7 +43,7 @@ const summarizedKeys = [...simulatedHardwareKeys, "month"] as const;
 export interface LimitRisk {
   readonly id: string;
   readonly label: string;
-  readonly class: LimitSeverity;
+  readonly class: LimitClass;
   /** The utilization in the plan without simulation, as a ratio. */
   readonly plan: number;
   readonly utilisation: Summary;
@@ -75,7 +75,7 @@ export interface MonteCarloReport {
    * Maps each class of limit, such as "hard", to the probability that staying within limits of that class requires more
    * management clusters than planned.
    */
-  readonly needMore: Readonly<Record<LimitSeverity, number>>;
+  readonly needMore: Readonly<Record<LimitClass, number>>;
   /** The fraction of simulations whose cost omits an item that has no price. */
   readonly incomplete: number;
 }
@@ -123,7 +123,7 @@ function summarizeRisk(
     if (summary) results[key] = summary;
   }
 
-  const chanceOfMoreClusters = (name: LimitSeverity) =>
+  const chanceOfMoreClusters = (name: LimitClass) =>
     computeFractionOfSimulations(needed[name], (value) => value > planned.management.clusters);
   return {
     schema: "headroom.risk/1",
@@ -140,7 +140,7 @@ function summarizeRisk(
     otherManagementClusters:
       1 - (managementClusters.find(({value}) => value === planned.management.clusters)?.chance ?? 0),
     needMore: Object.fromEntries(limitSeverities.map((name) => [name, chanceOfMoreClusters(name)])) as Record<
-      LimitSeverity,
+      LimitClass,
       number
     >,
     incomplete: plans.incomplete / count

@@ -5,7 +5,7 @@ import {uniformFloat64} from "pure-rand/distribution/uniformFloat64";
 import {uniformInt} from "pure-rand/distribution/uniformInt";
 import {xoroshiro128plus} from "pure-rand/generator/xoroshiro128plus";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitSeverity, limitSeverities, scalingGuideTierIds} from "../catalog/vocabulary.js";
+import {type LimitClass, limitSeverities, scalingGuideTierIds} from "../catalog/vocabulary.js";
 import {computeCostTotals} from "../cost/cost.js";
 import {createPricingContext} from "../cost/pricing.js";
 import type {Formula} from "../engine/formula.js";
@@ -61,7 +61,7 @@ export interface SimulatedPlans {
   /** The utilization of each limit by its ID. It is NaN in simulations to which the limit does not apply. */
   readonly utilisation: ReadonlyMap<string, Float64Array>;
   /** For each limit class, such as hard, the number of management clusters needed to stay within its limits. */
-  readonly needed: Readonly<Record<LimitSeverity, Float64Array>>;
+  readonly needed: Readonly<Record<LimitClass, Float64Array>>;
   /** The most utilized limit, as an index into `limitIds`. */
   readonly binding: Int16Array;
   readonly limitIds: readonly string[];
@@ -212,7 +212,7 @@ function createRecorder(count: number, {limits}: Catalog) {
     Float64Array
   >;
   const needed = Object.fromEntries(limitSeverities.map((name) => [name, empty()])) as Record<
-    LimitSeverity,
+    LimitClass,
     Float64Array
   >;
   const limitIds = limits.map(({id}) => id);

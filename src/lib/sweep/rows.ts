@@ -2,7 +2,7 @@
 
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitSeverity, limitSeverities} from "../catalog/vocabulary.js";
+import {type LimitClass, limitSeverities} from "../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {addPricesToPlan, type Plan, plan} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
@@ -92,7 +92,7 @@ const resultColumns: ColumnDefinitions<Plan> = {
   ...expandRangeColumns(amounts)
 };
 
-function byClass(name: string, getCell: (plan: Plan, limitClass: LimitSeverity) => CsvCell): ColumnDefinitions<Plan> {
+function byClass(name: string, getCell: (plan: Plan, limitClass: LimitClass) => CsvCell): ColumnDefinitions<Plan> {
   return Object.fromEntries(
     limitSeverities.map((limitClass) => [`${name}_${limitClass}`, (plan: Plan) => getCell(plan, limitClass)])
   );

@@ -3,7 +3,7 @@
 import {group} from "d3-array";
 import type {ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {formatLimitSubject, type LimitSeverity, limitSeverities} from "../../catalog/vocabulary.js";
+import {formatLimitSubject, type LimitClass, limitSeverities} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
@@ -128,8 +128,8 @@ function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[
 export function countManagementClustersByLimitClass(
   limits: readonly LimitValues[],
   {catalog}: SizingContext
-): Record<LimitSeverity, RequiredManagementClusters> {
-  const findStrictest = (name: LimitSeverity): RequiredManagementClusters => {
+): Record<LimitClass, RequiredManagementClusters> {
+  const findStrictest = (name: LimitClass): RequiredManagementClusters => {
     const candidates = limits.flatMap(({id, needs, class: limitClass}) =>
       limitClass === name && needs !== null && getCapacityLimitRow(id, catalog).mend === "clusters" ? [{id, needs}] : []
     );
@@ -179,7 +179,7 @@ export interface LimitValues extends LimitCapacity, LimitUtilization {
   readonly noun: string;
   /** A phrase that says who set the limit, such as "recommended by Kubernetes" or "supported by Red Hat". */
   readonly by: string;
-  readonly class: LimitSeverity;
+  readonly class: LimitClass;
   /** The utilization at the low estimate of demand. */
   readonly low: ModelValue;
   /** The utilization at the high estimate of demand. */

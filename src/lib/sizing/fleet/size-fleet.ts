@@ -3,7 +3,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {type LimitSeverity, scalingGuideTierIds} from "../../catalog/vocabulary.js";
+import {type LimitClass, scalingGuideTierIds} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import {createZeroWidthRange, type LowPlanHigh} from "../../engine/estimates.js";
 import {
@@ -70,7 +70,7 @@ export interface FleetSizingResultValues {
   /** The ID of the capacity limit with the highest utilization. */
   readonly binding: string;
   /** The number of management clusters needed to satisfy each class of capacity limits: hard, soft and policy. */
-  readonly needed: Readonly<Record<LimitSeverity, RequiredManagementClusters>>;
+  readonly needed: Readonly<Record<LimitClass, RequiredManagementClusters>>;
   readonly room: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly PerformanceTargetValues[];
