@@ -397,7 +397,7 @@
     - ((if several)):
         level: note
         code: largest
-        message: "Shared files are sized for ((largest)), one of ((several)) management clusters. Per-cluster files are sized individually. To size all files for another cluster, run headroom config --management-cluster NAME."
+        message: "Shared files use the values for ((largest)), one of ((several)) management clusters. Files for one management cluster use its own values. To size all files for another cluster, run headroom config --management-cluster NAME."
     - ((if hasPools)):
         level: note
         code: no-pool-templates

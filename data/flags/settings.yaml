@@ -48,7 +48,7 @@
 - {id: goaway, rule: goaway-chance, component: kube-apiserver, name: --goaway-chance, value: ((rule)), why: "Rebalances long-lived connections across the API servers behind a load balancer. ((reason))", source: kube-apiserver}
 
 - {id: etcd-metrics, component: etcd, name: --listen-metrics-urls, value: "http://0.0.0.0:((port))", why: "kubeadm sets 127.0.0.1, which Prometheus cannot scrape. This address serves only metrics", source: kubernetes}
-- {id: controller-manager-address, component: kube-controller-manager, name: --bind-address, value: 0.0.0.0, why: &opened "kubeadm overrides the default with 127.0.0.1, which Prometheus cannot scrape, so the plan restores it. The metrics endpoint requires a token", source: kubernetes}
+- {id: controller-manager-address, component: kube-controller-manager, name: --bind-address, value: 0.0.0.0, why: &opened "kubeadm overrides the default with 127.0.0.1, which Prometheus cannot scrape, so the plan sets 0.0.0.0. The metrics endpoint requires a token", source: kubernetes}
 - {id: scheduler-address, when: isFlag, component: kube-scheduler, name: --bind-address, value: 0.0.0.0, why: *opened , source: kubernetes}
 
 - {id: external-endpoints, component: kubeadm, name: etcd.external.endpoints, value: ((endpoints)), why: One endpoint per etcd member. Replace the placeholders with your addresses, source: kubernetes}

@@ -308,8 +308,7 @@ function renderReserveRow({reserve}: OverviewForecast, columns: number): HTMLEle
 }
 
 /** This footnote explains why identical rows of a cost table can show slightly different amounts. */
-export const COST_ROUNDING_NOTE =
-  "Costs are rounded so that the rows add up to the total. As a result, identical rows can differ slightly.";
+export const COST_ROUNDING_NOTE = "Costs are rounded to add up to the total, so identical rows can differ slightly.";
 
 /** Renders the footnote below the BOM table. With `includeServers`, it first lists the servers required today. */
 export function renderBomFootnote({live: {plan, catalog}}: BomTablePlans, includeServers = true): HTMLElement {

@@ -45,9 +45,13 @@ export function renderHeadroomTable(
   const legend = until
     ? `Dark bars show current usage and light bars show the forecast for ${formatForecastDate(until)}`
     : "Bars show current usage";
-  const element = renderTable(`Assumes no capacity is added later. ${legend}. The line marks usable capacity.`, cells, {
-    few: 4
-  });
+  const element = renderTable(
+    `Assumes that no capacity is added later. ${legend}. The line marks usable capacity.`,
+    cells,
+    {
+      few: 4
+    }
+  );
   element.classList.add("runs-out");
   return element;
 }

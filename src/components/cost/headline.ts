@@ -15,7 +15,7 @@ import type {RenderablePlan} from "../live-plan.js";
 export function formatCostPageHeading({plan: {cost, scenario}, currency}: RenderablePlan): string {
   const isOnPremises = scenario.priceBook === "onprem";
   const hosting = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
-  if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${hosting}`;
+  if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan could not be priced ${hosting}`;
 
   const included = hasAmortizedCost(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
   return `The management plane costs ${formatUsdInCurrency(cost.month.plan, currency)}/month ${hosting}${included}`;

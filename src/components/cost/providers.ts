@@ -80,10 +80,10 @@ function describeAssumptions({
     });
   const notes = [
     "All rows assume the same fleet and growth. On-premises costs include hardware.",
-    "The last column divides the amortized monthly cost, without licenses or costs that you entered, by the physical CPU threads that you pay for. Threads can differ from vCPUs.",
+    "The last column is the amortized monthly cost per hardware thread, which is not always one vCPU. It excludes licenses and any costs that you entered.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
-    value.some(({unpriced}) => unpriced) && "A plus sign (+) means that some items are not priced."
+    value.some(({unpriced}) => unpriced) && "An amount that ends in + is a minimum, because some items are not priced."
   ];
   return notes.filter(Boolean).join(" ");
 }

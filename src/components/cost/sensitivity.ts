@@ -63,10 +63,7 @@ export function renderCostSensitivitySection({
     el(
       "div",
       "",
-      renderTable(
-        "Enter one value, or low, likely and high values separated by tildes, such as 2~4~6. Prices are in USD.",
-        ranges
-      )
+      renderTable("Enter one value, or a range in the form low~likely~high, such as 2~4~6. Prices are in USD.", ranges)
     )
   );
 }

@@ -53,7 +53,7 @@ export function renderUnitCostTable(
   const notes = [
     marginalCost && describeMarginalCost(marginalCost),
     upfront && `The upfront cost increases by ${upfront}.`,
-    !hasAmortizedCost(cost) && "The two columns are equal, because nothing is prepaid."
+    !hasAmortizedCost(cost) && "The two columns are equal because nothing is prepaid."
   ];
   return el(
     "div",

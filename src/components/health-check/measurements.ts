@@ -43,9 +43,9 @@ function loadTable(figures: readonly MetricComparison[], isCalibrated: boolean):
       Metric: label,
       Unit: unit,
       Measured: Number(measured.toPrecision(4)),
-      "Model low": renderExplainableNumber(modelled.low, paths.low, formatRoundedNumber),
-      "Model likely": renderExplainableNumber(modelled.likely, paths.likely, formatRoundedNumber),
-      "Model high": renderExplainableNumber(modelled.high, paths.high, formatRoundedNumber)
+      "Low estimate": renderExplainableNumber(modelled.low, paths.low, formatRoundedNumber),
+      "Likely estimate": renderExplainableNumber(modelled.likely, paths.likely, formatRoundedNumber),
+      "High estimate": renderExplainableNumber(modelled.high, paths.high, formatRoundedNumber)
     };
   });
   return renderTable(`Measured vs. modeled load${isCalibrated ? ", after calibration with the snapshot" : ""}`, rows);

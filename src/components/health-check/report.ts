@@ -33,7 +33,7 @@ async function reviewSections(review: ClusterReview, check: CompletedHealthCheck
 
   const bottlenecks = room.map((row) => markAssumptions(row, check));
   const method =
-    "Current usage is estimated from your cluster and machine counts, then calibrated against the snapshot's etcd and API server metrics.";
+    "Current usage is estimated from your cluster and machine counts, then calibrated against the etcd and API server metrics that you collected.";
   const actions = steps.map(({when, problem, why, command}) => {
     const [summary = "", ...instructions] = splitSentences(`${convertAmounts(problem)}.`);
     return el(

@@ -86,12 +86,12 @@ export function renderUpgradeScheduleTable({plan, catalog}: RenderablePlan): HTM
     );
 
   const rows = stages.map(({who, managementClusters, from, days}) => ({
-    Stage: plan.scenario.regions.some(({name}) => name === who) ? `Clusters in ${who}` : upperFirst(who),
+    Stage: plan.scenario.regions.some(({name}) => name === who) ? `Region ${who}` : upperFirst(who),
     "Management clusters": formatTruncatedList(managementClusters),
     "Start day": from,
     "Duration (days)": days
   }));
-  const caption = "Run each stage on the new version for the duration shown before you start the next stage.";
+  const caption = "Let each stage soak for the duration shown before you start the next.";
   return markAsBackgroundResult(renderTable(caption, rows));
 }
 

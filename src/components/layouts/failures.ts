@@ -21,7 +21,7 @@ export function renderFailureAnalysisSection({plan, catalog, currency}: Renderab
     const figure = (value: number, path: string, format?: (value: number) => string) =>
       renderExplainableNumber(value || null, `failure.rows.${index}.${path}`, format);
     const sideEffects = row.stops.slice(1).join(" ");
-    const limits = row.exceeds.map((limit) => el("small", "warning", `Over a limit after failover: ${limit}.`));
+    const limits = row.exceeds.map((limit) => el("small", "warning", `Limit exceeded after failover: ${limit}.`));
     return {
       Failure: formatFailureName(row, name),
       "Clusters down": figure(row.down.clusters, "down.clusters"),
@@ -62,5 +62,7 @@ export function renderFailureAnalysisSection({plan, catalog, currency}: Renderab
  */
 function formatFailureName({scope, region}: FailureAnalysisRow, names: string): string {
   if (scope === "site") return `Zone outage in ${region}`;
-  return scope === "region" ? `Region outage in ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
+  return scope === "region"
+    ? `Region outage in ${names.replace(" and ", " or ")}`
+    : `Failure of management cluster ${names}`;
 }

@@ -33,9 +33,9 @@ export function renderLimitsLeadParagraph({plan, catalog}: RenderablePlan): HTML
   return el("span", "", text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
 }
 
-function describeHeadroom({usable, capacity, status, label}: EvaluatedCapacityLimit, {scenario}: Plan): string {
+function describeHeadroom({usable, capacity, unit, status, label}: EvaluatedCapacityLimit, {scenario}: Plan): string {
   if (usable >= capacity || status === "over") return "";
-  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatRoundedNumber(usable)}`;
+  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatRoundedNumber(usable)} ${unit}`;
   const isAutomatic =
     scenario.managementClusters === "auto" && scenario.layout === "auto" && scenario.basis !== "guide";
   const addition = label.includes("Prism Central")

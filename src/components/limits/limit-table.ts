@@ -22,7 +22,7 @@ export function renderLimitUtilizationTable(
     ...(forecast && forecastCells(limit, forecast.value, forecast.input === live.input))
   }));
   const ids = limits.map(({id}) => id);
-  const element = renderTable("Limits of the busiest management cluster", rows, {few: INITIAL_ROW_COUNT, ids});
+  const element = renderTable("Limits of the largest management cluster", rows, {few: INITIAL_ROW_COUNT, ids});
   element.classList.add("limit-table");
   return el(
     "div",

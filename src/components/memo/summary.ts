@@ -61,7 +61,7 @@ export function renderMemoKeyFigures(
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
   const reserveNow = reserve
     ? keyFigure("Reserve now", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
-    : keyFigure("Reserve now", forecast ? "Nothing extra" : "…", "Same as required today");
+    : keyFigure("Reserve now", forecast ? "No extra capacity" : "…", "Same as required today");
 
   const upfront = keyFigure(
     "Upfront (CapEx)",

@@ -96,7 +96,7 @@ export class ScaleMapController {
         if (signal.aborted) return;
         this.#draw(this.#state, maps, getFleetPlanner(live));
         if (maps.isComplete)
-          this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "calculated plans")}`);
+          this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "sampled fleet sizes")}`);
         else this.#showProgress("waiting", "Refining…");
       }
     } catch (error) {

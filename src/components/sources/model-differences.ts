@@ -60,7 +60,7 @@ export function renderScalingGuideMismatchTable(totals: readonly GuideTotalCompa
       "Sum of line items (high)": renderExplainableNumber(total.high, `stated.${total.id}.high`)
     }));
   return renderTable(
-    "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items, and reads GB of RAM as GiB.",
+    "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items, and treats the guide's RAM figures as GiB.",
     rows,
     {
       few: 8

@@ -15,7 +15,7 @@ export function renderExtrapolationSummary({plan, catalog}: RenderablePlan): HTM
   const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
 
   if (exceeded) return el("span", "", "This plan is outside the tested range for ", link(exceeded), " of the model.");
-  const untested = ` that have one. The other ${ranges.length - tested} parameters were not measured across fleet sizes.`;
+  const untested = ` that were measured across fleet sizes. The other ${ranges.length - tested} parameters have no tested range.`;
   return el("span", "", "This plan is within the tested range for all ", link(tested), untested);
 }
 

@@ -164,7 +164,7 @@ export const cliFlagDefinitions = {
     readStep,
     "N",
     SINGLE_SCENARIO_COMMANDS
-  )`Months of growth that each hardware purchase covers. Same as --purchase-months, which it overrides.`,
+  )`Months of growth that each hardware purchase covers. Alias for --purchase-months. Takes precedence if both are set.`,
   uncertain: {
     ...defineFlag(
       readUncertainRanges,

@@ -62,7 +62,7 @@ const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
 /** CLI-only descriptions for the settings whose description on the site does not apply to the CLI. */
 const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
   basis:
-    'Sizing method. Use demand to size for the expected load, guide for the sizes in the unofficial NKP scaling guide ("NKP guide"), or larger for the higher of the two on each BOM line.',
+    'Sizing method. Use "demand" to size for the expected load, "guide" for the sizes in the unofficial NKP scaling guide, or "larger" for the higher of the two on each BOM line.',
   policyCap:
     "Your policy limit on workload clusters per management cluster. Auto means no limit. With --basis guide, Auto means 500 clusters (600 for the guide's XL design).",
   ownBook:

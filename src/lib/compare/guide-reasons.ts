@@ -110,7 +110,7 @@ function explainAbsence(tier: BomTierId, isMissingFromGuide: boolean, designs: D
   const prometheus = sumBomLines(lines.filter(({role}) => role === "prometheus"));
   if (tier === "observability" && prometheus.vcpu) {
     const size = `${formatNumber(prometheus.vcpu)} vCPU and ${formatNumber(prometheus.memoryGiB)} GiB`;
-    return placement(`includes Prometheus (${size}) in the Thanos row`);
+    return placement(`includes Prometheus (${size}) under Thanos`);
   }
   if (tier === "platform" && isMissingFromGuide) return placement("has no separate workers for the platform");
 

@@ -192,7 +192,7 @@ export function buildFailureComparisonRows(options: readonly AnalyzedDecisionMem
   const feasibility = {name: "Feasible", values: options.map(({obstacle}) => obstacle || "Yes")};
   return [
     ...(options.length > 1 && options.some(({obstacle}) => obstacle) ? [feasibility] : []),
-    {name: "N+1 management clusters", values: options.map(({redundancyGap}) => (redundancyGap ? "No" : "Yes"))},
+    {name: "Failover capacity", values: options.map(({redundancyGap}) => (redundancyGap ? "No" : "Yes"))},
     ...failureScopes.map((scope) => ({
       name: `If ${failureScopeLabels[scope]} fails`,
       values: options.map(({losses}) => upperFirst(losses[scope] ?? ""))

@@ -182,7 +182,7 @@ function closestLimitsSection(forecast: ForecastWithBudget, withNotes = false): 
   const table = formatFirstBottlenecksTable(rows, forecast.months.at(-1)?.fleet.date);
   const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
   const scope =
-    hasSeveral && wrapText("Object and VM counts are per management cluster. Any CPU or memory figures are totals.");
+    hasSeveral && wrapText("Object and VM counts are per management cluster. CPU and memory are summed across nodes.");
   return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, withNotes ? formatFirstBottlenecksNotes(rows) : scope);
 }
 

@@ -37,7 +37,7 @@ function decide({
 }
 
 function describeLock({isOn, isHierarchical, hasSeveralManagementClusters, guideLock}: GlobalTierSwitchState): string {
-  if (!isOn && !hasSeveralManagementClusters) return "Needs two or more management clusters";
+  if (!isOn && !hasSeveralManagementClusters) return "Available only with two or more management clusters";
   if (isOn && isHierarchical) return "Part of the hierarchical layout";
   return guideLock;
 }

@@ -55,7 +55,7 @@ describe("decision memo summary", () => {
   test('describes a costlier option that the user chose as "selected", never "recommended"', () => {
     const summary = summarize([inCloud, threeInCloud], 1);
     expect(summary).toMatch(/^Option B is selected/);
-    expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but it does not tolerate`);
+    expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but that option does not tolerate`);
     expect(summary).not.toMatch(/recommend|lowest/i);
   });
 
@@ -79,7 +79,7 @@ describe("decision memo summary", () => {
 describe("decision memo", () => {
   test("starts with a warning if the selected option cannot fail over within its capacity limits", () => {
     const {warnings} = buildMemo([{clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"}]);
-    expect(warnings[0]).toMatch(/^Not N\+1\. /);
+    expect(warnings[0]).toMatch(/^No failover capacity\. /);
   });
 
   test("lists the default growth among the assumptions", () => {

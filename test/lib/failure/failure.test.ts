@@ -270,15 +270,15 @@ describe("the warning that a plan cannot tolerate the loss of a management clust
   test("names the limit that failover would exceed", () => {
     // Rancher supports 5,000 nodes, and the remaining management cluster would have all 9,000.
     const gap = describeGap({...pair, clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"});
-    expect(gap).toMatch(/^Not N\+1\. .*9,000 machines.*5,000/);
+    expect(gap).toMatch(/^No failover capacity\. .*9,000 machines.*5,000/);
   });
 
   test("says that a single management cluster has no failover target", () => {
-    expect(describeGap({clusters: 60})).toMatch(/^Not N\+1\. .*no other can take over/);
+    expect(describeGap({clusters: 60})).toMatch(/^No failover capacity\. .*no other can take over/);
   });
 
   test("says when the remaining management clusters need extra hardware to take over", () => {
-    expect(describeGap({...twoRegions, layout: "regional"})).toMatch(/^Not N\+1\. .*need more hardware/);
+    expect(describeGap({...twoRegions, layout: "regional"})).toMatch(/^No failover capacity\. .*need more hardware/);
   });
 
   test("counts the hosted control planes that go down", () => {

@@ -53,14 +53,14 @@ describe("plan() warnings and notes", () => {
   test("warn about extrapolating Ironic benchmarks only for Metal3 fleets", () => {
     const findBenchmarkWarnings = (input: ScenarioInput) => {
       const messages = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
-      return messages.filter((message) => message.includes("The benchmarks went up to only"));
+      return messages.filter((message) => message.includes("were benchmarked only up to"));
     };
     const metal3 = findBenchmarkWarnings({provider: "metal3"});
     const aws = findBenchmarkWarnings({provider: "aws"});
     expect(aws).toEqual([]);
     // The benchmark had 40 Ironic hosts.
     expect(metal3).toEqual([
-      expect.stringContaining("2,000 machines per management cluster. The benchmarks went up to only 40")
+      expect.stringMatching(/2,000 machines per management cluster\. .* were benchmarked only up to 40/)
     ]);
   });
 

@@ -296,7 +296,7 @@ const hostsForm: SettingForm = {
   label: scenarioFields.ownHosts.label,
   layout: "cards",
   hint: () =>
-    "Enter the hosts of one region. Headroom assumes the same hosts in every region, and checks whether the plan fits and for how long.",
+    "Enter the hosts in one region. Headroom assumes the same hosts in every region, and checks whether the plan fits and for how long.",
   list: {noun: "host type", maxRows: scenarioFields.ownHosts.sizes, add: (rows) => [...rows, {}]},
   columns: () => hostColumns.map(({name, label}) => ({name, label})),
   toRows: ({scenario}) =>

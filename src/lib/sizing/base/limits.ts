@@ -104,7 +104,7 @@ const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-me
 /** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
 function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   if (!nodeLimitIds.includes(id)) return "";
-  if (getSizingMethodTraits(scenario).nodesGrow) return " on the largest available nodes";
+  if (getSizingMethodTraits(scenario).nodesGrow) return " at the maximum node size";
   return scenario.ownNodes.controlPlanes ? " on your nodes" : " at the planned node size";
 }
 

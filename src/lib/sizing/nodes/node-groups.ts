@@ -263,7 +263,7 @@ export function raiseIopsTargetToDemand(
       ceil({disk writes per etcd write}${rule("etcd-ios-per-write")}
       × {peak writes/s}${demand.peakWritesPerSecond.likely}))`;
     const reason =
-      "The highest requirement that an upstream project publishes for this fleet size. It is raised if etcd's estimated write load during a fleet upgrade is higher";
+      "The highest figure that an upstream project publishes for this fleet size. The plan raises it if etcd would need more during a fleet upgrade";
     return {...target, value, reason};
   });
 }

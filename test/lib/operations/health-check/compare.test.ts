@@ -101,7 +101,7 @@ describe("comparison of measurements with the plan", () => {
       why: "cluster; within the upper threshold of 100"
     });
     expect(formatHealthCheckVerdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
-      `"No checks failed. The cluster meets 4 measured targets and is within 2 hard limits. Another 4 targets were not measured."`
+      `"No checks failed. The cluster meets 4 measured targets and stays below 2 hard limits. Another 4 targets were not measured."`
     );
   });
 
@@ -135,8 +135,8 @@ describe("comparison of measurements with the plan", () => {
     expect(
       measured.targets.filter(({status}) => status === "fail").map(({id, target, why}) => [id, target, why])
     ).toEqual([
-      ["leader-changes", 3, "triggers the EtcdFrequentLeaderChanges alert if exceeded"],
-      ["api-rejected", 0, "workload-low; triggers the APIServerRejectsRequests alert if exceeded"]
+      ["leader-changes", 3, "a higher value triggers the EtcdFrequentLeaderChanges alert"],
+      ["api-rejected", 0, "workload-low; a higher value triggers the APIServerRejectsRequests alert"]
     ]);
     // By default, an API server has 400 + 200 seats.
     expect(measured.checks.find(({id}) => id === "in-flight")).toMatchObject({target: 600, status: "fail"});
