@@ -35,8 +35,8 @@
           forGrowth: 0
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
-          - "By April 2027: Upgrade CAPX v1.10 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
-        redundancyGap: "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+          - "By April 2027: Upgrade CAPX v1.10 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
+        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
         managedAfter:
           - site
         losses:
@@ -70,7 +70,7 @@
           forGrowth: 0
         actions:
           - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
-          - "By April 2027: Upgrade CAPX v1.10 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+          - "By April 2027: Upgrade CAPX v1.10 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
         redundancyGap: ""
         managedAfter:
           - site
@@ -85,7 +85,7 @@
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
     openIssues:
       - Reserve surge capacity for 120 machines on the hosts that run your workload clusters. A controller upgrade on management cluster mc1 can trigger a rollout in all of its workload clusters at once.
       - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
@@ -227,7 +227,7 @@
             value: onprem/server-usd:30000
             isDefault: false
     prices:
-      - "Price book: on-premises, with Headroom's default prices. The prices date from undated."
+      - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
     recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it tolerates the failure of a management cluster."
   failure:
@@ -238,7 +238,7 @@
   layouts:
     - If the region fails, 60 workload clusters go down.
     - This is the lowest-cost layout that supports the forecast, with a 3-year TCO of $13,639.
-  rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Without that bottleneck, the creation time would be limited by control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
+  rollout: "Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines."
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
@@ -299,7 +299,7 @@
     - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"payments":{"once":0,"upfront":0,"termMonths":12,"month":779.99},"unpriced":0}'
   commitments: []
   next: Next management cluster
-  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
     - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 31,500 custom resources vs. a recommended maximum of 80,000."
@@ -355,10 +355,10 @@
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027, at 740 workload clusters"
-          - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+          - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,026 workload clusters"
-        redundancyGap: Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
+        redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
         managedAfter:
           - site
           - management-cluster
@@ -398,10 +398,10 @@
           - "By February 2027: Add 1 management cluster to serve eu-west-1. The fleet reaches 80% of the limit on custom resource count in February 2027, at 711 workload clusters"
           - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge to replace 3 × r6i.xlarge. The fleet reaches 80% of the limit on custom resource count in February 2027, at 711 workload clusters"
           - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027, at 741 workload clusters"
-          - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+          - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,027 workload clusters"
-        redundancyGap: "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
+        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
           - site
         losses:
@@ -437,10 +437,10 @@
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027, at 740 workload clusters"
-          - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+          - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,026 workload clusters"
-        redundancyGap: Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
+        redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
         managedAfter:
           - site
           - management-cluster
@@ -454,7 +454,7 @@
     selected: 0
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
     openIssues:
       - Monitor Argo CD application controller memory as you add clusters. The BOM budgets 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
       - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.48 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.97 GiB, which exceeds the default limit in the Helm chart.
@@ -603,8 +603,8 @@
             value: 0%
             isDefault: true
     prices:
-      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. The prices date from July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $155,800. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $1,503 lower, but it does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but it does not tolerate the failure of a region."
+      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
+    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $155,800. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $1,503 lower, but that option does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but that option does not tolerate the failure of a region."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No impact
@@ -614,7 +614,7 @@
   layouts:
     - If us-east-1 fails, 350 workload clusters go down.
     - This layout has a 3-year TCO of $155,800. The Centralized layout would cost $148,153, and a region failure would affect 100% of the clusters instead of 50%.
-  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Without that bottleneck, the creation time would be limited by control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
+  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
     - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
     - The largest management cluster requires 21,000 addresses, three per machine. Networks must not overlap.
@@ -622,7 +622,7 @@
     - Options include Argo CD ApplicationSets, Rancher Fleet and custom tooling.
     - Create one ApplicationSet with an entry per management cluster.
     - Use Vault or External Secrets. Keep each region's credentials in that region.
-    - Deploy 2 management clusters. Size each one for its own load. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
+    - Deploy 2 management clusters. Use the sizes in the BOM. The largest has 3 control plane nodes with at least 4 vCPU and 16 GiB each.
     - Set the provider endpoint, storage classes, networks and image registries.
     - Create up to 50 clusters in each region (us-east-1 and eu-west-1). Check health after each batch.
     - Label every alert with its region, and route all alerts centrally.
@@ -668,7 +668,7 @@
     - '{"commitment":"1yr","month":{"low":2202.2,"plan":2237.9,"high":3263.2},"year":{"low":26427,"plan":26855,"high":39159},"upfront":{"low":21740,"plan":21740,"high":28426},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1122.5,"savingShare":0.33403}'
     - '{"commitment":"3yr","month":{"low":1549.1,"plan":1584.8,"high":2409.4},"year":{"low":18589,"plan":19017,"high":28913},"upfront":{"low":41706,"plan":41706,"high":54538},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1775.7,"savingShare":0.5284}'
   next: Next management cluster
-  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
   plan:
     - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5, totaling 1,188 vCPU and 4,752 GiB RAM. Well within all limits. Closest limit: 1,200 Azure resource objects vs. a recommended maximum of 10,000."
@@ -724,7 +724,7 @@
           - "By February 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 153 workload clusters"
           - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027, at 155 workload clusters"
           - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
-          - "By April 2027: Upgrade CAPZ v1.26 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+          - "By April 2027: Upgrade CAPZ v1.26 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By May 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2027, at 160 workload clusters"
           - "By June 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027, at 162 workload clusters"
           - "By July 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters"
@@ -756,7 +756,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029, at 249 workload clusters"
           - "By November 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029, at 251 workload clusters"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
-        redundancyGap: Not N+1. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
+        redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
         losses:
@@ -794,7 +794,7 @@
           - "By February 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 152 workload clusters"
           - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027, at 156 workload clusters"
           - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
-          - "By April 2027: Upgrade CAPZ v1.26 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
+          - "By April 2027: Upgrade CAPZ v1.26 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By June 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027, at 162 workload clusters"
           - "By July 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters"
           - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027, at 167 workload clusters"
@@ -824,7 +824,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029, at 250 workload clusters"
           - "By November 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029, at 251 workload clusters"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
-        redundancyGap: Not N+1. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
+        redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
         losses:
@@ -837,7 +837,7 @@
     selected: 0
     fleet: 150 workload clusters with 900 machines
     warnings:
-      - Not N+1. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
+      - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
@@ -847,7 +847,7 @@
       - Argo CD needs about 14 min to sync all applications. To reduce this to 3.3 min, raise its API rate limit with ARGOCD_K8S_CLIENT_QPS=200 and ARGOCD_K8S_CLIENT_BURST=400.
       - The Cluster API provider for Azure has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
-      - Choose a price region for region-1. Until you do, the plan uses prices from eastus2 (Virginia).
+      - Choose which cloud region's prices apply to region-1. Until you do, the plan uses prices from eastus2 (Virginia).
       - Measure p99 fsync latency before you rely on these disks. The provider does not publish write latency for the disks selected for mc1-control-plane and mc1-platform.
       - 8.3% of the cost is based on estimated prices.
       - A managed control plane (AKS) would change the cost by −$417/month.
@@ -988,7 +988,7 @@
             value: 0%
             isDefault: true
     prices:
-      - "Price book: Azure (eastus2), on demand, with Headroom's default prices. The prices date from August 2023 to June 2026 (some sources give no date)."
+      - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
     recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,164,816. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $83,780 higher."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
@@ -998,7 +998,7 @@
   layouts:
     - If the region fails, 150 workload clusters go down.
     - This is the lowest-cost layout that supports the forecast, with a 3-year TCO of $2,164,816.
-  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. Without that bottleneck, the creation time would be limited by control plane CPU (18 min) and estimated controller throughput (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
+  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (18 min) and estimated controller throughput (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
     - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
@@ -1050,5 +1050,5 @@
     - '{"commitment":"1yr","month":{"low":28035,"plan":30249,"high":58368},"year":{"low":336420,"plan":362990,"high":700420},"upfront":{"low":283240,"plan":308140,"high":624330},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":15949,"savingShare":0.34523}'
     - '{"commitment":"3yr","month":{"low":19545,"plan":21013,"high":39656},"year":{"low":234540,"plan":252160,"high":475870},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":25185,"savingShare":0.54515}'
   next: Next management cluster
-  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
+  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 measured: "287 of 290 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 103 were used to calibrate the model and 27 are only for reference."
