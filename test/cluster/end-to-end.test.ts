@@ -30,7 +30,7 @@ import {sampleValueFor} from "./generated-objects.js";
 import {type ManagementCluster, startManagementCluster} from "./management-cluster.js";
 import {type ShippingProvider, writeReleases} from "./provider-releases.js";
 
-const LOGS = "node_modules/.cache/headroom/whole-way";
+const LOGS = "node_modules/.cache/headroom/end-to-end";
 const SECRET = btoa("never to be committed");
 const workspace = openWorkspace(60);
 const kindWorkspace = openWorkspace(40);

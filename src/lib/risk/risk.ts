@@ -2,12 +2,7 @@
 
 import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {
-  type LimitClass,
-  limitSeverities,
-  type ScalingGuideTierId,
-  scalingGuideTierIds
-} from "../catalog/vocabulary.js";
+import {type LimitClass, limitSeverities, type ScalingGuideTierId, scalingGuideTierIds} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";

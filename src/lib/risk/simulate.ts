@@ -211,10 +211,7 @@ function createRecorder(count: number, {limits}: Catalog) {
     SimulatedResultKey,
     Float64Array
   >;
-  const needed = Object.fromEntries(limitSeverities.map((name) => [name, empty()])) as Record<
-    LimitClass,
-    Float64Array
-  >;
+  const needed = Object.fromEntries(limitSeverities.map((name) => [name, empty()])) as Record<LimitClass, Float64Array>;
   const limitIds = limits.map(({id}) => id);
   const utilisation = new Map<string, Float64Array>();
   const binding = new Int16Array(count).fill(-1);

@@ -21,8 +21,8 @@ export interface MarginalCost {
 }
 
 /**
- * Returns the extra cost of adding 100 workload clusters of the current size. Returns `undefined` if the plan has no
- * prices or the fleet already has the maximum cluster count.
+ * Returns the extra cost of adding 100 workload clusters of the current size. Returns `undefined` if any hardware
+ * has no price, or the fleet already has the maximum cluster count.
  */
 export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): MarginalCost | undefined {
   const current = plan(input, catalog);
@@ -32,6 +32,7 @@ export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): Mar
   const to = Math.min(scenarioFields.clusters.max, from + NEXT_CLUSTERS);
   const next = planAt(to);
   if (to === from || !current.cost || !next.cost) return undefined;
+  if (current.cost.unpriced.length || next.cost.unpriced.length) return undefined;
 
   const added = Math.max(0, next.management.clusters - current.management.clusters);
   const needsMore = (clusters: number) => planAt(clusters).management.clusters > current.management.clusters;

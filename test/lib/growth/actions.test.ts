@@ -87,10 +87,8 @@ describe("the schedule of growth actions", () => {
       summarize({clusters, to: 80, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
         what.startsWith("Add platform workers and move pods")
       );
-    // 8 clusters and 72 more in 23 months are 58 after 16 and 61 after 17; up to 59 fit three nodes
+    // Adding 72 clusters to 8 in 23 months gives 58 in month 16 and 61 in month 17. Three nodes support up to 59.
     expect(findMoves(8)).toMatchObject([{neededBy: "2028-06-01", late: false}]);
-    // Growing from 8 clusters by 72 in 23 months gives 58 in month 16 and 61 in month 17. Three nodes support up to
-    // 59.
     expect(findMoves(70)).toEqual([]);
   });
 

@@ -19,6 +19,12 @@ describe("the marginal cost estimate for 100 more clusters", () => {
     });
   });
 
+  test("gives no estimate if the plan's VMs are too large for any priced server", () => {
+    const input = {clusters: 2_400, machines: 9_600, provider: "metal3", platform: "acm"} as const;
+    expect(plan(input, onprem).cost?.unpriced).not.toEqual([]);
+    expect(computeMarginalCost(input, onprem)).toBeUndefined();
+  });
+
   test("finds the fleet size that needs another management cluster", () => {
     // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
     expect(computeMarginalCost(fleet(350), onprem)).toMatchObject({addedManagementClusters: 1, threshold: 401});
