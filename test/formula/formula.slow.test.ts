@@ -173,13 +173,13 @@ describe("explanation formulas", () => {
     const prose = declared.flatMap(({name, rule}) => (rule.prose ? [`${name}: ${rule.prose}`] : []));
     expect(prose.sort()).toEqual(
       [
-        "engine/apportion.ts createWeightedShareFormula: apportioned",
+        "engine/apportion.ts createWeightedSplitFormula: apportioned",
         "cost/pricing.ts greatCircleDistanceFormula: distance",
-        "sizing/placement/placement.ts createSolvedCountFormula: searched",
+        "sizing/placement/placement.ts createManagementClusterCountFormula: searched",
         "rollout/scale-out.ts linearCoefficientFormula: fitted",
         "rollout/scale-out.ts quadraticCoefficientFormula: fitted",
         "sizing/nodes/node-sizes.ts createEtcdClassVcpuFormula: looked-up",
-        "sizing/fleet/management-headroom.ts createCapacityFormula: searched",
+        "sizing/fleet/management-headroom.ts createCapacitySearchFormula: searched",
         "workload/figures.ts hpaScalingMinutesFormula: searched"
       ].sort()
     );
