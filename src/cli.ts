@@ -31,7 +31,7 @@ async function main(args: readonly string[]): Promise<void> {
   const command = parseArguments(args, {isTerminal: process.stdout.isTTY});
   if (command.name === "help") {
     const {formatHelp: helpText} = await import("./lib/cli/help.js");
-    return writeToStdout([helpText(readHelpTemplate(), command.words[0])]);
+    return writeToStdout([helpText(readHelpTemplate(), command.positionals[0])]);
   }
 
   const tables = await loadBuiltInTables();
@@ -53,7 +53,7 @@ async function main(args: readonly string[]): Promise<void> {
     serve: async (address) => (await import("./system/serve-site.js")).serveSite(address),
     runSweep: runSweepInParallel,
     today: new Date().toISOString().slice(0, 10),
-    say: (message) => process.stderr.write(`headroom: ${message}\n`)
+    log: (message) => process.stderr.write(`headroom: ${message}\n`)
   };
 
   const {

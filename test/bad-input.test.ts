@@ -54,7 +54,7 @@ const invalidValues: Readonly<Record<string, readonly unknown[]>> = {
 
 function listInvalidValues(key: FieldKey): readonly unknown[] {
   const field = scenarioFields[key];
-  const whole = field.type === "number" && field.whole ? (invalidValues.whole ?? []) : [];
+  const whole = field.type === "number" && field.integer ? (invalidValues.whole ?? []) : [];
   const zero = field.type === "number" && field.min > 0 ? ["0", 0] : [];
   const below = field.type === "number" ? [Math.min(0, field.min) - 1].flatMap((less) => [String(less), less]) : [];
   return [...(invalidValues[field.type] ?? []), ...whole, ...zero, ...below];

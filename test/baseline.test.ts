@@ -82,7 +82,7 @@ const splitArguments = (line: string) => [...line.matchAll(/'([^']*)'|\S+/g)].ma
 /** Runs the CLI in this process. */
 async function headroom(args: readonly string[], files: Map<string, string>) {
   const said: string[] = [];
-  const say = (sentence: string) => said.push(`headroom: ${sentence.replaceAll("\n", "; ")}`);
+  const log = (sentence: string) => said.push(`headroom: ${sentence.replaceAll("\n", "; ")}`);
   const read = (file: string, maxBytes?: number) => files.get(file) ?? readInputFile(file, maxBytes);
   const write = (folder: string, written: readonly ConfigFile[]) => {
     for (const {path, text} of written) files.set(`${folder}/${path}`, text);
@@ -95,20 +95,20 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
     );
   try {
     const command = parseArguments(args);
-    if (command.name === "help") return {output: commandHelp(command.words[0]), said};
+    if (command.name === "help") return {output: commandHelp(command.positionals[0]), said};
     const {
       output,
       over,
       stream,
       exitCode: code = getExitCode("failed")
-    } = await runCliCommand(command, catalog, cliFiles({read, say, write, readFolder: folder, readIfPresent}));
+    } = await runCliCommand(command, catalog, cliFiles({read, log, write, readFolder: folder, readIfPresent}));
     let rows = "";
     for await (const line of stream?.lines ?? []) rows += line;
-    for (const note of stream?.notes() ?? []) say(note);
-    if (over) say(over);
+    for (const note of stream?.notes() ?? []) log(note);
+    if (over) log(over);
     return {output: output + rows, said, status: over ? code : 0};
   } catch (error) {
-    say(getErrorMessage(error));
+    log(getErrorMessage(error));
     return {output: "", said, status: getExitCode("badInput")};
   }
 }

@@ -34,7 +34,7 @@ export async function commandLine(
   const result = await runCliCommand(
     command,
     catalog,
-    cliFiles({read, say: (sentence) => said.push(sentence), ...files})
+    cliFiles({read, log: (sentence) => said.push(sentence), ...files})
   );
   for await (const streamLine of result.stream?.lines ?? []) lines.push(streamLine);
   return {...result, said, lines, notes: result.stream?.notes() ?? []};
@@ -61,7 +61,7 @@ export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
     serve: async () => "",
     runSweep: streamSweepOutput,
     today: "2026-11-22",
-    say: () => {},
+    log: () => {},
     ...files
   };
 }

@@ -133,7 +133,7 @@ describe("extending the model", () => {
 
   test("adding a fields.ts entry and a limits.csv row creates a configurable capacity limit", async () => {
     const entry =
-      'seats: defineField("Limits", "Seats", {...defineIntegerConstraints(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
+      'seats: defineField("Limits", "Seats", {...defineIntegerConstraints(1, 9_999, "clusters"), limitedMetric: "clusters"}, "none")`Seats.`,';
     const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
     const row = /^ip-addresses,.*\n/m
       .exec(readDataFile("limits.csv"))?.[0]

@@ -36,7 +36,7 @@ describe("plan()", () => {
       expect(limitOf(planned, "etcd-db")?.capacity).toBeCloseTo((6 * GIB) / 1e6, 6);
       const flag = computeEtcdFlags(contextFor(input)).find(({name}) => name === "--quota-backend-bytes");
       expect(Number(flag?.value)).toBe(8 * GIB);
-      expect(createChecklistPlaceholderResolver(planned, operations, catalog)("quota").filling).toBe(8);
+      expect(createChecklistPlaceholderResolver(planned, operations, catalog)("quota").value).toBe(8);
     }
   });
 

@@ -14,7 +14,7 @@ export const workloadInput: fc.Arbitrary<PartialWorkloadClusterSettings> = fc.re
     workloadClusterFieldKeys.map((key) => {
       const field = workloadClusterFieldDefinitions[key];
       if (field.type === "switch") return [key, fc.boolean()];
-      const number = field.whole ? fc.integer({min: field.min, max: field.max}) : realInRange(field.min, field.max);
+      const number = field.integer ? fc.integer({min: field.min, max: field.max}) : realInRange(field.min, field.max);
       const ends = fc.constantFrom(field.min, field.max);
       return [key, fc.oneof(number, ends, ...(field.default === "auto" ? [fc.constant("auto" as const)] : []))];
     })

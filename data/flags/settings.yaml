@@ -36,7 +36,7 @@
 - {id: compact-viewer-interval, when: hasShards, component: thanos-compact, name: --block-viewer.global.sync-block-interval, value: ((compactors))m, why: "Every shard polls every block, so the interval grows with the shard count to limit request charges", source: headroom}
 
 - {id: level-type, component: flowcontrol, name: PriorityLevelConfiguration.spec.type, value: Limited, why: Subjects this priority level to concurrency limits, source: k8s-flow-control}
-- {id: level-shares, component: flowcontrol, name: PriorityLevelConfiguration.spec.limited.nominalConcurrencyShares, value: ((shares)), why: ((whyShares)), source: k8s-flow-control}
+- {id: level-shares, component: flowcontrol, name: PriorityLevelConfiguration.spec.limited.nominalConcurrencyShares, value: ((shares)), why: ((sharesReason)), source: k8s-flow-control}
 - {id: level-lendable, rule: apf-lendable, component: flowcontrol, name: PriorityLevelConfiguration.spec.limited.lendablePercent, value: ((rule)), why: ((reason)), source: headroom}
 - {id: level-response, component: flowcontrol, name: PriorityLevelConfiguration.spec.limited.limitResponse.type, value: Queue, why: Excess requests are queued instead of rejected, source: k8s-flow-control}
 - {id: level-queues, component: flowcontrol, name: PriorityLevelConfiguration.spec.limited.limitResponse.queuing.queues, value: 64, why: &queues "The default, which is enough for a few service accounts. It is set explicitly because the API server rejects a queuing priority level without it", source: k8s-flow-control}
@@ -50,8 +50,8 @@
 - {id: leases-precedence, rule: apf-lease-precedence, component: flowcontrol, of: cluster-api-leases, name: FlowSchema.spec.matchingPrecedence, value: ((rule)), why: ((reason)), source: headroom}
 - {id: leases-level, component: flowcontrol, of: cluster-api-leases, name: FlowSchema.spec.priorityLevelConfiguration.name, value: leader-election, why: "A controller exits if it cannot renew its lease, so lease requests must not queue behind its other requests", source: k8s-flow-control}
 
-- {id: inflight, component: kube-apiserver, name: --max-requests-inflight, value: ((reading)), why: "Two-thirds of the ((total)) total seats. ((whyTotal)). Only the sum of the two in-flight limits matters", source: k8s-flow-control}
-- {id: inflight-mutating, component: kube-apiserver, name: --max-mutating-requests-inflight, value: ((mutating)), why: "One-third of the ((total)) total seats. ((whyTotal)). Only the sum of the two in-flight limits matters", source: k8s-flow-control}
+- {id: inflight, component: kube-apiserver, name: --max-requests-inflight, value: ((reading)), why: "Two-thirds of the ((total)) total seats. ((totalReason)). Only the sum of the two in-flight limits matters", source: k8s-flow-control}
+- {id: inflight-mutating, component: kube-apiserver, name: --max-mutating-requests-inflight, value: ((mutating)), why: "One-third of the ((total)) total seats. ((totalReason)). Only the sum of the two in-flight limits matters", source: k8s-flow-control}
 - {id: goaway, rule: goaway-chance, component: kube-apiserver, name: --goaway-chance, value: ((rule)), why: "Rebalances long-lived connections across the API servers behind a load balancer. ((reason))", source: kube-apiserver}
 
 - {id: etcd-metrics, component: etcd, name: --listen-metrics-urls, value: "http://0.0.0.0:((port))", why: "kubeadm sets 127.0.0.1, which Prometheus cannot scrape. This address serves only metrics", source: kubernetes}

@@ -30,7 +30,7 @@ interface AmountOptions {
    * Returns a confirmation question to show if the entered amount looks like a mistake, or `undefined` if it is
    * plausible.
    */
-  readonly doubt?: (value: number) => string | undefined;
+  readonly getConfirmation?: (value: number) => string | undefined;
 }
 
 /**
@@ -41,7 +41,7 @@ export function createCostOrQuotaOverrideInput(
   key: "prices" | "licences" | "ownCosts" | "oneTimeCosts" | "quota",
   id: string,
   label: string,
-  {unit, placeholder = "none", doubt}: AmountOptions
+  {unit, placeholder = "none", getConfirmation}: AmountOptions
 ): HTMLElement {
   const amounts: NameToNumberMap = input[key] ?? {};
   const message = html`<small class="message" role="alert"></small>`;
@@ -65,7 +65,7 @@ export function createCostOrQuotaOverrideInput(
     const {min, max, percent} = getAllowedRangeForMapKey(scenarioFields[key], id);
     const parsed = parseLocalizedNumber(box.value, {min, max, percent, unit});
     if ("problem" in parsed) return report(`${label} ${parsed.problem}.`);
-    const question = doubt?.(parsed.value);
+    const question = getConfirmation?.(parsed.value);
     if (!question) return applyAmount(parsed.value);
     report(
       `${question}. `,
@@ -116,7 +116,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
   const downloadBook = async () => {
     const {formatPriceBookCsv} = await import("../lib/cost/custom-price-book.js");
     downloadFile(
-      formatDownloadFileName("prices", {name: book.own || book.id, clusters: 0}, "csv"),
+      formatDownloadFileName("prices", {name: book.customName || book.id, clusters: 0}, "csv"),
       formatPriceBookCsv(book),
       "text/csv"
     );
@@ -128,7 +128,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
 
   const importFile = async (file: File) => {
     try {
-      const name = file.name.replace(/\p{Cc}/gu, "").slice(0, scenarioFields.ownBook.most);
+      const name = file.name.replace(/\p{Cc}/gu, "").slice(0, scenarioFields.ownBook.maxLength);
       const [
         {loadCustomPriceBook},
         {findSuspiciousPrices},
@@ -152,10 +152,10 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
         return openVendorQuoteImportPreview(name, {text, notes}, input, builtInBook, tables);
       }
 
-      const {book: customBook, unread} = loadCustomPriceBook(text, builtInBook, {name});
+      const {book: customBook, ignoredColumns} = loadCustomPriceBook(text, builtInBook, {name});
       const applyBook = () => {
         savePriceBook(name, text);
-        const columnNotes = unread.length ? [`ignored unknown columns: ${unread.join(", ")}`] : [];
+        const columnNotes = ignoredColumns.length ? [`ignored unknown columns: ${ignoredColumns.join(", ")}`] : [];
         changeScenario({ownBook: name}, `Using prices from ${[name, ...notes, ...columnNotes].join("; ")}.`);
       };
 

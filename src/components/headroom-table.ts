@@ -49,7 +49,7 @@ export function renderRemainingCapacityTable(
     `Assumes that no capacity is added later. ${legend}. The line marks usable capacity.`,
     cells,
     {
-      few: 4
+      initialRows: 4
     }
   );
   element.classList.add("runs-out");

@@ -36,7 +36,8 @@ export function createScenarioFieldControl(key: FieldKey, apply: ScenarioChangeH
   const field: FieldDefinition = scenarioFields[key];
   if (field.type === "switch") return createCheckboxInput(key, apply);
 
-  const isChoice = field.type === "choice" || key === "providerVersion" || (field.type === "number" && field.among);
+  const isChoice =
+    field.type === "choice" || key === "providerVersion" || (field.type === "number" && field.allowedValues);
   return isChoice ? createChoiceInput(key, apply) : createTextInput(key, apply);
 }
 
@@ -125,7 +126,7 @@ function listChoices(key: FieldKey, {scenario, input}: ScenarioFormContext): For
   const field: FieldDefinition = scenarioFields[key];
   if (field.type === "number") {
     const auto: FormOption[] = getAutoOrNoneKeyword(field) ? [["auto", "Auto"]] : [];
-    return [...auto, ...toFormOptions(field.among?.map(String) ?? [])];
+    return [...auto, ...toFormOptions(field.allowedValues?.map(String) ?? [])];
   }
   if (field.type !== "choice") {
     const versions = listProviderVersionOptions(scenario.provider, input.capiVersion ?? "auto");
@@ -178,7 +179,7 @@ export interface ValidatedTextBox {
  * @param apply returns why the value was rejected, or ""
  */
 export function createValidatedTextBox(field: FieldDefinition, apply: (value: unknown) => string): ValidatedTextBox {
-  const isCount = field.type === "number" && field.whole && field.min >= 0;
+  const isCount = field.type === "number" && field.integer && field.min >= 0;
   const control = el("input", {
     type: "text",
     autocomplete: "off",

@@ -27,13 +27,20 @@ export function renderLayoutComparison({
   value: layouts,
   currency
 }: BackgroundCalculationResult<ClusterLayoutComparison>): HTMLElement {
-  const {columns, otherSizing, caption, faults, clusters, months} = layouts;
+  const {columns, otherSizing, caption, infeasibleReasons, clusters, months} = layouts;
   const all = [...columns, otherSizing];
   const currentUsd = columns.find(({isCurrent}) => isCurrent)?.usd;
-  const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
+  const highestUsd =
+    max(all, ({usd, infeasibleReason, isCurrent}) => (infeasibleReason && !isCurrent ? undefined : usd)) ?? 1;
   const headings = [formatTcoLabel(months), "If a management cluster fails", "If a region fails"];
 
-  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutCostAndBlastRadiusColumn): ElementChild => {
+  const renderCost = ({
+    usd,
+    monthlyUsd,
+    hardware,
+    infeasibleReason,
+    isCurrent
+  }: LayoutCostAndBlastRadiusColumn): ElementChild => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
     const monthly = monthlyUsd === undefined ? "" : `${formatUsdInCurrency(monthlyUsd, currency)}/month`;
     return [
@@ -43,12 +50,12 @@ export function renderLayoutComparison({
         Object.assign(renderMoneyDeltaFromBaseline(usd * currency.rate, currentUsd * currency.rate, currency), {
           title: "Compared with this plan"
         }),
-      fault
-        ? el("small", "warning", `Cannot be used: ${fault}`)
+      infeasibleReason
+        ? el("small", "warning", `Cannot be used: ${infeasibleReason}`)
         : renderInlineStackedBar([
             {share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}
           ]),
-      el("small", "", [monthly, buy].filter(Boolean).join(" · "))
+      el("small", "", [monthly, hardware].filter(Boolean).join(" · "))
     ];
   };
 
@@ -58,7 +65,7 @@ export function renderLayoutComparison({
       renderBlastRadius(layout.clusterFailure, clusters),
       renderBlastRadius(layout.regionFailure, clusters)
     ];
-    const name = el("span", "", el("b", "", layout.name), el("small", "", upperFirst(layout.what)));
+    const name = el("span", "", el("b", "", layout.name), el("small", "", upperFirst(layout.description)));
     return el(
       "tr",
       layout.isCurrent ? "chosen" : "",
@@ -86,7 +93,7 @@ export function renderLayoutComparison({
       makeFocusableWhenScrollable(
         el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)
       ),
-      el("p", "footnote", `${caption} Blast radius is for today's fleet. ${faults}`)
+      el("p", "footnote", `${caption} Blast radius is for today's fleet. ${infeasibleReasons}`)
     )
   );
 }

@@ -36,7 +36,7 @@ export function createOverrideEditor(target: OverridableScenarioEntry, store: Sc
   }
 
   function showForm(): void {
-    const {id, label, unit, min, max, whole, defaultValue} = target;
+    const {id, label, unit, min, max, integer, defaultValue} = target;
     const input = el("input", {type: "text", inputmode: "decimal", value: formatNumberCell(current ?? defaultValue)});
     const form = el(
       "form",
@@ -49,7 +49,13 @@ export function createOverrideEditor(target: OverridableScenarioEntry, store: Sc
 
     form.onsubmit = (event) => {
       event.preventDefault();
-      const parsed = parseLocalizedNumber(input.value, {min, max, whole, unit, takes: describeOverrideBounds(target)});
+      const parsed = parseLocalizedNumber(input.value, {
+        min,
+        max,
+        integer,
+        unit,
+        requirement: describeOverrideBounds(target)
+      });
       input.ariaInvalid = String("problem" in parsed);
       if ("problem" in parsed) showProblem(`${label} ${parsed.problem}.`);
       else save(parsed.value);

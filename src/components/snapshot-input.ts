@@ -96,13 +96,15 @@ export function createHealthCheckFileInput(
       replaceScenarioAndResetBaseline(detected, message);
       return;
     }
-    const resets = snapshotInput.value.own && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};
+    const resets = snapshotInput.value.snapshot && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};
     changeScenario({...resets, ...detected, ...(detected.mode && {to: undefined, growthPercent: undefined})}, message);
   }
 
   function showStatus(): void {
-    const {problems, own: snapshot, answers} = snapshotInput.value;
-    const unread = snapshot?.unread.length ? `Missing from the snapshot: ${formatList(snapshot.unread)}.` : "";
+    const {problems, snapshot, answers} = snapshotInput.value;
+    const unread = snapshot?.missingData.length
+      ? `Missing from the snapshot: ${formatList(snapshot.missingData)}.`
+      : "";
     const names = files.length ? `Loaded: ${formatTruncatedList([...new Set(files.map(({name}) => name))])}.` : "";
     status.textContent = [...problems.map((problem) => `${problem}.`), names, unread].filter(Boolean).join(" ");
     clearButton.hidden = !files.length;

@@ -64,7 +64,7 @@ export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item)
 interface TableOptions {
   readonly total?: Row | readonly Row[];
   /** The number of rows to show initially. A "Show all" button reveals the rest. */
-  readonly few?: number;
+  readonly initialRows?: number;
   readonly id?: string;
   readonly ids?: readonly string[];
   /** Shows the caption only to screen readers. Use it if a heading above the table says the same. */
@@ -78,7 +78,7 @@ interface TableOptions {
 export function renderTable(
   caption: string,
   rows: readonly Row[],
-  {total, few = 12, id, ids, hideCaption = false}: TableOptions = {}
+  {total, initialRows = 12, id, ids, hideCaption = false}: TableOptions = {}
 ): HTMLElement {
   if (!rows.length) return html`<div hidden></div>`;
 
@@ -116,7 +116,7 @@ export function renderTable(
   element.style.setProperty("--columns", String(columns.length));
 
   return makeFocusableWhenScrollable(
-    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${element}${collapseWithShowAllButton(bodyRows, few)}</div>`
+    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${element}${collapseWithShowAllButton(bodyRows, initialRows)}</div>`
   );
 }
 

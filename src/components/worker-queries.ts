@@ -55,7 +55,7 @@ export function sendWebWorkerQuery<S extends PlannerQueryName>(
   queue: WebWorkerRequestQueue,
   channel: string,
   input: ScenarioInput,
-  question: PlannerQuery & {readonly about: S},
+  question: PlannerQuery & {readonly type: S},
   uncertainty = ""
 ): Promise<PlannerQueryResults[S]> {
   return queue.request(channel, {question, setting: buildQueryContext(input, uncertainty)}) as Promise<
@@ -65,25 +65,25 @@ export function sendWebWorkerQuery<S extends PlannerQueryName>(
 
 /** Requests the current scenario's growth forecast from a Web Worker. */
 export const requestGrowthForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  sendWebWorkerQuery(forecaster, "forecast", input, {about: "forecast", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "forecast", input, {type: "forecast", today: getTodayIsoDate()});
 
 /**
  * Requests the baseline's growth forecast from a Web Worker, without canceling a pending request for the current plan.
  */
 export const requestBaselineGrowthForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  sendWebWorkerQuery(forecaster, "baseline", input, {about: "forecast", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "baseline", input, {type: "forecast", today: getTodayIsoDate()});
 
 /** Requests a growth forecast for a file export, without canceling a pending request for the forecast on screen. */
 export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  sendWebWorkerQuery(forecaster, "export", input, {about: "forecast", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "export", input, {type: "forecast", today: getTodayIsoDate()});
 
 /** Requests the Overview's secondary data, such as risks and optional BOM tier prices. */
 export const requestUtilizationAndOptionCosts = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
-  sendWebWorkerQuery(forecaster, "overview", input, {about: "overview", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
 /** Requests the scenario's payments over the planning horizon from a Web Worker. */
 export const requestPaymentForecast = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
-  sendWebWorkerQuery(forecaster, "money", input, {about: "money", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "money", input, {type: "money", today: getTodayIsoDate()});
 
 let latestLayoutInput: ScenarioInput | undefined;
 
@@ -95,13 +95,13 @@ export async function requestLayoutComparison(input: ScenarioInput): Promise<Pla
   const today = getTodayIsoDate();
   latestLayoutInput = input;
   const [alternatives] = await Promise.all([
-    sendWebWorkerQuery(comparer, "alternatives", input, {about: "alternatives", today}),
-    sendWebWorkerQuery(forecaster, "layouts-money", input, {about: "money", today})
+    sendWebWorkerQuery(comparer, "alternatives", input, {type: "alternatives", today}),
+    sendWebWorkerQuery(forecaster, "layouts-money", input, {type: "money", today})
   ]);
 
   // An outdated request would replace the current one in the queue.
   if (input !== latestLayoutInput) return new Promise(() => {});
-  return sendWebWorkerQuery(forecaster, "layouts", input, {about: "layouts", today, alternatives});
+  return sendWebWorkerQuery(forecaster, "layouts", input, {type: "layouts", today, alternatives});
 }
 
 /** Requests the intervals of a slider's range within which the number of management clusters stays the same. */
@@ -111,7 +111,7 @@ export const requestManagementClusterCountRanges = (
   range: SliderRange
 ): Promise<PlannerQueryResults["zones"]> =>
   sendWebWorkerQuery(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {
-    about: "zones",
+    type: "zones",
     kind,
     range
   });
@@ -125,13 +125,13 @@ export async function requestP90TcoUsd(input: ScenarioInput): Promise<PlannerQue
   const uncertainty = readUncertaintyParameters();
 
   // The forecast worker usually has this forecast already, so the simulator need not repeat it.
-  const {money} = await sendWebWorkerQuery(forecaster, "budget-money", input, {about: "money", today});
-  return sendWebWorkerQuery(simulator, "budget", input, {about: "budget", today, money}, uncertainty);
+  const {money} = await sendWebWorkerQuery(forecaster, "budget-money", input, {type: "money", today});
+  return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today, money}, uncertainty);
 }
 
 /** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
 export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
-  sendWebWorkerQuery(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
+  sendWebWorkerQuery(simulator, "outcome", input, {type: "outcome", outcome: "month"}, readUncertaintyParameters());
 
 /** Requests a simulation of the fleet's growth, using the uncertainty ranges in the page's URL. */
 export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
@@ -139,7 +139,7 @@ export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQu
     simulator,
     "growth",
     input,
-    {about: "growth", today: getTodayIsoDate()},
+    {type: "growth", today: getTodayIsoDate()},
     readUncertaintyParameters()
   );
 
@@ -155,13 +155,13 @@ const SIMULATION_DELAY_MS = 200;
  */
 export function runDebouncedMonteCarloQuery<S extends PlannerQueryName>(
   input: ScenarioInput,
-  question: PlannerQuery & {readonly about: S},
+  question: PlannerQuery & {readonly type: S},
   uncertainty = ""
 ): AsyncGenerator<PlannerQueryResults[S] | undefined> {
   return Generators.observe((notify) => {
     notify(undefined);
     const timer = setTimeout(
-      async () => notify(await sendWebWorkerQuery<S>(simulator, question.about, input, question, uncertainty)),
+      async () => notify(await sendWebWorkerQuery<S>(simulator, question.type, input, question, uncertainty)),
       SIMULATION_DELAY_MS
     );
     return () => clearTimeout(timer);
@@ -170,6 +170,6 @@ export function runDebouncedMonteCarloQuery<S extends PlannerQueryName>(
 
 function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryInputs {
   const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
-  const customBook = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
+  const customBook = text && input.ownBook ? {custom: {name: input.ownBook, text}} : {};
   return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
 }

@@ -80,7 +80,7 @@ function buildTypeSchema(field: FieldDefinition): z.ZodType {
   const error = describeAllowedValues(field);
   switch (field.type) {
     case "text":
-      return z.string({error}).max(field.most);
+      return z.string({error}).max(field.maxLength);
     case "choice":
       return z.enum(field.options as [string, ...string[]], {error});
     case "date":
@@ -88,21 +88,24 @@ function buildTypeSchema(field: FieldDefinition): z.ZodType {
     case "switch":
       return z.boolean({error});
     case "classes":
-      return z.array(clusterProfileSchema, {error}).max(field.most);
+      return z.array(clusterProfileSchema, {error}).max(field.maxItems);
     case "environments":
-      return z.array(environmentSchema, {error}).max(field.most);
+      return z.array(environmentSchema, {error}).max(field.maxItems);
     case "milestones":
-      return z.array(milestoneSchema, {error}).max(field.most);
+      return z.array(milestoneSchema, {error}).max(field.maxItems);
     case "amounts":
       return z.record(z.string(), z.number({error}).min(field.min, {error}).max(field.max, {error}), {error});
     case "names":
-      return z.array(z.string(), {error}).max(field.most);
+      return z.array(z.string(), {error}).max(field.maxItems);
     case "regions":
-      return z.array(regionSchema, {error}).min(1).max(field.most);
+      return z.array(regionSchema, {error}).min(1).max(field.maxItems);
     case "number": {
-      const number = (field.whole ? z.int({error}) : z.number({error})).min(field.min, {error}).max(field.max, {error});
+      const number = (field.integer ? z.int({error}) : z.number({error}))
+        .min(field.min, {error})
+        .max(field.max, {error});
       const specialValue = getAutoOrNoneKeyword(field);
-      if (field.among) return z.literal([...(specialValue ? [specialValue] : []), ...field.among], {error});
+      if (field.allowedValues)
+        return z.literal([...(specialValue ? [specialValue] : []), ...field.allowedValues], {error});
       return specialValue ? z.union([z.literal(specialValue), number], {error}) : number;
     }
   }
@@ -121,7 +124,7 @@ export const scenarioFileSchema = z
       .max(CURRENT_DEFAULTS_VERSION)
       .describe("Version of the defaults that apply to omitted fields"),
     ...fieldSchemas,
-    regions: z.array(inputRegionSchema).min(1).max(scenarioFields.regions.most)
+    regions: z.array(inputRegionSchema).min(1).max(scenarioFields.regions.maxItems)
   })
   .partial()
   .superRefine((input, context) => {

@@ -96,7 +96,7 @@ function extractStaticText(markdown: string): string {
 function buildSettingEntry(key: FieldKey): SearchEntry {
   const field = scenarioFields[key];
   const options =
-    field.type === "choice" ? [...field.options, ...Object.values({...("words" in field && field.words)})] : [];
+    field.type === "choice" ? [...field.options, ...Object.values({...("labels" in field && field.labels)})] : [];
   const content = {title: field.label, note: field.help, text: options.join(" ")};
   return {...content, place: "Setting", address: "", field: key, weight: weights.setting};
 }

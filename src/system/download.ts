@@ -12,7 +12,7 @@ export interface DownloadOptions {
   readonly pauseMs?: number;
   readonly headers?: Readonly<Record<string, string>>;
   /** Reports progress and retries to the user. */
-  readonly say: (message: string) => void;
+  readonly log: (message: string) => void;
 }
 
 const defaults = {idleMs: 30_000, retries: 4, pauseMs: 1_000, headers: {}} as const;
@@ -81,7 +81,7 @@ async function withRetries<T>(url: URL, options: DownloadOptions, attempt: () =>
       if (!(error instanceof TransientError)) throw new Error(problem);
       if (retryCount >= retries) throw new Error(`${problem} (${retryCount + 1} attempts)`);
       const pause = Math.min(MAX_PAUSE_MS, error.pauseMs ?? pauseMs * 2 ** retryCount);
-      options.say(`${problem}; retrying in ${Number((pause / 1_000).toPrecision(2))} s`);
+      options.log(`${problem}; retrying in ${Number((pause / 1_000).toPrecision(2))} s`);
       await new Promise((resolve) => setTimeout(resolve, pause));
     }
   }

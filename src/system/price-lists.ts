@@ -128,7 +128,7 @@ async function readAws({region, shapes, address, download}: PriceListRequest): P
       bytes += line.length;
       if (bytes - reported > 100e6) {
         reported = bytes;
-        download.say(`${region}: downloaded ${Math.round(bytes / 1e6)} MB`);
+        download.log(`${region}: downloaded ${Math.round(bytes / 1e6)} MB`);
       }
 
       if (!columns) {
@@ -194,7 +194,7 @@ async function readGoogle({region, shapes, address, download}: PriceListRequest)
     const next = asString((response as Json).nextPageToken);
     if (!next) break;
     url.searchParams.set("pageToken", next);
-    download.say(`${region}: downloaded page ${page}`);
+    download.log(`${region}: downloaded page ${page}`);
   }
 
   return shapes

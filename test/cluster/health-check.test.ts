@@ -93,8 +93,8 @@ describe("the health check on a real management cluster", () => {
       const {clusters, machines, controlPlaneMachines} = inferScenarioFromSnapshot(snapshot, verify().queries, catalog);
       expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
       expect(snapshot.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
-      expect(snapshot.unread).toEqual(["resource usage from metrics-server"]);
-      expect(snapshot.managers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
+      expect(snapshot.missingData).toEqual(["resource usage from metrics-server"]);
+      expect(snapshot.controllers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
       expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
       expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
       expect(seconds).toBeLessThan(60);

@@ -11,7 +11,7 @@ import {scenario} from "../scenarios.js";
 const extremes = fc.record(
   Object.fromEntries(
     Object.entries<FieldDefinition>(scenarioFields).flatMap(([key, field]) =>
-      field.type === "number" && !field.among && key !== "machines"
+      field.type === "number" && !field.allowedValues && key !== "machines"
         ? [[key, fc.constantFrom(field.min, field.max)]]
         : []
     )

@@ -162,7 +162,7 @@ const rangesAt = (clusters: number) => {
   return {planned, ranges: checkCoefficientsAgainstMeasuredRange(planned, catalog)};
 };
 const beyondAt = (clusters: number, id: string) =>
-  rangesAt(clusters).ranges.find(({constant}) => constant.id === id)?.beyond;
+  rangesAt(clusters).ranges.find(({constant}) => constant.id === id)?.isExtrapolated;
 
 describe("extrapolation detection", () => {
   test("flags a fleet with even one cluster more than the largest measured fleet", () => {
@@ -182,15 +182,15 @@ describe("extrapolation detection", () => {
       },
       catalog
     );
-    for (const {constant, here} of checkCoefficientsAgainstMeasuredRange(planned, catalog)) {
-      expect([constant.id, here === null]).toEqual([constant.id, constant.measuredUnit === null]);
-      if (here?.path) expect(explain(planned, catalog, here.path).value).toBeCloseTo(here.value, 9);
+    for (const {constant, planValue} of checkCoefficientsAgainstMeasuredRange(planned, catalog)) {
+      expect([constant.id, planValue === null]).toEqual([constant.id, constant.measuredUnit === null]);
+      if (planValue?.path) expect(explain(planned, catalog, planValue.path).value).toBeCloseTo(planValue.value, 9);
     }
     const maxClusters = Math.max(...planned.demand.managementClusters.map(({clusters}) => clusters));
     const core = checkCoefficientsAgainstMeasuredRange(planned, catalog).find(
       ({constant}) => constant.id === "object-size"
     );
-    expect(core?.here?.value).toBe(maxClusters);
+    expect(core?.planValue?.value).toBe(maxClusters);
   });
 });
 

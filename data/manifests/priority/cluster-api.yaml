@@ -1,10 +1,10 @@
 # A dedicated API Priority and Fairness level for Cluster API. Without it, all controllers share ((before)) seats per
-# API server. The Cluster API controllers can use up to ((wanted)) seats((if enough: , so they need this level only if
+# API server. The Cluster API controllers can use up to ((required)) seats((if enough: , so they need this level only if
 # other controllers are also busy)). ((if managed: With this level and the default Kubernetes in-flight limits, Cluster
-# API gets ((ownUnraised)) seats and the other controllers drop to ((sharedUnraised)). Your cloud provider may use
+# API gets ((capiAtDefaults)) seats and the other controllers drop to ((sharedAtDefaults)). Your cloud provider may use
 # different limits.)) ((if ownControlPlane: With this level and the in-flight limits in the generated kubeadm
-# configuration, Cluster API gets ((own)) seats and the other controllers keep ((shared)). With the default limits,
-# Cluster API gets ((ownUnraised)) and the other controllers drop to ((sharedUnraised)).))
+# configuration, Cluster API gets ((capi)) seats and the other controllers keep ((shared)). With the default limits,
+# Cluster API gets ((capiAtDefaults)) and the other controllers drop to ((sharedAtDefaults)).))
 
 # The second FlowSchema takes precedence over the first and assigns the controllers' lease requests to the
 # leader-election level. The built-in FlowSchema matches only service accounts in kube-system.

@@ -68,7 +68,9 @@ function componentTable({platform}: Plan): HTMLElement {
       formatToAboutThreeDigits
     )
   }));
-  return renderTable("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
+  return renderTable("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {
+    initialRows: 6
+  });
 }
 
 export function renderMinimumRequirementsTable(plan: Plan): HTMLElement {

@@ -24,6 +24,6 @@ export async function renderServerPurchaseTable({plan, catalog, currency}: PlanR
 
   const title = "Servers and networking to order";
   return dimElementWhenStale(
-    el("div", "", el("h2", "", title), renderTable(title, rows, {hideCaption: true, few: rows.length}))
+    el("div", "", el("h2", "", title), renderTable(title, rows, {hideCaption: true, initialRows: rows.length}))
   );
 }

@@ -75,7 +75,7 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
   return el(
     "div",
     "",
-    renderTable("Requirements per disk", rows, {hideCaption: true, few: rows.length}),
+    renderTable("Requirements per disk", rows, {hideCaption: true, initialRows: rows.length}),
     hasEtcd && el("p", "footnote", "The NKP scaling guide sets disk targets only for etcd.", fallback)
   );
 }

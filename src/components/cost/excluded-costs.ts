@@ -43,7 +43,11 @@ export function createExcludedCostsForm({input, plan, catalog, currency}: PlanRe
   return el(
     "div",
     "two",
-    el("div", "", renderTable("Excluded costs: enter an amount to include it", excluded, {few: excluded.length})),
+    el(
+      "div",
+      "",
+      renderTable("Excluded costs: enter an amount to include it", excluded, {initialRows: excluded.length})
+    ),
     el("div", "", renderTable("Platform licenses: enter a price for your vendor's billing unit", licenses))
   );
 }

@@ -23,7 +23,7 @@ function requestCostForecast(
   channel: string,
   input: ScenarioInput
 ): Promise<CostForecast | undefined> {
-  return sendWebWorkerQuery(queue, channel, input, {about: "cost", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(queue, channel, input, {type: "cost", today: getTodayIsoDate()});
 }
 
 export function requestPlanCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
@@ -35,7 +35,7 @@ export function requestBaselineCostForecast(input: ScenarioInput): Promise<CostF
 }
 
 export function requestMarginalCost(input: ScenarioInput): Promise<CostOfAddingClusters | undefined> {
-  return sendWebWorkerQuery(currentPlanQueue, "marginal", input, {about: "marginal"});
+  return sendWebWorkerQuery(currentPlanQueue, "marginal", input, {type: "marginal"});
 }
 
 /** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */

@@ -38,7 +38,7 @@ export function renderCostLineItemTable({plan, catalog, currency}: PlanRenderCon
 
   const rows = lineGroups.map((group, index) => {
     const {line, path, month} = group;
-    const cells = buildTableRow(columns, {line, alike: group, month: month.plan});
+    const cells = buildTableRow(columns, {line, merged: group, month: month.plan});
     return {
       Component: formatComponentName(line, group.count),
       Region: cells.Region,

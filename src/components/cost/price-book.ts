@@ -60,7 +60,7 @@ export function renderEditablePriceTable(
     "Your price": createCostOrQuotaOverrideInput(input, "prices", entry.id, `Price of ${formatPriceEntryName(entry)}`, {
       unit: entry.unit,
       placeholder: String(entry.usd),
-      doubt: (usd) => describeSuspiciousPrice(entry, usd, "the price book's")
+      getConfirmation: (usd) => describeSuspiciousPrice(entry, usd, "the price book's")
     }),
     Unit: entry.unit,
     "As of": el("span", entry.stale ? "stale-price" : "", entry.asOf ?? "undated"),

@@ -90,7 +90,7 @@ export function renderNonDefaultSettingsTable({files}: GeneratedDeploymentConfig
     Default: hasDefault(setting) ? String(setting.default) : "None",
     Reason: setting.why
   }));
-  return dimElementWhenStale(renderTable("Non-default settings", rows, {hideCaption: true, few: 8}));
+  return dimElementWhenStale(renderTable("Non-default settings", rows, {hideCaption: true, initialRows: 8}));
 }
 
 /** Renders a setting's name and its component. A long name can wrap after any dot. */

@@ -6,7 +6,7 @@ import {renderTable} from "../table.js";
 export function renderTroubleshootingTable({troubleshooting}: OperationsTables): HTMLElement {
   const rows = troubleshooting.map(({symptom, cause, fix}) => ({Symptom: symptom, Cause: cause, Fix: fix}));
   const ids = troubleshooting.map(({id}) => `trouble-${id}`);
-  return renderTable("Symptoms, causes and fixes", rows, {hideCaption: true, few: 20, ids});
+  return renderTable("Symptoms, causes and fixes", rows, {hideCaption: true, initialRows: 20, ids});
 }
 
 export function renderKnownIssueTable({knownFixes}: OperationsTables): HTMLElement {
@@ -16,5 +16,5 @@ export function renderKnownIssueTable({knownFixes}: OperationsTables): HTMLEleme
     "Fixed in": since ?? "",
     Action: fix
   }));
-  return renderTable("Known issues by version", rows, {few: 6, ids: knownFixes.map(({id}) => `fix-${id}`)});
+  return renderTable("Known issues by version", rows, {initialRows: 6, ids: knownFixes.map(({id}) => `fix-${id}`)});
 }

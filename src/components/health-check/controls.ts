@@ -36,7 +36,7 @@ export function createSampleHealthCheckToggle(
   function update(isShown: boolean): void {
     root.value = isShown;
     root.className = isShown ? "caveats" : "row";
-    toggle.className = isShown || fileInput.value.own ? "" : "primary";
+    toggle.className = isShown || fileInput.value.snapshot ? "" : "primary";
     toggle.textContent = isShown ? "Close sample" : "Show sample result";
     note.hidden = !isShown;
     root.dispatchEvent(new Event("input", {bubbles: true}));

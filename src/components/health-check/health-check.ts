@@ -62,12 +62,12 @@ async function checkFiles(
 
   // A link omits default values, so a detected value that equals its default is missing from `input` after a reload.
   const detected = inferScenarioFromHealthCheckFiles(files, verify, tables.catalog);
-  const describesFleet = files.own || (files.answers && input.clusters);
+  const describesFleet = files.snapshot || (files.answers && input.clusters);
   const assumptions = describesFleet
-    ? describeAssumedScenarioSettings({...detected, ...input}, plan.scenario, verify, files.own)
+    ? describeAssumedScenarioSettings({...detected, ...input}, plan.scenario, verify, files.snapshot)
     : [];
 
-  const review = files.own && (await reviewSnapshots(files, live, results, tables));
+  const review = files.snapshot && (await reviewSnapshots(files, live, results, tables));
   setPlanForFormulaPanelAndDownloads(plan, catalog);
   return {
     ...live,
@@ -100,12 +100,12 @@ async function reviewSnapshots(
   tables: HealthCheckPageReferenceData
 ): Promise<ClusterReview> {
   const {reviewRunningCluster} = await import("../../lib/operations/review.js");
-  const original = files.madeBy && (await loadPricesAndComputePlan(tables.catalog, files.madeBy));
-  return reviewRunningCluster(files.looks, plan, {
+  const original = files.baseline && (await loadPricesAndComputePlan(tables.catalog, files.baseline));
+  return reviewRunningCluster(files.snapshots, plan, {
     catalog,
     tables: {...tables.flags, ...tables.verify},
     today: getTodayIsoDate(),
     limits: results.measured?.limits,
-    madeBy: original?.plan
+    baseline: original?.plan
   });
 }

@@ -18,7 +18,7 @@ export async function renderHealthCheckReportBody(check: CompletedHealthCheck | 
   if (!review) return dimElementWhenStale(el("div", "", measurements));
 
   const hint = " To compare the cluster with its original plan, load the plan file that it was deployed from.";
-  const conclusion = el("p", "", verdict, !files.madeBy && !isSample && hint);
+  const conclusion = el("p", "", verdict, !files.baseline && !isSample && hint);
   const sections = await reviewSections(review, check);
   return dimElementWhenStale(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
 }

@@ -56,7 +56,7 @@ export function renderClusterSnapshotSummary(check: CompletedHealthCheck | undef
 
 function snapshotFigures(check: CompletedHealthCheck): ElementChild {
   const {files, plan, detected, isSample} = check;
-  const snapshot = files.own;
+  const snapshot = files.snapshot;
   if (!snapshot) return undefined;
 
   const {scenario} = plan;
@@ -69,7 +69,7 @@ function snapshotFigures(check: CompletedHealthCheck): ElementChild {
     el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
 
   const nodes = sum(snapshot.nodes, (pool) => pool.nodes);
-  const {length: snapshots} = files.looks;
+  const {length: snapshots} = files.snapshots;
   const series = snapshots > 1 && `Latest of ${formatCount(snapshots, "snapshots")}`;
   return el(
     "dl",
@@ -79,7 +79,7 @@ function snapshotFigures(check: CompletedHealthCheck): ElementChild {
     figure("Provider", getProviderMetadata(scenario.provider).name, describeOrigin("provider")),
     snapshot.pools.count > 0 && figure("MachinePools", formatNumber(snapshot.pools.count), fromSnapshot),
     nodes > 0 && figure("Management cluster nodes", formatNumber(nodes), fromSnapshot),
-    snapshot.taken && figure("Snapshot date", formatLongDate(snapshot.taken.slice(0, 10)), series)
+    snapshot.collectedAt && figure("Snapshot date", formatLongDate(snapshot.collectedAt.slice(0, 10)), series)
   );
 }
 

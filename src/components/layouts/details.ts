@@ -64,7 +64,7 @@ export function renderLayoutCostDifferenceTable({
   const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
   const caption =
     "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
-  return dimElementWhenStale(renderTable(caption, rows, {few: 30, total}), isCurrentScenario(input));
+  return dimElementWhenStale(renderTable(caption, rows, {initialRows: 30, total}), isCurrentScenario(input));
 }
 
 /**
@@ -115,12 +115,12 @@ export function renderCrossRegionLatencyTable({input, catalog}: PlanRenderContex
     );
 
   const rows = groups(links, ({from, to}) => `${from} and ${to}`).flatMap(([regions, pairLinks]) =>
-    pairLinks.slice(0, 1).map(({rtt, tooLong, path}) => ({
+    pairLinks.slice(0, 1).map(({rtt, exceedsMaxRtt, path}) => ({
       Regions: regions,
       Layouts: formatList([...new Set(pairLinks.map(({layout}) => layout))]),
       "RTT (ms)": renderExplainableNumber(rtt.ms.likely, path),
       Source: rttOrigins[rtt.origin],
-      Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
+      Assessment: exceedsMaxRtt ? "Above the recommended maximum" : "Acceptable"
     }))
   );
   return dimElementWhenStale(
@@ -128,7 +128,7 @@ export function renderCrossRegionLatencyTable({input, catalog}: PlanRenderContex
       "Round-trip time (RTT) between regions, and the layouts that send management traffic between them",
       rows,
       {
-        few: 6
+        initialRows: 6
       }
     )
   );
@@ -137,7 +137,7 @@ export function renderCrossRegionLatencyTable({input, catalog}: PlanRenderContex
 /** Renders a note on why the plan does not run a single etcd cluster across the fleet's regions. */
 export function renderStretchedEtcdNote({input, catalog}: PlanRenderContext): HTMLElement {
   const current = plansByLayout(input, catalog).find((option) => option.isCurrent);
-  return dimElementWhenStale(el("span", "", current?.stretched));
+  return dimElementWhenStale(el("span", "", current?.stretchedEtcdWarning));
 }
 
 export function renderLayoutSizeAndBlastRadiusTable({input, catalog}: PlanRenderContext): HTMLElement {

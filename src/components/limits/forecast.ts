@@ -13,7 +13,7 @@ import {createWebWorkerRequestQueue, sendWebWorkerQuery} from "../worker-queries
 const queue = createWebWorkerRequestQueue();
 
 export function requestLimitsForecast(input: ScenarioInput): Promise<LimitUtilizationForecast> {
-  return sendWebWorkerQuery(queue, "limits", input, {about: "limits", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(queue, "limits", input, {type: "limits", today: getTodayIsoDate()});
 }
 
 /** Computes a plan for every month of the growth forecast. It blocks the main thread, so call it only on a click. */

@@ -22,7 +22,7 @@ export function renderLimitUtilizationTable(
     ...(forecast && forecastCells(limit, forecast.value, forecast.input === live.input))
   }));
   const ids = limits.map(({id}) => id);
-  const element = renderTable("Limits of the largest management cluster", rows, {few: INITIAL_ROW_COUNT, ids});
+  const element = renderTable("Limits of the largest management cluster", rows, {initialRows: INITIAL_ROW_COUNT, ids});
   element.classList.add("limit-table");
   return el(
     "div",
@@ -77,10 +77,10 @@ const remedies: Readonly<Record<string, string>> = {
   clusters: "Add a management cluster"
 };
 
-function describeOutlook({nearFrom, overFrom, mend: remedyId}: LimitCrossingDates): string {
+function describeOutlook({nearLimitDate, exceededDate, mend: remedyId}: LimitCrossingDates): string {
   const remedy = remedies[remedyId] ?? "Change the fleet configuration";
-  if (overFrom) return `Over the limit starting in ${formatShortMonth(overFrom)}. ${remedy}.`;
-  return nearFrom ? `Close to the limit starting in ${formatShortMonth(nearFrom)}` : "";
+  if (exceededDate) return `Over the limit starting in ${formatShortMonth(exceededDate)}. ${remedy}.`;
+  return nearLimitDate ? `Close to the limit starting in ${formatShortMonth(nearLimitDate)}` : "";
 }
 
 function describeColumns({plan: {limits, scenario}}: PlanRenderContext): string[] {

@@ -21,7 +21,7 @@ export function renderManagementClusterLoadTable({plan}: PlanRenderContext): HTM
       renderExplainableNumber(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
     return {Metric: label, Category: group, Low: cell("low"), Likely: cell("likely"), High: cell("high"), Unit: unit};
   });
-  return renderTable("Load on the largest management cluster", rows, {few: 8});
+  return renderTable("Load on the largest management cluster", rows, {initialRows: 8});
 }
 
 const controllerNames: Readonly<Record<CapiControllerManagerId, string>> = {

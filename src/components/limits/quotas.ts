@@ -23,7 +23,7 @@ export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HT
   if (!quotas.length) return el("p", "", "Account quotas are not tracked for this provider.");
 
   const rows = quotas.map((quota) => {
-    const {id, label, region, demand, isEntered, status, toDo} = quota;
+    const {id, label, region, demand, isEntered, status, action} = quota;
     const {Required, Allowed} = buildTableRow(quotaTableColumns, quota);
     const {value, advice} = defaults[findDefaultIndex(quota)] ?? {};
     const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
@@ -37,7 +37,7 @@ export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HT
       Required,
       Default: isEntered ? (value ?? "–") : Allowed,
       "Your quota": demand === null ? "" : box,
-      Action: el("span", "", toDo, status !== "ok" && el("small", "", advice))
+      Action: el("span", "", action, status !== "ok" && el("small", "", advice))
     };
   });
 
@@ -47,7 +47,7 @@ export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HT
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
   const editSizes =
     countsVcpu && createButton("Enter workload cluster machine sizes", () => openFieldEditor("machineSizes"));
-  return el("div", "", renderTable("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
+  return el("div", "", renderTable("Provider quotas", rows, {initialRows: 20}), el("p", "row", file, editSizes));
 }
 
 export function renderNonQuotaProviderLimitsTable(

@@ -25,7 +25,7 @@ export function renderPurchaseScheduleTable({
     Order: convertDollarAmountsInText(what, currency),
     Reason: el("small", "", convertDollarAmountsInText(toSentenceCase(why), currency))
   }));
-  return renderTable("Order schedule", rows, {few: 6, hideCaption: true});
+  return renderTable("Order schedule", rows, {initialRows: 6, hideCaption: true});
 }
 
 const intervalNames = {12: "Yearly", 6: "Every 6 months", 1: "Monthly"} as const;
@@ -70,7 +70,7 @@ export function renderMonthlyForecastSection({
     ];
     const head = el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls));
     const caption = `${growth} Each row shows the hardware required in that month.`;
-    const body = renderTable(caption, visibleMonths.map(toRow), {few: visibleMonths.length});
+    const body = renderTable(caption, visibleMonths.map(toRow), {initialRows: visibleMonths.length});
     // Months are compared down the columns, so the table scrolls on a phone instead of stacking its cells.
     body.classList.remove("stacks");
     root.replaceChildren(head, body);

@@ -34,7 +34,7 @@ export function renderResourceUtilizationTable({
     "Current usage as a percentage of usable capacity, which excludes headroom. Dates assume that no hardware is added.",
     cells,
     {
-      few: 4
+      initialRows: 4
     }
   );
   element.classList.replace("stacks", "utilization");

@@ -54,7 +54,7 @@ export class PlanSummaryCacheByFleetSize {
       while (waiting.length && !signal?.aborted) {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
         const summaries = await sendWebWorkerQuery(worker, channel, this.#settings, {
-          about: "fleets",
+          type: "fleets",
           fleets: batch,
           isPriced
         });
@@ -93,7 +93,7 @@ export async function computeMonthlySizingSummaries(
   const path = projectMonthlyFleets(scenario, getTodayIsoDate());
   const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
   const summaries = await sendWebWorkerQuery(scaleMapWebWorkerQueues[0], "path", scenario, {
-    about: "fleets",
+    type: "fleets",
     fleets,
     isPriced: false
   });

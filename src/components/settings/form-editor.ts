@@ -122,7 +122,7 @@ export function createMultiValueSettingEditor(
       }
     }
 
-    for (const remove of body.querySelectorAll("button")) remove.disabled = rows.length === list?.least;
+    for (const remove of body.querySelectorAll("button")) remove.disabled = rows.length === list?.minRows;
     if (add) add.disabled = rows.length >= list.maxRows;
     if (form.hint) hint.textContent = form.hint(context);
   }

@@ -120,11 +120,11 @@ export function renderPredictedVsMeasuredTable(
   return renderTable(
     "Predictions compared with real systems, least accurate first (by ratio of predicted to measured value)",
     rows,
-    {few: 10, ids}
+    {initialRows: 10, ids}
   );
 }
 
 export function renderUnmodeledMeasurementTable({notPredicted}: ReferenceTables): HTMLElement {
   const rows = notPredicted.map(({system, what, why}) => ({System: system, Measurement: what, Reason: why}));
-  return renderTable("Measurements that the model does not predict", rows, {id: "not-predicted", few: 6});
+  return renderTable("Measurements that the model does not predict", rows, {id: "not-predicted", initialRows: 6});
 }

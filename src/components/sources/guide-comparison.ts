@@ -37,7 +37,7 @@ export async function forecastGrowthPerSizingMethod(
   input: ScenarioInput
 ): Promise<BySizingMethod<OverviewPageGrowthForecast>> {
   const forecast = (basis: "guide" | "demand") =>
-    sendWebWorkerQuery(queue, basis, {...input, basis}, {about: "forecast", today: getTodayIsoDate()});
+    sendWebWorkerQuery(queue, basis, {...input, basis}, {type: "forecast", today: getTodayIsoDate()});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }

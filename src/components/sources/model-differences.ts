@@ -38,7 +38,7 @@ export function renderCorrectedSourceClaimsTable({corrections}: ReferenceTables,
     Evidence: linkRelatedEntries(evidence)
   }));
   const ids = corrections.map(({id}) => id);
-  return renderTable("Source statements and what the model uses instead", rows, {few: 8, ids});
+  return renderTable("Source statements and what the model uses instead", rows, {initialRows: 8, ids});
 }
 
 function linkRelatedEntries(text: string): HTMLElement {
@@ -63,7 +63,7 @@ export function renderNkpGuideTotalMismatchTable(totals: readonly GuideTotalComp
     "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items, and treats the guide's RAM figures as GiB.",
     rows,
     {
-      few: 8
+      initialRows: 8
     }
   );
 }

@@ -10,8 +10,8 @@ import {renderSourceDocumentLinks} from "./source-list.js";
 
 export function renderExtrapolatedParameterSummary({plan, catalog}: PlanRenderContext): HTMLElement {
   const ranges = checkCoefficientsAgainstMeasuredRange(plan, catalog);
-  const exceeded = ranges.filter(({beyond}) => beyond).length;
-  const tested = ranges.filter(({here}) => here).length;
+  const exceeded = ranges.filter(({isExtrapolated}) => isExtrapolated).length;
+  const tested = ranges.filter(({planValue}) => planValue).length;
   const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
 
   if (exceeded) return el("span", "", "This plan is outside the tested range for ", link(exceeded), " of the model.");
@@ -20,16 +20,18 @@ export function renderExtrapolatedParameterSummary({plan, catalog}: PlanRenderCo
 }
 
 export function renderModelParameterTable({plan, catalog}: PlanRenderContext): HTMLElement {
-  const ranges = sort(checkCoefficientsAgainstMeasuredRange(plan, catalog), ({beyond}) => !beyond);
-  const rows = ranges.map(({constant, here, beyond}) => ({
+  const ranges = sort(checkCoefficientsAgainstMeasuredRange(plan, catalog), ({isExtrapolated}) => !isExtrapolated);
+  const rows = ranges.map(({constant, planValue, isExtrapolated}) => ({
     Parameter: constant.label,
     Low: formatUpToTenDecimals(constant.low),
     Likely: formatUpToTenDecimals(constant.likely),
     High: formatUpToTenDecimals(constant.high),
     Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
-    "This plan's scale": here ? renderExplainableNumber(here.value, here.path, formatToAboutThreeDigits) : "–",
-    Status: here ? (beyond ? "Above range" : "Within range") : "–",
+    "This plan's scale": planValue
+      ? renderExplainableNumber(planValue.value, planValue.path, formatToAboutThreeDigits)
+      : "–",
+    Status: planValue ? (isExtrapolated ? "Above range" : "Within range") : "–",
     Source: renderSourceDocumentLinks([constant.source], catalog)
   }));
   const ids = ranges.map(({constant}) => constant.id);

@@ -28,7 +28,7 @@ export function createRawDataBrowser(
   function render(): void {
     const rows = (tables.get(select.value) ?? []).map((row) => formatRow(row, catalog));
     tableContainer.replaceChildren(
-      renderTable(`${getDataTableLabel(select.value)} (${formatCount(rows.length, "rows")})`, rows, {few: 30})
+      renderTable(`${getDataTableLabel(select.value)} (${formatCount(rows.length, "rows")})`, rows, {initialRows: 30})
     );
   }
 

@@ -29,5 +29,8 @@ export function renderSourceDocumentTable({sources}: Catalog): HTMLElement {
     Date: date ?? `Undated, accessed ${read}`,
     Note: note ? el("small", "", note) : ""
   }));
-  return renderTable("Sources for the model's parameters and prices", rows, {few: 12, ids: sources.map(({id}) => id)});
+  return renderTable("Sources for the model's parameters and prices", rows, {
+    initialRows: 12,
+    ids: sources.map(({id}) => id)
+  });
 }

@@ -30,7 +30,7 @@ export function renderWorkloadClusterLimitTable({limits}: WorkloadClusterSizingR
     Limit: renderExplainableNumber(capacity, `workload.limits.${id}.capacity`),
     Unit: unit
   }));
-  return renderTable("Limits, highest utilization first", rows, {few: FIRST_LIMITS});
+  return renderTable("Limits, highest utilization first", rows, {initialRows: FIRST_LIMITS});
 }
 
 /** Maps the prefix of a workload metric's ID, such as "dns", to its category's display name. */
@@ -67,7 +67,7 @@ export function renderWorkloadClusterRequirementTable({figures, input}: Workload
       }))
   );
   return dimElementWhenStale(
-    renderTable("Estimated load and requirements", rows, {few: 14, hideCaption: true}),
+    renderTable("Estimated load and requirements", rows, {initialRows: 14, hideCaption: true}),
     isCurrentScenario(input)
   );
 }

@@ -177,7 +177,7 @@ export const fioOptionSchema = createRowSchemaWithCitation({
 /** The value above which a Prometheus alert fires. */
 export interface PrometheusAlertFiringThreshold {
   readonly alert: string;
-  readonly most: number;
+  readonly max: number;
 }
 
 export type HealthCheckQuery = z.infer<typeof healthCheckQuerySchema> & {

@@ -20,7 +20,7 @@ export interface DataTableDefinition<Row extends z.ZodType<{id: string}> = z.Zod
   readonly file: string;
   readonly row: Row;
   /** Which providers must supply rows for this table in their data folders. If absent, those folders are not read. */
-  readonly ofProviders?: RequiredProviders | undefined;
+  readonly requiredProviders?: RequiredProviders | undefined;
   /** The CSV files that make up the table, without their extension, if `file` is a directory. */
   readonly parts?: readonly string[];
 }
@@ -30,7 +30,7 @@ function defineTable<Row extends DataTableDefinition["row"]>(
   schema: Row,
   requiredProviders?: RequiredProviders
 ): DataTableDefinition<Row> {
-  return {file, row: schema, ofProviders: requiredProviders};
+  return {file, row: schema, requiredProviders};
 }
 
 /** The tables that the sizing model requires. Every page loads them. */

@@ -41,7 +41,7 @@ export interface ParsedCommand extends FlagValues {
    * The positional arguments: files for `compare`, a dotted path such as `totals.nodes.plan` for `explain`, or a topic
    * for `help`.
    */
-  readonly words: readonly string[];
+  readonly positionals: readonly string[];
   /** The scenario settings given as flags. They override the settings in a scenario file. */
   readonly input: ScenarioInput;
   /** Whether `input.prices` adds to a scenario file's prices, as with --set. The --prices flag replaces them. */
@@ -88,34 +88,44 @@ export function parseArguments(
   args: readonly string[],
   {isTerminal = false}: ParseArgumentsOptions = {}
 ): ParsedCommand {
-  const {given, words: positional} = splitArguments(args);
-  if (given.some(({flag}) => flag === "help") || positional[0] === "help" || positional.includes("-h"))
+  const {givenFlags, positionals: positional} = splitArguments(args);
+  if (givenFlags.some(({flag}) => flag === "help") || positional[0] === "help" || positional.includes("-h"))
     return helpCommand(positional);
 
-  const [name = "", ...words] = positional;
+  const [name = "", ...positionals] = positional;
   const reject = (problem: string | undefined) => rejectUsage(problem, name);
   if (name) reject(checkCommandName(name));
-  for (const givenFlag of given) reject(checkFlag(givenFlag, name));
+  for (const givenFlag of givenFlags) reject(checkFlag(givenFlag, name));
   reject(checkCommandName(name));
-  rejectRepeatedStdin(given, words);
-  reject(checkPositionalArguments(name, words));
+  rejectRepeatedStdin(givenFlags, positionals);
+  reject(checkPositionalArguments(name, positionals));
 
-  const releasedNames = given.flatMap(({flag, typed}) => (typed === modernizeLegacyFlagName(flag) ? [] : flag));
-  let command: ParsedCommand = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
+  const releasedNames = givenFlags.flatMap(({flag, typedName}) =>
+    typedName === modernizeLegacyFlagName(flag) ? [] : flag
+  );
+  let command: ParsedCommand = {
+    name,
+    positionals,
+    input: {},
+    axes: [],
+    ...(releasedNames.length > 0 && {releasedNames})
+  };
   // Read --set last, because it adds to the values of other flags.
-  const ordered = given.toSorted((a, b) => Number(a.flag === SET_FLAG) - Number(b.flag === SET_FLAG));
-  for (const {flag, typed, text = ""} of ordered) {
+  const ordered = givenFlags.toSorted((a, b) => Number(a.flag === SET_FLAG) - Number(b.flag === SET_FLAG));
+  for (const {flag, typedName, text = ""} of ordered) {
     if (isIgnored(flag, name)) continue;
     command = {
       ...command,
-      ...withErrorPrefix(`--${typed}`, () => readFlag(flag, toLegacyFlagValue(flag, text), command))
+      ...withErrorPrefix(`--${typedName}`, () => readFlag(flag, toLegacyFlagValue(flag, text), command))
     };
   }
   reject(findConflict(command));
 
-  const defaultFormat = isTerminal ? getDefaultOutputFormatForTty(name) : cliFlagDefinitions.format.words?.[name]?.[0];
+  const defaultFormat = isTerminal
+    ? getDefaultOutputFormatForTty(name)
+    : cliFlagDefinitions.format.choices?.[name]?.[0];
   const format = impliedFormats(command)[0]?.format ?? defaultFormat;
-  return {format, rows: cliFlagDefinitions.rows.words?.[name]?.[0], ...command} as ParsedCommand;
+  return {format, rows: cliFlagDefinitions.rows.choices?.[name]?.[0], ...command} as ParsedCommand;
 }
 
 /**
@@ -130,7 +140,7 @@ export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<Parsed
 function helpCommand(positional: readonly string[]): ParsedCommand {
   const topic = positional.find((word) => word !== "help" && word !== "-h");
   if (topic !== undefined) rejectUsage(checkCommandName(topic), "");
-  return {name: "help", words: topic === undefined ? [] : [topic], input: {}, axes: []};
+  return {name: "help", positionals: topic === undefined ? [] : [topic], input: {}, axes: []};
 }
 
 /**
@@ -147,39 +157,40 @@ interface GivenFlag {
   /** The name that the parser uses for the flag. For a renamed flag, this is the legacy name, such as "own-hosts". */
   readonly flag: string;
   /** The name that the user typed, which can be an alias of `flag`. */
-  readonly typed: string;
+  readonly typedName: string;
   /** The flag's unparsed value, or undefined if none was given. */
   readonly text: string | undefined;
 }
 
 /** Separates flags from positional arguments. A value follows "=" or a space, and can start with a single hyphen. */
-function splitArguments(args: readonly string[]): {given: GivenFlag[]; words: string[]} {
+function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; positionals: string[]} {
   const rest = [...args];
-  const given: GivenFlag[] = [];
-  const words: string[] = [];
+  const givenFlags: GivenFlag[] = [];
+  const positionals: string[] = [];
 
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    const [, typed, assigned] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
-    if (typed === undefined) {
-      words.push(arg);
+    const [, typedName, assigned] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
+    if (typedName === undefined) {
+      positionals.push(arg);
       continue;
     }
 
-    const flag = toLegacyFlagName(typed);
+    const flag = toLegacyFlagName(typedName);
     const {value} = flagsByName.get(flag) ?? {};
-    const earlier = value !== "FILE..." && flag !== SET_FLAG && given.find((other) => other.flag === flag);
+    const earlier = value !== "FILE..." && flag !== SET_FLAG && givenFlags.find((other) => other.flag === flag);
     if (earlier) {
-      const alias = earlier.typed === typed ? "" : ` (--${earlier.typed} is the same flag)`;
-      throw new Error(`--${typed} is specified twice${alias}`);
+      const alias = earlier.typedName === typedName ? "" : ` (--${earlier.typedName} is the same flag)`;
+      throw new Error(`--${typedName} is specified twice${alias}`);
     }
 
     const takesNext = value !== "" && !rest[0]?.startsWith("--");
-    given.push({flag, typed, text: assigned ?? (takesNext ? rest.shift() : undefined)});
+    givenFlags.push({flag, typedName, text: assigned ?? (takesNext ? rest.shift() : undefined)});
 
     // The shell expands --cluster *.txt to several files.
-    while (flag === "cluster" && /^[^-].*[.]txt$/.test(rest[0] ?? "")) given.push({flag, typed, text: rest.shift()});
+    while (flag === "cluster" && /^[^-].*[.]txt$/.test(rest[0] ?? ""))
+      givenFlags.push({flag, typedName, text: rest.shift()});
   }
-  return {given, words};
+  return {givenFlags, positionals};
 }
 
 /** Throws if more than one flag or argument reads from standard input. */
@@ -187,7 +198,7 @@ function rejectRepeatedStdin(given: readonly GivenFlag[], positional: readonly s
   const takesFile = (flag: string) =>
     ["classes", "own-hosts", "milestones"].includes(flag) || flagsByName.get(flag)?.value.startsWith("FILE");
   const readers = [
-    ...given.flatMap(({flag, typed, text}) => (text === "-" && takesFile(flag) ? `--${typed}` : [])),
+    ...given.flatMap(({flag, typedName, text}) => (text === "-" && takesFile(flag) ? `--${typedName}` : [])),
     ...positional.filter((word) => word === "-")
   ];
   if (readers.length > 1)
@@ -229,17 +240,19 @@ function isIgnored(flag: string, name: string): boolean {
 }
 
 /** Returns an error message if a flag is invalid for the command `name` ("" for no command), or else undefined. */
-function checkFlag({flag, typed, text}: GivenFlag, name: string): string | undefined {
+function checkFlag({flag, typedName, text}: GivenFlag, name: string): string | undefined {
   const owners = findCommandsForFlag(flag);
-  if (!owners) return describeUnknownFlag(typed, name);
+  if (!owners) return describeUnknownFlag(typedName, name);
 
   const isSwitch = flagsByName.get(flag)?.value === "";
-  if (isSwitch && text !== undefined) return `--${typed} does not accept a value`;
-  if (!isSwitch && text === undefined) return `--${typed} requires a value`;
+  if (isSwitch && text !== undefined) return `--${typedName} does not accept a value`;
+  if (!isSwitch && text === undefined) return `--${typedName} requires a value`;
 
   if (!name || owners.includes(name) || isIgnored(flag, name)) return undefined;
   const isWidelyUsed = owners.length > cliCommandNames.length / 2;
-  return isWidelyUsed ? `--${typed} cannot be used with ${name}` : `--${typed} applies only to ${formatList(owners)}`;
+  return isWidelyUsed
+    ? `--${typedName} cannot be used with ${name}`
+    : `--${typedName} applies only to ${formatList(owners)}`;
 }
 
 function describeUnknownFlag(typed: string, name: string): string {
@@ -345,7 +358,7 @@ const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string
       : findTooManyScenariosError({axes});
   },
   prices({cloud, region = [], keyFile}) {
-    if (!cloud) return `--cloud must be one of ${cliFlagDefinitions.cloud.words?.prices?.join(", ")}`;
+    if (!cloud) return `--cloud must be one of ${cliFlagDefinitions.cloud.choices?.prices?.join(", ")}`;
     if (!region.length) return "--region must list one or more regions, such as westeurope";
     if (cloud !== "gcp" || keyFile !== undefined) return undefined;
     return "--cloud gcp requires --key-file with the path of a file that contains an API key";

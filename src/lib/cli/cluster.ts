@@ -56,15 +56,15 @@ export function readClusterSnapshotFiles(paths: readonly string[], files: CliEnv
     if (!snapshots.length)
       throw new Error(`--cluster ${path}: ${inFolder ? formatMessage(tables, "looks/none", first) : first?.problem}`);
     if (first)
-      files.say(
+      files.log(
         `--cluster: ${formatMessage(tables, "looks/foreign", {...first, others: others.map(({file}) => file)})}`
       );
     return snapshots;
   });
 
-  const {looks: series, notes, mixed} = buildSnapshotHistory(allSnapshots, tables);
+  const {snapshots: series, notes, mixed} = buildSnapshotHistory(allSnapshots, tables);
   if (mixed) throw new Error(`--cluster: ${formatMessage(tables, "looks/apart", {mixed})}`);
-  for (const note of notes) files.say(`--cluster: ${note}`);
+  for (const note of notes) files.log(`--cluster: ${note}`);
   return series;
 }
 
@@ -82,7 +82,7 @@ export function deriveScenarioFromClusterSnapshots(
   const latest = snapshots.at(-1) as SnapshotWithFileName;
   const flagInput = command.input;
   const tables = files.loadHealthCheckTables();
-  const report = (sentence: string) => files.say(`--cluster ${latest.file}: ${sentence}`);
+  const report = (sentence: string) => files.log(`--cluster ${latest.file}: ${sentence}`);
   const detected = inferScenarioFromSnapshot(latest, tables.queries, catalog);
 
   for (const key of fieldKeys) {
@@ -92,7 +92,7 @@ export function deriveScenarioFromClusterSnapshots(
     if (observed && planned && observed !== planned)
       report(`${scenarioFields[key].label}: ${observed} in the snapshot, ${planned} in this plan`);
   }
-  if (latest.unread.length) report(`these sections could not be collected: ${formatList(latest.unread)}`);
+  if (latest.missingData.length) report(`these sections could not be collected: ${formatList(latest.missingData)}`);
   const {clusters, machines} = detected;
   if (!clusters && !flagInput.clusters)
     report("no workload clusters found. Set the number to plan for, such as --clusters 60.");
@@ -108,14 +108,14 @@ export function deriveScenarioFromClusterSnapshots(
       report(sentence);
   const pace = fitMetricTrendsToSnapshots(snapshots, tables);
   for (const trend of command.name === "verify" ? [] : findTrendsOutgrowingFleet(pace))
-    files.say(
+    files.log(
       `--cluster: ${formatMessage(tables, "faster/unplanned", {what: describeGrowthOutpacingFleet(trend, tables)})}`
     );
 
   if (specifiesGrowth(input) || Object.keys(flagInput).some(isFieldSpecificToGrowthMode)) return input;
   const observedGrowth = toLinearGrowthSettings(pace);
   if (observedGrowth && command.name !== "verify")
-    files.say(
+    files.log(
       `--cluster: ${formatMessage(tables, "looks/paced", {...observedGrowth, span: pace.span, machines: observedGrowth.machinesNumber !== "auto" && String(observedGrowth.machinesNumber)})}`
     );
   return {...input, ...observedGrowth};

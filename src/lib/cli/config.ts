@@ -62,7 +62,8 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const versions = resolveTargetComponentVersions(clusterPlan.scenario, parseVersionFlags(command, tables), tables);
 
   const {check, diff, out} = command;
-  if (check !== undefined) return checkFile(command, check, {...versions, asked: listExplicitVersions(command)}, io);
+  if (check !== undefined)
+    return checkFile(command, check, {...versions, explicitFields: listExplicitVersions(command)}, io);
 
   const context = {plan: clusterPlan, catalog, tables, versions, operations: io.operations, actions};
   const optionalParts = (command.with ?? []).map((part) =>

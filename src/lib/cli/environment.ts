@@ -48,7 +48,7 @@ export interface CliEnvironment {
   /** The current ISO date, in UTC. */
   readonly today: string;
   /** Prints a warning or progress message to standard error. */
-  readonly say: (message: string) => void;
+  readonly log: (message: string) => void;
   /** Reads a text file, or standard input if the name is "-". */
   readonly read: (file: string, maxBytes?: number) => string;
   /** Loads the data for `headroom config`: the known component flags and the file templates. */
@@ -102,7 +102,7 @@ export interface PriceListRequest {
   readonly shapes: readonly InstanceTypeRow[];
   readonly address: string;
   readonly today: string;
-  readonly download: {readonly headers: Readonly<Record<string, string>>; readonly say: (message: string) => void};
+  readonly download: {readonly headers: Readonly<Record<string, string>>; readonly log: (message: string) => void};
 }
 
 /** A cloud's list price for one instance type and commitment term. */

@@ -52,7 +52,7 @@ interface CheckedPlan {
 
 interface CheckContext {
   readonly command: {readonly failOn?: FailOnConditions | undefined};
-  readonly files: {readonly say: (message: string) => void};
+  readonly files: {readonly log: (message: string) => void};
 }
 
 const FAILURE_PREFIX = "check failed: ";
@@ -68,7 +68,7 @@ export function describeTriggeredFailOnConditions(
 ): string {
   const {limit: limitClass, quota, usdPerMonth} = command.failOn ?? {};
   const largest = quota && greatest(months, ({plan}) => plan.scenario.clusters);
-  if (largest) files.say(describeCheckedQuotas(largest.plan, catalog));
+  if (largest) files.log(describeCheckedQuotas(largest.plan, catalog));
 
   const firstFailure = (name: string, listProblems: (month: CheckedPlan) => readonly string[]) => {
     const month = months.find((candidate) => listProblems(candidate).length);
@@ -111,8 +111,8 @@ function listInfeasibilityReasons({plan}: CheckedPlan): string[] {
 
 /** Lists the exceeded provider quotas, such as "aws/vpcs (Ask AWS for 101 VPCs)". */
 function listExceededQuotas(plan: Plan, catalog: Catalog): string[] {
-  return buildQuotaTableRows(plan, catalog).flatMap(({id, status, toDo}) =>
-    status === "over" ? `${id} (${toDo})` : []
+  return buildQuotaTableRows(plan, catalog).flatMap(({id, status, action}) =>
+    status === "over" ? `${id} (${action})` : []
   );
 }
 

@@ -29,7 +29,7 @@ export interface CliFlagDefinition<Value = unknown> {
   /** Parses the flag's value, or throws an Error whose message is printed after the flag's name. */
   readonly read: (text: string, command: string) => Value;
   /** The allowed values by command name, for a flag that accepts only a fixed set. */
-  readonly words?: Readonly<Record<string, readonly string[]>>;
+  readonly choices?: Readonly<Record<string, readonly string[]>>;
   readonly help: string;
   /** Help text that replaces `help` for specific commands, by command name. */
   readonly helpByCommand?: Readonly<Record<string, string>>;
@@ -52,10 +52,10 @@ const textFlag = (value: string, commandList: string) => defineFlag((given) => g
 const switchFlag = (commandList: string) => defineFlag(() => true, "", commandList);
 
 const choiceFlag =
-  <const Word extends string>(value: string, words: Readonly<Record<string, readonly Word[]>>) =>
+  <const Word extends string>(value: string, choices: Readonly<Record<string, readonly Word[]>>) =>
   (help: TemplateStringsArray): CliFlagDefinition<Word> => {
-    const read = (given: string, command: string) => parseFlagChoice(words[command] ?? [], given);
-    return {...defineFlag(read, value, Object.keys(words).join(" "))(help), words};
+    const read = (given: string, command: string) => parseFlagChoice(choices[command] ?? [], given);
+    return {...defineFlag(read, value, Object.keys(choices).join(" "))(help), choices};
   };
 
 const formats = {
@@ -218,7 +218,7 @@ export const cliFlagDefinitions = {
 
 /** Returns the default format of a command when standard output is a terminal, or undefined if it has no formats. */
 export function getDefaultOutputFormatForTty(command: string): string | undefined {
-  const available: readonly string[] = cliFlagDefinitions.format.words?.[command] ?? [];
+  const available: readonly string[] = cliFlagDefinitions.format.choices?.[command] ?? [];
   return available.includes("table") ? "table" : available[0];
 }
 
@@ -235,7 +235,7 @@ function readNames(given: string): string[] {
 
 function readFullDate(given: string): string {
   const expectation = "must be a date such as 2027-01-31";
-  const parsed = parsePartialDate(given, {takes: expectation});
+  const parsed = parsePartialDate(given, {requirement: expectation});
   if ("problem" in parsed) throw new Error(parsed.problem);
   return parsed.date.length < "2027-01-31".length ? throwInvalidValue(expectation, given) : parsed.date;
 }
@@ -247,7 +247,7 @@ function readStep(given: string): number | "auto" {
 }
 
 function readPort(given: string): number {
-  return unwrapParseResult(parseLocalizedNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
+  return unwrapParseResult(parseLocalizedNumber(given, {integer: true, min: 0, max: 65_535, written: "program"}));
 }
 
 function readAddress(given: string): string {
@@ -293,7 +293,7 @@ function readFailOn(given: string): FailOnConditions {
     const usd = /^cost\s*>(.+)$/i.exec(condition.trim())?.[1] ?? throwInvalidValue(expectation, given);
     return {
       usdPerMonth: unwrapParseResult(
-        parseLocalizedNumber(usd, {min: 0, unit: "USD/month", written: "program", takes: expectation})
+        parseLocalizedNumber(usd, {min: 0, unit: "USD/month", written: "program", requirement: expectation})
       )
     };
   });

@@ -36,7 +36,7 @@ export async function runGrowCommand(call: CliInvocation): Promise<PartialComman
     throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
 
   const forecast = forecastGrowth(input, catalog, today);
-  for (const sentence of describeUnusedFlags(command, forecast.growth)) files.say(sentence);
+  for (const sentence of describeUnusedFlags(command, forecast.growth)) files.log(sentence);
   const [firstMonth] = forecast.months;
   if (firstMonth) await printWhetherExistingNodesSuffice(firstMonth.plan, catalog, files, forecast);
 
@@ -104,10 +104,10 @@ function describeUnusedFlags(
 export async function printWhetherExistingNodesSuffice(
   currentPlan: Plan,
   catalog: Catalog,
-  {say, today}: Pick<CliEnvironment, "say" | "today">,
+  {log, today}: Pick<CliEnvironment, "log" | "today">,
   forecast = specifiesGrowth(currentPlan.scenario) ? forecastGrowth(currentPlan.scenario, catalog, today) : undefined
 ): Promise<void> {
   if (!listExistingNodeGroups(currentPlan.scenario).length) return;
   const {computeExistingNodeFleetCapacity: nodesVerdict} = await import("../growth/existing-node-check.js");
-  say(nodesVerdict(currentPlan, catalog, forecast && forecastRemainingCapacity(forecast)).sentence);
+  log(nodesVerdict(currentPlan, catalog, forecast && forecastRemainingCapacity(forecast)).sentence);
 }

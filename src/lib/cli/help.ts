@@ -165,7 +165,7 @@ function isField(key: Key): key is FieldKey {
 
 function flagEntry(flag: CliFlagDefinition, command: string): HelpEntry {
   const help = renderTextTemplate(joinLines(flag.helpByCommand?.[command] ?? flag.help), placeholders).trimEnd();
-  const options = flag.words?.[command];
+  const options = flag.choices?.[command];
   return {
     value: flag.value,
     sentences: [
@@ -178,7 +178,7 @@ function flagEntry(flag: CliFlagDefinition, command: string): HelpEntry {
 }
 
 function describeDefaultFormat(command: string): string {
-  const piped = cliFlagDefinitions.format.words?.[command]?.[0];
+  const piped = cliFlagDefinitions.format.choices?.[command]?.[0];
   const atTerminal = getDefaultOutputFormatForTty(command);
   return atTerminal === piped ? `Default: ${piped}.` : `Default: ${atTerminal} in a terminal, otherwise ${piped}.`;
 }
@@ -214,31 +214,31 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
         byDefault(modernizeLegacyFlagValue(flag, field.default))
       );
     case "text":
-      return entry("TEXT", `Up to ${field.most} characters.`);
+      return entry("TEXT", `Up to ${field.maxLength} characters.`);
     case "regions":
-      return entry("LIST", `Up to ${field.most} regions.`, byDefault(`one region named ${field.default[0]?.name}`));
+      return entry("LIST", `Up to ${field.maxItems} regions.`, byDefault(`one region named ${field.default[0]?.name}`));
     case "environments":
-      return entry("LIST", `Up to ${field.most} environments.`);
+      return entry("LIST", `Up to ${field.maxItems} environments.`);
     case "names":
-      return entry("LIST", `Up to ${field.most} names.`);
+      return entry("LIST", `Up to ${field.maxItems} names.`);
     case "classes":
       return entry(
         "LIST|FILE",
-        `Up to ${field.most} profiles.`,
+        `Up to ${field.maxItems} profiles.`,
         "FILE has one row per profile or cluster, and can be a cluster list from kubectl, tanzu or rancher."
       );
     case "milestones":
       return entry(
         "LIST|FILE",
-        `Up to ${field.most} milestones, such as 2027-06:400:8000.`,
+        `Up to ${field.maxItems} milestones, such as 2027-06:400:8000.`,
         "FILE is a CSV or Excel file with the same columns."
       );
     case "amounts": {
       if (flag === "overrides") return entry("ID=VALUE", "Repeat the flag, or separate pairs with commas.");
       if (flag === "currency") return entry("CODE:RATE");
       const keys = field.names?.map((name) => modernizeLegacyFlagValue(flag, name));
-      const lead = field.spoken ? "You can also enter key:number pairs with these keys" : "Keys";
-      const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
+      const lead = field.entryUnits ? "You can also enter key:number pairs with these keys" : "Keys";
+      const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.maxItems} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
       return entry("LIST|FILE", accepted, `Up to ${field.sizes} host types. FILE is a host list or an RVTools export.`);
     }
@@ -247,12 +247,12 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
 
 function describeRange(field: NumberField): string {
   const special = getAutoOrNoneKeyword(field);
-  if (field.among) return listValues([...(special ? [special] : []), ...field.among.map(String)]);
+  if (field.allowedValues) return listValues([...(special ? [special] : []), ...field.allowedValues.map(String)]);
   return `Range: ${field.min} to ${field.max}.`;
 }
 
 /** Formats an allowed flag value for the help, adding the site's label if it differs: "demand (Calculated)". */
-function nameOption(option: string, {words: labels}: ChoiceField, flag: string): string {
+function nameOption(option: string, {labels}: ChoiceField, flag: string): string {
   const name = modernizeLegacyFlagValue(flag, option);
   const label = labels?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");

@@ -38,7 +38,7 @@ export async function importScenarioListsFromFiles(
         totals
       } = importScenarioFieldFromFile(key, contents, files.operations, options);
       const summary = layout ? [...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`] : notes;
-      for (const line of summary) files.say(`${label}: ${line}`);
+      for (const line of summary) files.log(`${label}: ${line}`);
       for (const {heading, field} of layout?.columns ?? [])
         appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
       Object.assign(input, imported);
@@ -54,7 +54,7 @@ export async function importScenarioListsFromFiles(
     const problem = `--columns ${unused.join("=")}: no imported list has both that heading and that field`;
     // The pair may be meant for a quote, which is read later.
     if (command.book === undefined) throw new Error(problem);
-    files.say(problem);
+    files.log(problem);
   }
   return input;
 }

@@ -66,8 +66,8 @@ export async function createCliInvocation(
   const command = {...parsedCommand, input: await readFlagInput(parsedCommand, growth.input, importScenario, files)};
 
   // Compared plans can open the same price file, so print each warning only once.
-  const say = memoize(files.say);
-  const book = memoize((id: PriceBookId) => loadBook(id, command, importScenario, {...files, say}));
+  const log = memoize(files.log);
+  const book = memoize((id: PriceBookId) => loadBook(id, command, importScenario, {...files, log}));
 
   return {
     command,
@@ -119,10 +119,10 @@ export async function readWithErrorPrefix<T>(flagAndFile: string, read: () => T 
 
 /** Returns the scenario to plan. Flags override the --scenario file, which overrides the --cluster snapshots. */
 export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promise<ScenarioInput> {
-  const {snapshots: looks, command} = call;
+  const {snapshots, command} = call;
   const saved = await readScenarioFileIfGiven(call);
-  const input = looks.length
-    ? (await import("./cluster.js")).deriveScenarioFromClusterSnapshots(looks, saved, call)
+  const input = snapshots.length
+    ? (await import("./cluster.js")).deriveScenarioFromClusterSnapshots(snapshots, saved, call)
     : call.withFlags(saved);
 
   await call.rejectUnknownPrice(command.input, resolvePriceBookId(input));
@@ -158,7 +158,7 @@ export async function readScenarioFromFile(
 ): Promise<ScenarioInput> {
   const {input, readings = []} = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
   for (const {note, fileProperty: written} of readings)
-    files.say(`${label}: ${note}. To use the other interpretation, add ${written} to the file.`);
+    files.log(`${label}: ${note}. To use the other interpretation, add ${written} to the file.`);
   return input;
 }
 
@@ -180,7 +180,7 @@ async function readGrowthFile(file: string | undefined, files: CliEnvironment): 
   if (file === undefined) return {input: {}, defaults: {}};
   const growth = await readWithErrorPrefix(`--growth ${file}`, () => parseGrowthSettingsFile(files.read(file)));
   if (Object.keys(growth.defaults).length)
-    files.say(
+    files.log(
       `--growth ${file}: using the defaults of an earlier version. To use the current defaults, set "version": ${CURRENT_DEFAULTS_VERSION} in the file.`
     );
   return growth;
@@ -232,7 +232,7 @@ async function loadBook(
   const warnings = [...findSuspiciousPrices(book, input.prices ?? {}, builtIn)].flatMap(([price, warning]) =>
     confirmed.includes(price) ? [] : `${warning}. If the price is correct, add --confirm-prices ${price}`
   );
-  for (const warning of truncateErrorMessageList(warnings)) files.say(warning);
+  for (const warning of truncateErrorMessageList(warnings)) files.log(warning);
   return book;
 }
 
@@ -247,14 +247,14 @@ async function readCustomBook(
   options: InventoryImportOptions,
   files: CliEnvironment
 ): Promise<PriceBook> {
-  const {readTable: table, say} = files;
+  const {readTable: table, log} = files;
   const {buildPriceSheetDetectionRules, parseVendorQuote} = await import("../lists/quote.js");
   const {describeInventoryFormatAndColumns} = await import("../lists/list.js");
   const {text, notes} = await table(file, buildPriceSheetDetectionRules(files.operations, options));
 
   const quote = parseVendorQuote(text, builtIn, files.operations, options);
   for (const line of quote ? [...describeInventoryFormatAndColumns(quote.layout), ...notes] : [])
-    say(`${flag} ${file}: ${line}`);
+    log(`${flag} ${file}: ${line}`);
   const prices = quote && formatNameNumberPairs(quote.prices);
   if (quote)
     throw new Error(
@@ -262,10 +262,10 @@ async function readCustomBook(
         (prices && ` --prices ${prices}. If these prices are correct, use that flag instead of ${flag}.`)
     );
 
-  const {book, unread: ignoredColumns} = loadCustomPriceBook(text, builtIn, {name: file});
+  const {book, ignoredColumns} = loadCustomPriceBook(text, builtIn, {name: file});
   const columns = formatList(ignoredColumns.map((column) => JSON.stringify(column)));
-  for (const note of notes) say(`${flag} ${file}: ${note}`);
-  if (columns) say(`${flag} ${file}: ignored unknown ${ignoredColumns.length === 1 ? "column" : "columns"} ${columns}`);
+  for (const note of notes) log(`${flag} ${file}: ${note}`);
+  if (columns) log(`${flag} ${file}: ignored unknown ${ignoredColumns.length === 1 ? "column" : "columns"} ${columns}`);
   return book;
 }
 

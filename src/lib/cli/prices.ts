@@ -16,7 +16,7 @@ import type {CliEnvironment, CloudListPrice, PartialCommandResult} from "./envir
  */
 export async function runPricesCommand(
   command: ParsedCommand,
-  {book, priceList, read, say, today}: Pick<CliEnvironment, "book" | "priceList" | "read" | "say" | "today">
+  {book, priceList, read, log, today}: Pick<CliEnvironment, "book" | "priceList" | "read" | "log" | "today">
 ): Promise<PartialCommandResult> {
   const {cloud = "aws", region: regions = [], out, from, keyFile} = command;
   const builtIn = await book(cloud);
@@ -29,12 +29,12 @@ export async function runPricesCommand(
   const headers = keyFile === undefined ? {} : {"x-goog-api-key": read(keyFile).trim()};
   const rows: PriceRow[] = [];
   for (const region of regions) {
-    say(`downloading ${list.name} for ${region}`);
-    const request = {region, shapes: builtIn.shapes, address: from ?? list.address, today, download: {headers, say}};
+    log(`downloading ${list.name} for ${region}`);
+    const request = {region, shapes: builtIn.shapes, address: from ?? list.address, today, download: {headers, log}};
     const update = updateRegionPrices(builtIn, region, await list.read(request), list.name);
     if (!update.rows.length)
       throw new Error(`--region ${region}: ${list.name} has no prices for the instance types in the price book`);
-    for (const sentence of update.notes) say(`${region}: ${sentence}`);
+    for (const sentence of update.notes) log(`${region}: ${sentence}`);
     rows.push(...update.rows);
   }
 

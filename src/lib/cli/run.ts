@@ -117,7 +117,7 @@ function formatPlanOutput(
 
 async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
-  const explanation = explainPlanValueInAnyLayout(plan(input, catalog), catalog, call.command.words[0] ?? "");
+  const explanation = explainPlanValueInAnyLayout(plan(input, catalog), catalog, call.command.positionals[0] ?? "");
   const text =
     call.command.format === "json" ? formatExplanationJson(explanation) : formatExplanationTree(explanation, catalog);
   return {output: `${text}\n`};
@@ -128,7 +128,7 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
   await call.rejectUnknownPrice(command.input);
 
   const plans: NamedPlanToCompare[] = [];
-  for (const file of command.words) {
+  for (const file of command.positionals) {
     const saved = await readScenarioFromFile(file, file, call);
     const input = call.withFlags(saved);
     const pricedCatalog = await call.loadPricedCatalog(input);
@@ -140,7 +140,7 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
       plan: planned,
       catalog: pricedCatalog,
       money,
-      ...(growthSummary && {ahead: growthSummary})
+      ...(growthSummary && {growthSummary})
     });
   }
 

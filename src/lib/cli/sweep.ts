@@ -81,7 +81,9 @@ function parseJobSettings({
   const parseCount = (flag: string, text: string, bound: string, max: number) => {
     const expectation = `must be a whole number from 1 to ${max} (${bound})`;
     return withErrorPrefix(flag, () =>
-      unwrapParseResult(parseLocalizedNumber(text, {whole: true, min: 1, max, written: "program", takes: expectation}))
+      unwrapParseResult(
+        parseLocalizedNumber(text, {integer: true, min: 1, max, written: "program", requirement: expectation})
+      )
     );
   };
   const shards = parseCount(

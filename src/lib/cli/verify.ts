@@ -30,7 +30,7 @@ import {buildScenarioFromFlagsAndFiles, type CliInvocation, readScenarioFromFile
 
 /** Runs `headroom verify`, the health check. If no fleet size is given, it is inferred from the measurements. */
 export async function runVerifyCommand(call: CliInvocation): Promise<PartialCommandResult> {
-  const {command, files, snapshots: looks, today} = call;
+  const {command, files, snapshots, today} = call;
   const {format, print, failOn, managementCluster} = command;
   const tables = files.loadHealthCheckTables();
   const readFiles = <T>(
@@ -55,7 +55,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
 
   // --print only shows how to collect the measurements.
   if (print === "fio") {
-    files.say(`${formatMessage(tables, "fio/warning")} ${formatMessage(tables, "latencies")}`);
+    files.log(`${formatMessage(tables, "fio/warning")} ${formatMessage(tables, "latencies")}`);
     return {output: `${buildFioCommand(tables.fioOptions).command}\n`};
   }
   if (print) return {output: print === "promql" ? buildPromqlScript(planned, tables, catalog) : tables.objectsScript};
@@ -63,7 +63,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
   // Compare the measurements with the plan, and with the plan that the cluster was deployed from.
   const fio = readFiles("fio", (text, name) => parseFioResults(text, command.fio?.[1] ? name : ""));
   const measurements = {
-    own: looks.at(-1),
+    snapshot: snapshots.at(-1),
     fio,
     answers: queryResults,
     lists: readFiles("objects", parseKubernetesObjectLists, MAX_OBJECT_LIST_BYTES)
@@ -74,21 +74,22 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
     command.madeBy === undefined
       ? undefined
       : await readScenarioFromFile(command.madeBy, `${formatFlagAsTyped("madeBy", command)} ${command.madeBy}`, call);
-  const madeBy = saved && plan(saved, await call.loadPricedCatalog(saved));
+  const baseline = saved && plan(saved, await call.loadPricedCatalog(saved));
   const {limits} = measured;
   const isDetected =
-    measurements.own !== undefined || (queryResults !== undefined && !hasFleetSize && fleet.clusters !== undefined);
+    measurements.snapshot !== undefined ||
+    (queryResults !== undefined && !hasFleetSize && fleet.clusters !== undefined);
   const assumptions = isDetected
-    ? describeAssumedScenarioSettings(fleet, planned.scenario, tables, measurements.own)
+    ? describeAssumedScenarioSettings(fleet, planned.scenario, tables, measurements.snapshot)
     : [];
   const cluster =
-    measurements.own &&
-    reviewRunningCluster(looks, planned, {
+    measurements.snapshot &&
+    reviewRunningCluster(snapshots, planned, {
       catalog,
       tables: {...files.loadConfigTables(), ...tables},
       today,
       limits,
-      madeBy
+      baseline
     });
   const missed = listHealthCheckFailures(results, tables);
 
@@ -106,7 +107,7 @@ export async function runVerifyCommand(call: CliInvocation): Promise<PartialComm
       values &&
       adjustScenarioForObservedMachinePools(
         applyMeasurementsToScenario(values, planned, command.input),
-        measurements.own
+        measurements.snapshot
       )
   });
   const sections =

@@ -37,7 +37,7 @@ export interface NamedPlanToCompare {
   /** The catalog that the plan was made with, including its price book. */
   readonly catalog: Catalog;
   /** The plan's growth forecast. It is missing if the scenario does not specify growth. */
-  readonly ahead?: ExportedGrowthForecast;
+  readonly growthSummary?: ExportedGrowthForecast;
   readonly money?: ForecastCostTotals | undefined;
 }
 
@@ -88,7 +88,7 @@ const totalFigures: FigureReaders<Plan> = {
 
 const horizonFigures: FigureReaders<NamedPlanToCompare> = {
   usdInAll: ({money}) => money?.total,
-  usdAhead: ({ahead: forecast}) => forecast?.outlook.total,
+  usdAhead: ({growthSummary: forecast}) => forecast?.outlook.total,
   usdTco: ({money}) => money?.tco,
   usdDepreciation: ({money}) => money?.depreciation
 };
@@ -340,5 +340,5 @@ export function listScenarioWithBestOtherLayouts(input: ScenarioInput, catalog: 
 
 function withLayoutInName({name}: ScenarioInput, {id, input}: EvaluatedManagementLayout): ScenarioInput {
   const suffix = `, ${getOptionLabel(scenarioFields.layout, id)}`;
-  return name ? {...input, name: name.slice(0, scenarioFields.name.most - suffix.length) + suffix} : input;
+  return name ? {...input, name: name.slice(0, scenarioFields.name.maxLength - suffix.length) + suffix} : input;
 }

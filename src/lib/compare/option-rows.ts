@@ -184,7 +184,10 @@ function capacityRows(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTa
  */
 export function buildScaleOutThresholdRow(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTableRow {
   const [name = "", ...others] = new Set(options.map(({next}) => next));
-  return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};
+  return {
+    name: others.length ? "Next management cluster" : name,
+    values: options.map(({lasts}) => upperFirst(lasts))
+  };
 }
 
 /** Builds the rows that compare the candidate plans by feasibility, N+1 redundancy and worst-case outage impact. */

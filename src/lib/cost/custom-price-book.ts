@@ -51,7 +51,7 @@ function toParameterCells(input: CostAssumptionRow): Partial<Record<PriceCsvColu
 export interface PriceBookCsvImportResult {
   readonly book: PriceBook;
   /** The headings of non-empty columns that were ignored because they are not price book columns. */
-  readonly unread: string[];
+  readonly ignoredColumns: string[];
 }
 
 /**
@@ -70,7 +70,7 @@ export function loadCustomPriceBook(
 ): PriceBookCsvImportResult {
   const problems: string[] = [];
   const draft = createMutablePriceBook(base);
-  const {rows, unread} = parsePriceCsv(text, problems);
+  const {rows, ignoredColumns} = parsePriceCsv(text, problems);
 
   const seen = new Set<string>();
   for (const row of rows) {
@@ -87,7 +87,7 @@ export function loadCustomPriceBook(
       problems.push(`${id}, column up_to: must be ${due ?? "empty"}, got ${upTo ?? "nothing"}`);
   if (problems.length) throw new Error(truncateErrorMessageList(problems).join("\n"));
 
-  return {book: {...book, own: name, version: `${base.version}+${computeFnv1aHash(text)}`}, unread};
+  return {book: {...book, customName: name, version: `${base.version}+${computeFnv1aHash(text)}`}, ignoredColumns};
 }
 
 /** Merges the user's price CSV into a price book like `loadCustomPriceBook`, but returns only the merged book. */
@@ -181,7 +181,7 @@ function buildPriceBook({base, prices, inputs, shapes, regions}: MutablePriceBoo
 /** Merges the user's price CSV into a built-in price book. Returns the book unchanged if the CSV has errors. */
 export function applyCustomPriceBookIfValid(text: string, base: PriceBook, name: string): PriceBook {
   try {
-    return {...parseCustomPriceBook(text, base), own: name};
+    return {...parseCustomPriceBook(text, base), customName: name};
   } catch {
     return base;
   }

@@ -184,7 +184,7 @@ export class PriceCsvRowReader {
 export interface ParsedPriceCsv {
   readonly rows: PriceCsvRowReader[];
   /** The headings of non-empty columns that are not price book columns. */
-  readonly unread: string[];
+  readonly ignoredColumns: string[];
 }
 
 /**
@@ -220,7 +220,7 @@ export function parsePriceCsv(text: string, problems: string[]): ParsedPriceCsv 
   });
 
   const isUnread = (name: string, index: number) => name && !columns[index] && dataRows.some(({cells}) => cells[index]);
-  return {rows: priceRows, unread: names.filter(isUnread)};
+  return {rows: priceRows, ignoredColumns: names.filter(isUnread)};
 }
 
 /** Removes the leading apostrophe that stops a spreadsheet from treating a cell as a formula. */

@@ -316,7 +316,7 @@ export interface VmPackingResult extends HostCountLowerBound {
   /** The number of extra hosts that fragmentation requires, beyond the minimum for the VMs' total load. */
   readonly gaps: number;
   /** The VMs on each host and the capacity that is left. */
-  readonly rooms: readonly HostBin[];
+  readonly bins: readonly HostBin[];
 }
 
 /**
@@ -343,7 +343,7 @@ export function packVmsOntoHosts(vms: readonly IdenticalVmGroup[], host: HostRes
     bins = tryPacking(hosts);
   }
 
-  return {hosts, needs, reason, gaps: hosts - lowerBound, rooms: bins};
+  return {hosts, needs, reason, gaps: hosts - lowerBound, bins};
 }
 
 /** The minimum number of hosts for the VMs' total load, ignoring fragmentation. */
@@ -454,7 +454,7 @@ const recentPackings: {
 export function packVmsCached(
   vms: readonly IdenticalVmGroup[],
   host: HostResourceAmounts
-): Omit<VmPackingResult, "rooms"> {
+): Omit<VmPackingResult, "bins"> {
   const recent = recentPackings.find((other) => isSameSize(other.host, host) && areSameVms(other.vms, vms));
   if (recent) return recent.packing;
 
@@ -524,7 +524,7 @@ interface HostBin {
   cores: number;
   memoryGiB: number;
   /** The number of VMs of each size on each host. */
-  readonly machines: {readonly vm: IdenticalVmGroup; readonly each: number}[];
+  readonly machines: {readonly vm: IdenticalVmGroup; readonly perHost: number}[];
 }
 
 /** Returns how many more copies of a VM fit on one host of a group. */
@@ -572,18 +572,18 @@ function placeVms(
       const index = shouldSpread ? findEmptiest(bins, vm, host) : bins.findIndex((bin) => countFittingVms(bin, vm) > 0);
       if (index < 0) return undefined;
       const bin = bins[index] as HostBin;
-      const each = Math.min(countFittingVms(bin, vm), remaining, maxPerStep);
-      const filledHosts = Math.min(bin.hosts, Math.floor(remaining / each), maxPerStep);
+      const perHost = Math.min(countFittingVms(bin, vm), remaining, maxPerStep);
+      const filledHosts = Math.min(bin.hosts, Math.floor(remaining / perHost), maxPerStep);
 
       // The hosts that take no machine split off and keep their free space.
       const {hosts, cores, memoryGiB, machines} = bin;
       if (hosts > filledHosts)
         bins.splice(index + 1, 0, {hosts: hosts - filledHosts, cores, memoryGiB, machines: [...machines]});
       bin.hosts = filledHosts;
-      bin.cores -= each * vm.cores;
-      bin.memoryGiB -= each * vm.memoryGiB;
-      machines.push({vm, each});
-      remaining -= filledHosts * each;
+      bin.cores -= perHost * vm.cores;
+      bin.memoryGiB -= perHost * vm.memoryGiB;
+      machines.push({vm, perHost});
+      remaining -= filledHosts * perHost;
     }
   }
   return bins;

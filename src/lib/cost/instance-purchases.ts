@@ -44,7 +44,7 @@ export interface CloudInstanceCharge {
   readonly row: PriceRow;
   readonly offer?: PricedInstanceType;
   /** The quantity per node. */
-  readonly each: number;
+  readonly quantityPerNode: number;
   /** The formula for the total quantity. Its first operand is the node count. */
   readonly rule: Formula;
   /** The operands that the quantity formula (`rule`) takes after its first operand, the node count. */
@@ -89,7 +89,15 @@ function findPurchases(
   const boot = findVolume(system);
 
   return [
-    {part: "compute", kind: "compute", row: offer.row, offer, each: parts * HOURS_PER_MONTH, rule, terms: []},
+    {
+      part: "compute",
+      kind: "compute",
+      row: offer.row,
+      offer,
+      quantityPerNode: parts * HOURS_PER_MONTH,
+      rule,
+      terms: []
+    },
     ...(volume ? listDataDiskPurchases(volume, candidate, need) : []),
     ...(boot && system ? listBootDiskPurchases(boot, system, parts) : [])
   ];
@@ -101,10 +109,14 @@ function listBootDiskPurchases(
   parts: number
 ): CloudInstanceCharge[] {
   if (volume.disk.length)
-    return buildTierPurchases("system", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
+    return buildTierPurchases("system", volume.disk, () => ({
+      quantityPerNode: parts,
+      rule: perMachineFormula(parts),
+      terms: []
+    }));
   const size = formatGbToVolumeGiBExpression(volume.volume.minGiB, "{boot disk GB}");
   return buildTierPurchases("system", volume.capacity, (row) => ({
-    each: parts * computeQuantityInPriceTier(sizeGiB, row),
+    quantityPerNode: parts * computeQuantityInPriceTier(sizeGiB, row),
     rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["systemGB"]
   }));
@@ -116,20 +128,24 @@ function listDataDiskPurchases(
   need: InstanceRequirements
 ): CloudInstanceCharge[] {
   if (volume.disk.length)
-    return buildTierPurchases("disk", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
+    return buildTierPurchases("disk", volume.disk, () => ({
+      quantityPerNode: parts,
+      rule: perMachineFormula(parts),
+      terms: []
+    }));
   const size = formatGbToVolumeGiBExpression(
     computeMinVolumeGiBForIops((need.iops ?? 0) / parts, volume) ?? 0,
     formatDivisionExpression("storage in GB", parts)
   );
   const capacity = buildTierPurchases("capacity", volume.capacity, (row) => ({
-    each: parts * computeQuantityInPriceTier(disk.sizeGiB, row),
+    quantityPerNode: parts * computeQuantityInPriceTier(disk.sizeGiB, row),
     rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["storageGB"]
   }));
   if (disk.extraIops === 0) return capacity;
 
   const iops = buildTierPurchases("iops", volume.iops, (row) => ({
-    each: parts * computeQuantityInPriceTier((need.iops ?? 0) / parts, row),
+    quantityPerNode: parts * computeQuantityInPriceTier((need.iops ?? 0) / parts, row),
     rule: perMachineFormula(parts, formatTierOperand(formatDivisionExpression("IOPS per instance", parts), row)),
     terms: ["iops"]
   }));
@@ -151,7 +167,7 @@ function buildTierPurchases(
         ...purchase(row)
       })
     )
-    .filter(({each}) => each > 0);
+    .filter(({quantityPerNode}) => quantityPerNode > 0);
 }
 
 /**
@@ -186,7 +202,7 @@ export function priceCloudInstanceCharges(
 const zeroQuantity = formula("{machines} × 0");
 
 function withZeroQuantity(purchase: CloudInstanceCharge): CloudInstanceCharge {
-  return {...purchase, each: 0, rule: zeroQuantity, terms: []};
+  return {...purchase, quantityPerNode: 0, rule: zeroQuantity, terms: []};
 }
 
 function pricePurchase(

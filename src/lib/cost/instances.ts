@@ -556,7 +556,7 @@ function describeMissingVolume(
 
 /** The reason why no instance meets a node's requirements, with the parameters for its message. */
 export interface NoMatchingInstanceReason {
-  readonly lacks: "instances" | "size" | "cores" | "disk";
+  readonly constraint: "instances" | "size" | "cores" | "disk";
   readonly params: MessageParams;
 }
 
@@ -564,9 +564,9 @@ function diagnoseNoFit(need: InstanceRequirements, market: RegionInstanceAndVolu
   const {offers, scenario, region: place} = market;
   const {vcpu, memoryGiB, critical} = need;
   const architecture = scenario.architecture !== "any" && scenario.architecture;
-  const fillings = {vcpu, memoryGiB, architecture, place, volume: describeMissingVolume(need, market)};
-  if (!offers.length) return {lacks: "instances", params: fillings};
+  const params = {vcpu, memoryGiB, architecture, place, volume: describeMissingVolume(need, market)};
+  if (!offers.length) return {constraint: "instances", params};
   const large = offers.filter(({shape}) => shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB);
-  if (!large.length) return {lacks: "size", params: fillings};
-  return {lacks: critical && large.every(({shape}) => shape.sharedCores) ? "cores" : "disk", params: fillings};
+  if (!large.length) return {constraint: "size", params};
+  return {constraint: critical && large.every(({shape}) => shape.sharedCores) ? "cores" : "disk", params};
 }

@@ -41,7 +41,7 @@ interface RegionContext extends PricingContext {
   readonly plan: PlanForPricing;
   readonly context: SizingContext;
   readonly region: string;
-  readonly managers: readonly TraceableManagementClusterDemand[];
+  readonly managementClusters: readonly TraceableManagementClusterDemand[];
   /** The name of the fleet's first region, which hosts the fleet-wide services and object storage. */
   readonly first: string;
 }
@@ -61,8 +61,8 @@ function listFlows(plan: PlanForPricing, pricing: PricingContext): Flow[] {
   const first = scenario.regions[0]?.name ?? "";
 
   const flows = scenario.regions.flatMap(({name: region}, index) => {
-    const site = {...pricing, plan, context, first, region, managers: findManagementClusters(region, plan)};
-    const managementTraffic = site.managers.length
+    const site = {...pricing, plan, context, first, region, managementClusters: findManagementClusters(region, plan)};
+    const managementTraffic = site.managementClusters.length
       ? [...listGlobalTierTraffic(site), ...listCrossZoneTraffic(site)]
       : [];
     return [...managementTraffic, ...listWorkloadTraffic(site)].map(([kind, gib, to = region, from = region]) => ({
@@ -85,17 +85,17 @@ const findManagementClusters = (name: string, {demand}: PlanForPricing) =>
  * free.
  */
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
-  const {plan, region, first, managers, catalog} = site;
+  const {plan, region, first, managementClusters, catalog} = site;
   const traffic: Traffic[] = [];
   const hasMetricsStorage = includesBomTier(plan.bill, "object-storage");
   if (hasMetricsStorage) {
-    const stored = sumValuesBy("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
+    const stored = sumValuesBy("Metrics stored", "GB", managementClusters, ({prometheusDiskGB}) => prometheusDiskGB);
     const queries = figure("Metrics queried per month", "GiB")`
       {share queried}${getTrafficCostParameterRange("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
     if (region === first) return [["zone-queries", computeCrossZoneGiB(queries, site)]];
     const blocks = computeSampleTraffic(
       "Blocks uploaded",
-      sumStoredSeries(managers),
+      sumStoredSeries(managementClusters),
       getLoadCoefficientEstimate("bytes-per-sample", catalog),
       site
     );
@@ -115,10 +115,10 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
 
 /** Lists a region's cross-zone traffic. Every etcd follower is assumed to be in a different zone than the leader. */
 function listCrossZoneTraffic(site: RegionContext): Traffic[] {
-  const {plan, managers, scenario} = site;
+  const {plan, managementClusters, scenario} = site;
   const scraped = computeSampleTraffic(
     "Samples scraped",
-    sumScrapedSeries(managers, site),
+    sumScrapedSeries(managementClusters, site),
     getTrafficCostParameterRange("bytes-per-scrape", site),
     site
   );
@@ -128,7 +128,7 @@ function listCrossZoneTraffic(site: RegionContext): Traffic[] {
   const replication = sumValuesBy(
     "Total etcd replication traffic per month",
     "GiB",
-    managers,
+    managementClusters,
     ({id, steadyWritesPerSecond}) => {
       const members = plan.bill.find(({managementCluster, hostsEtcd}) => hostsEtcd && managementCluster === id)?.nodes;
       return figure("etcd replication traffic per month", "GiB")`

@@ -342,7 +342,7 @@ export function toNumberBranchingOnSamples(value: ModelValue): number {
  * code.
  */
 export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...terms: ModelValue[]): boolean {
-  return activeEvaluator.holdsForAll(test, terms);
+  return activeEvaluator.isAlwaysTrue(test, terms);
 }
 
 /**
@@ -373,7 +373,7 @@ export interface Evaluator<V = ModelValue> {
   /** Calls `decide` with the given values as plain numbers and returns its result. */
   readonly branch: <T>(decide: (...numbers: number[]) => T, terms: readonly V[]) => T;
   /** Returns whether the condition is certain to hold in every sample. */
-  readonly holdsForAll: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
+  readonly isAlwaysTrue: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
   /** Returns the value of one representative Monte Carlo sample. */
   readonly pickRepresentative: (column: MonteCarloSamples) => number;
 }
@@ -386,7 +386,7 @@ export const numberEvaluator: Evaluator<number> = {
     calculation ? evaluateFormula(calculation(terms.length), terms) : apply(...terms),
   withLocation: (_location, value) => value,
   branch: (decide, terms) => decide(...terms),
-  holdsForAll: (test, terms) => test(...terms),
+  isAlwaysTrue: (test, terms) => test(...terms),
   pickRepresentative: ({values: [first = Number.NaN]}) => first
 };
 

@@ -21,7 +21,7 @@ export interface CostTableRow {
   /** The recurring monthly payment, which excludes amortized upfront costs. */
   readonly eachMonth?: number;
   /** The combined values of identical cost lines, if a page merges them into this row. */
-  readonly alike?: MergedCostLines;
+  readonly merged?: MergedCostLines;
 }
 
 /** The combined values of identical cost lines that are displayed as one row. */
@@ -37,26 +37,26 @@ interface MergedCostLines {
 export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefinitions<CostTableRow> {
   const {prices} = catalog;
   const {cost, scenario} = plan;
-  const explanationPath = (key: string) => (row: CostTableRow) => `${row.alike?.path}.${key}`;
+  const explanationPath = (key: string) => (row: CostTableRow) => `${row.merged?.path}.${key}`;
 
   return {
-    Part: defineColumn({title: "Component"}, ({line, alike}) =>
-      line ? describeComponent(line, alike?.count) : "Total"
+    Part: defineColumn({title: "Component"}, ({line, merged}) =>
+      line ? describeComponent(line, merged?.count) : "Total"
     ),
-    Region: defineColumn({title: "Region"}, ({line, alike}) =>
-      line?.kind === "own" ? line.region : line && formatRegionList(alike?.regions ?? [line.region], plan)
+    Region: defineColumn({title: "Region"}, ({line, merged}) =>
+      line?.kind === "own" ? line.region : line && formatRegionList(merged?.regions ?? [line.region], plan)
     ),
     "Kind of cost": ({line}) => line && getCostCategoryLabel(line.kind),
-    Item: defineColumn({title: "Item"}, ({line, alike}) => {
+    Item: defineColumn({title: "Item"}, ({line, merged}) => {
       if (line)
-        return alike && alike.count > 1
+        return merged && merged.count > 1
           ? getCostItemLabel(line.item).replace("/", ", ")
           : describeItem(line, plan, catalog);
       return formatAmortizedUpfrontCostNote(plan, catalog, ["Cost a month"]);
     }),
     Quantity: defineColumn(
       {title: "Quantity", path: explanationPath("quantity"), write: (value) => formatDecimal(value, 0, 4)},
-      ({line, alike}) => (alike ?? line)?.quantity
+      ({line, merged}) => (merged ?? line)?.quantity
     ),
     Unit: defineColumn({title: "Unit"}, ({line}) => line?.unit),
     "Unit price (USD)": defineColumn(

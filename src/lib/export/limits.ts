@@ -59,5 +59,5 @@ export const quotaTableColumns: ColumnDefinitions<QuotaTableRow> = {
   given_by: ({capacity, isEntered}) => (isEntered ? "you" : capacity && "default"),
   unit: ({noun}) => noun,
   status: ({status}) => status,
-  to_do: defineColumn({title: "Action"}, ({toDo}) => toDo)
+  to_do: defineColumn({title: "Action"}, ({action}) => action)
 };

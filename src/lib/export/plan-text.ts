@@ -397,12 +397,12 @@ function quotasSection(quotas: readonly QuotaTableRow[]): string {
     .sort(([a], [b]) => Number(a !== "") - Number(b !== ""))
     .flatMap(([region, lines]): TerminalTableRow[] => [
       ...(region ? [`Region: ${region}`] : []),
-      ...lines.map(({id, label, demand, capacity, toDo}) => [
+      ...lines.map(({id, label, demand, capacity, action}) => [
         label,
         id,
         formatQuota(demand),
         formatQuota(capacity),
-        toDo
+        action
       ])
     ]);
   return formatTitledSection(

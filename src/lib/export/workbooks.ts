@@ -92,7 +92,7 @@ export function buildPurchaseOrderWorkbook(
 /** Builds a request-for-quote workbook in which a vendor enters prices. It reveals no expected price or budget. */
 export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): Promise<Blob> {
   const rows = buildPurchaseOrderRows(...orderArgs).flatMap(
-    ({unitUpfront, upfront, unitEachMonth, eachMonth, more: extraQuantity = 0, ...row}) => {
+    ({unitUpfront, upfront, unitEachMonth, eachMonth, quantityAdjustment: extraQuantity = 0, ...row}) => {
       const quantity = (row.quantity ?? 0) + extraQuantity;
       return row.list === "order" && quantity ? {...row, quantity} : [];
     }

@@ -191,7 +191,7 @@ export interface LimitExceededAfterFailover {
   readonly id: string;
   readonly class: LimitSeverity;
   /** A description of the limit and its utilization. */
-  readonly words: string;
+  readonly description: string;
   /** Whether the limit was already exceeded before the failure. */
   readonly alreadyOver: boolean;
 }
@@ -207,7 +207,7 @@ export function listLimitsExceededAfterFailover(
     .map((limit) => ({
       id: limit.id,
       class: limit.class,
-      words: formatLimitUsage(toNumericLimitUsage(limit)),
+      description: formatLimitUsage(toNumericLimitUsage(limit)),
       alreadyOver: exceededBefore.has(limit.id)
     }));
 }

@@ -174,17 +174,17 @@ function describeFailover(
   catalog: Catalog
 ) {
   const {scope, region, unmanaged} = loss;
-  const {outcome, failoverClusters: takers, over, missing, places} = consequence;
+  const {outcome, failoverClusters: failoverTargets, over, missing, places} = consequence;
   const needsRebuild =
     scope === "region" && !toNumberBranchingOnSamples(unmanaged.clusters) && !plan.scenario.residency.includes(region);
   const exceedsHardLimit = outcome === "beyond-limits";
   const failsOver = outcome !== "goes-on" && outcome !== "restored";
   const exceeds = over
     .filter((limit) => failsOver && (exceedsHardLimit ? limit.class === "hard" : !limit.alreadyOver))
-    .map(({words}) => words);
+    .map(({description}) => description);
 
   const params = {
-    takers,
+    failoverTargets,
     limits: exceeds.join(", and "),
     ...describeMissingHardware(missing, catalog),
     places,

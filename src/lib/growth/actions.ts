@@ -306,9 +306,9 @@ function shortageTasks(
   }
 
   if (kind === "management") {
-    const added = forecast.rises.filter((rise) => rise.month === month);
+    const added = forecast.scaleOuts.filter((scaleOut) => scaleOut.month === month);
     const places = growth.scenario.regions.length > 1 && added.map(({region}) => region);
-    const isFirst = isOutgrownBeforeDelivery(shortage, forecast) && forecast.rises[0]?.month === month;
+    const isFirst = isOutgrownBeforeDelivery(shortage, forecast) && forecast.scaleOuts[0]?.month === month;
     const totalClusters = plan.management.clusters;
     const params = {
       more: sum(added, ({from, to}) => to - from) || totalClusters - 1,

@@ -121,7 +121,7 @@ export function recommendNodeUpgrades(
   const changes = new Map(
     findRequiredNodePoolResizes(nodes, plan, catalog).map(({needed, why, current: pool}) => [
       pool.role,
-      {own: pool, needed, why}
+      {current: pool, needed, why}
     ])
   );
 
@@ -140,10 +140,10 @@ export function recommendNodeUpgrades(
       use: formatLimitUsage(limit),
       share: formatPercent(limit.utilisation)
     });
-    if (minimum > needed[key]) changes.set(pool.role, {own: pool, needed: {...needed, [key]: minimum}, why});
+    if (minimum > needed[key]) changes.set(pool.role, {current: pool, needed: {...needed, [key]: minimum}, why});
   }
 
-  return Array.from(changes.values(), ({own: pool, needed, why}) => ({
+  return Array.from(changes.values(), ({current: pool, needed, why}) => ({
     needed,
     what: describeNodePoolResize(pool, needed, catalog),
     why

@@ -73,7 +73,7 @@ export interface GrowthForecast {
   readonly sizeFleet: FleetPlanner;
   readonly orders: readonly HardwarePurchaseOrder[];
   /** The additions of management clusters, one per month and region. */
-  readonly rises: readonly RegionScaleOut[];
+  readonly scaleOuts: readonly RegionScaleOut[];
   readonly purchases: readonly ScheduledHardwarePurchase[];
   readonly payments: readonly PaymentTotalsForPeriod[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
@@ -81,7 +81,7 @@ export interface GrowthForecast {
   readonly limits: readonly LimitUtilizationTimeline[];
   readonly tiers: readonly ScaleTierChange[];
   /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
-  readonly moreManagers: FirstScaleOut | undefined;
+  readonly firstScaleOut: FirstScaleOut | undefined;
   readonly warnings: readonly ForecastWarning[];
   /** The subset of `warnings` that ask for a provider quota increase. It is much faster to compute than `warnings`. */
   readonly quotaWarnings: readonly ForecastWarning[];
@@ -160,7 +160,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   const months = buildMonths(fleets, plans, orders, growth, catalog);
   const purchases = buildScheduledHardwarePurchases(months, orders, growth, catalog);
   const payments = groupPaymentsByYear(months);
-  const rises = findRegionScaleOuts(months, purchases, growth);
+  const scaleOuts = findRegionScaleOuts(months, purchases, growth);
 
   const eagerResults = {
     growth,
@@ -168,7 +168,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
     months,
     ...planners,
     orders,
-    rises,
+    scaleOuts,
     purchases,
     payments,
     money: summarizeForecastCosts(months, payments, catalog)
@@ -177,7 +177,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   return defineLazyProperties(eagerResults, {
     limits: () => buildLimitTimelines(months, growth, catalog),
     tiers: () => findScaleTierChanges(months, purchases, growth),
-    moreManagers: () => findFirstScaleOut(months, rises, growth, catalog),
+    firstScaleOut: () => findFirstScaleOut(months, scaleOuts, growth, catalog),
     warnings: () => [...quotaWarnings(), ...collectWarnings(months, catalog)].sort((a, b) => a.month - b.month),
     quotaWarnings,
     notices: () => growthNotices(months, growth, catalog)
@@ -222,7 +222,7 @@ function buildMonths(
     const spent = cost && buildLowPlanHigh((bound) => cents[bound] / 100);
     for (const bound of lowPlanHighKeys) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
     const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
-    return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, begun: commitments.begun}];
+    return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, newAssets: commitments.newAssets}];
   });
 }
 
@@ -305,7 +305,7 @@ function findFirstScaleOut(
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && getCapacityLimitRow(id, catalog).mend === "clusters";
   const hubClusters = getModelParameterRow(catalog, "hub-clusters").value;
-  const isTooLarge = getSizingMethodTraits(figures.scenario).nodesGrow && sized.some(({sizeRatio}) => sizeRatio > 1);
+  const isTooLarge = getSizingMethodTraits(figures.scenario).resizesNodes && sized.some(({sizeRatio}) => sizeRatio > 1);
 
   return {
     ...computeOrderDeadline(after.fleet, growth),

@@ -111,7 +111,9 @@ interface LimitBreach {
 /** Returns when a limit is exceeded, or when it would be if the forecast did not add management clusters. */
 export function findLimitBreach(
   {id, over}: LimitUtilizationTimeline,
-  {moreManagers: scaleOut}: {readonly moreManagers: (OrderDeadline & {readonly limits: readonly string[]}) | undefined}
+  {
+    firstScaleOut: scaleOut
+  }: {readonly firstScaleOut: (OrderDeadline & {readonly limits: readonly string[]}) | undefined}
 ): LimitBreach {
   const avoided = !over && scaleOut?.limits.includes(id) === true;
   return {over: avoided ? scaleOut : over, avoided};

@@ -26,9 +26,9 @@ export interface MonthlyLimitUtilization {
 /** The months in which one limit is approached and exceeded. */
 export interface LimitCrossingDates extends Pick<LimitUtilizationTimeline, "id" | "label" | "last" | "mend"> {
   /** The first month in which usage is close to the limit, or `undefined` if there is none. */
-  readonly nearFrom: string | undefined;
+  readonly nearLimitDate: string | undefined;
   /** The first month in which the limit is exceeded, or `undefined` if there is none. */
-  readonly overFrom: string | undefined;
+  readonly exceededDate: string | undefined;
 }
 
 /** The forecast data that the Limits page shows. */
@@ -69,8 +69,8 @@ export function buildLimitUtilizationForecast(forecast: GrowthForecast): LimitUt
       label,
       last,
       mend,
-      nearFrom: tight?.date,
-      overFrom: over?.date
+      nearLimitDate: tight?.date,
+      exceededDate: over?.date
     })
   );
 

@@ -98,7 +98,7 @@ export function summarizeForecastCosts(
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
-    servers: countServers(first.begun),
+    servers: countServers(first.newAssets),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicenseCosts(first.plan.cost),
@@ -113,8 +113,11 @@ const countServers = (assets: readonly ServerOrCloudCommitment[]) =>
  * Lists the servers and drives that are bought in a month beyond those that the month's plan prices, such as servers
  * bought early for growth.
  */
-export function listSurplusHardwarePurchases({begun, plan: {cost}}: GrowthForecastMonth): ServerOrCloudCommitment[] {
-  return (cost?.priceBook === "onprem" ? begun : []).flatMap((asset) => {
+export function listSurplusHardwarePurchases({
+  newAssets,
+  plan: {cost}
+}: GrowthForecastMonth): ServerOrCloudCommitment[] {
+  return (cost?.priceBook === "onprem" ? newAssets : []).flatMap((asset) => {
     const planned = cost?.hosts.find(({region}) => region === asset.region);
     const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
     return units > 0 ? {...asset, units} : [];

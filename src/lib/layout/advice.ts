@@ -25,7 +25,7 @@ import {getLayoutNameAndDescription} from "./compare.js";
 interface Choice {
   readonly id: string;
   /** Whether this is the scenario's current answer. */
-  readonly isGiven: boolean;
+  readonly isCurrent: boolean;
   /** The scenario changes that select this answer. */
   readonly changes: ScenarioInput;
   /** The ID of the message that explains this answer, if it differs from `id`. */
@@ -47,7 +47,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
     const special = regions < 2 ? "one" : usesHostedControlPlanes(scenario) && "hosted";
     return [true, false].map((remoteManagement) => ({
       id: remoteManagement ? "yes" : "no",
-      isGiven: scenario.remoteManagement === remoteManagement,
+      isCurrent: scenario.remoteManagement === remoteManagement,
       changes: {remoteManagement},
       params: {regions},
       ...(special && {reason: special})
@@ -62,10 +62,10 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
       environments.every((environment, index) => (index ? environment.sharesWith !== name : !environment.sharesWith));
     const shared = separate.map((environment, index) => (index ? {...environment, sharesWith: name} : environment));
     return [
-      {id: "no", isGiven: !isAlone, changes: {environments: shared}},
+      {id: "no", isCurrent: !isAlone, changes: {environments: shared}},
       {
         id: "yes",
-        isGiven: isAlone,
+        isCurrent: isAlone,
         changes: {environments: others.length ? separate : defaultEnvironments},
         params: {name, isAssumed: !others.length, others: others.map((environment) => environment.name)}
       }
@@ -85,7 +85,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
       const minutes = outageMinutes === "none" ? Infinity : outageMinutes;
       return {
         id: minutes === Infinity ? "any" : minutes ? "some" : "never",
-        isGiven: scenario.outageMinutes === outageMinutes,
+        isCurrent: scenario.outageMinutes === outageMinutes,
         changes: {outageMinutes},
         reason: recovery.likely > minutes ? "two" : "one",
         params: {...recoveryParams, time: Number.isFinite(minutes) && formatDuration(minutes)}
@@ -95,14 +95,18 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
   forbidden({residency, regions, customers}) {
     const count = customers === "none" ? DEFAULT_CUSTOMERS : customers;
     return [
-      {id: "nothing", isGiven: !residency.length && customers === "none", changes: {residency: [], customers: "none"}},
+      {
+        id: "nothing",
+        isCurrent: !residency.length && customers === "none",
+        changes: {residency: [], customers: "none"}
+      },
       {
         id: "law",
-        isGiven: residency.length > 0,
+        isCurrent: residency.length > 0,
         changes: {residency: regions.map(({name}) => name)},
         params: {residency}
       },
-      {id: "customers", isGiven: customers !== "none", changes: {customers: count}, params: {count}}
+      {id: "customers", isCurrent: customers !== "none", changes: {customers: count}, params: {count}}
     ];
   },
   upgrades(scenario) {
@@ -111,7 +115,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
     const given = hasCanaryCluster(scenario) ? "canary" : isStaged || scenario.upgradeFirst === "part" ? "part" : "all";
     return (["all", "part", "canary"] as const).slice(isStaged ? 1 : 0).map((id) => ({
       id,
-      isGiven: id === given,
+      isCurrent: id === given,
       changes: {upgradeFirst: id},
       ...(isStaged && id === "part" && {reason: "environments"})
     }));
@@ -203,12 +207,12 @@ export function recommendLayout(input: ScenarioInput, catalog: Catalog): Managem
   const layoutQuestions = Object.entries(questions).map(([id, listChoices]) => {
     const choices = listChoices(scenario, catalog);
     const reasons = choices.flatMap((choice) =>
-      choice.isGiven ? formatMessage(catalog, `layout-reason/${id}/${choice.reason ?? choice.id}`, choice.params) : []
+      choice.isCurrent ? formatMessage(catalog, `layout-reason/${id}/${choice.reason ?? choice.id}`, choice.params) : []
     );
-    const answers = choices.map(({isGiven, changes, params, ...choice}) => ({
+    const answers = choices.map(({isCurrent, changes, params, ...choice}) => ({
       id: choice.id,
       answer: formatMessage(catalog, `layout-answer/${id}/${choice.id}`, params),
-      instead: isGiven ? null : describeAlternative(changes)
+      instead: isCurrent ? null : describeAlternative(changes)
     }));
     return {id, question: formatMessage(catalog, `layout-question/${id}`), reason: reasons.join(" "), answers};
   });

@@ -96,7 +96,7 @@ export interface CrossRegionConnection {
   readonly to: string;
   readonly rtt: RegionPairRoundTripTime;
   /** Whether the RTT exceeds the recommended maximum. Connections from fleet-wide services have no maximum. */
-  readonly tooLong: boolean;
+  readonly exceedsMaxRtt: boolean;
 }
 
 /**
@@ -113,7 +113,14 @@ export function listCrossRegionConnections(
     pairs.flatMap(([from, to]) => {
       const rtt = rtts.find(({a, b}) => (a === from && b === to) || (a === to && b === from));
       return rtt
-        ? [{from, to, rtt, tooLong: rtt.origin !== "unknown" && toNumberBranchingOnSamples(rtt.ms.likely) > maxMs}]
+        ? [
+            {
+              from,
+              to,
+              rtt,
+              exceedsMaxRtt: rtt.origin !== "unknown" && toNumberBranchingOnSamples(rtt.ms.likely) > maxMs
+            }
+          ]
         : [];
     });
   return [...toLinks(listGlobalTierPairs(plan), Infinity), ...toLinks(listRemoteManagementPairs(plan), advised)];

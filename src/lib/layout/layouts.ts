@@ -110,7 +110,7 @@ export interface LayoutBlastRadiusAndLatency {
    */
   readonly losses: TraceableFailureBlastRadius[];
   /** The explanation of why etcd should not span regions, or "" for a single region. */
-  readonly stretched: string;
+  readonly stretchedEtcdWarning: string;
   readonly fleetRtt: CrossRegionConnection[];
   readonly rtt: RegionPairRoundTripTime[];
 }
@@ -120,7 +120,7 @@ export function computeLayoutBlastRadiusAndLatency(plan: TraceablePlan, catalog:
   const rtt = listRegionPairRtts(plan.scenario, catalog);
   return {
     losses: computeBlastRadiusPerFailureDomain(plan, catalog),
-    stretched: describeStretchedEtcdRisk(rtt, plan.scenario, catalog),
+    stretchedEtcdWarning: describeStretchedEtcdRisk(rtt, plan.scenario, catalog),
     fleetRtt: listCrossRegionConnections(plan, rtt, catalog),
     rtt
   };

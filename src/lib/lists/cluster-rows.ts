@@ -77,7 +77,7 @@ function parseCount(
   key: ClusterProfileNumericField,
   field: string = key
 ): number | undefined {
-  return number(field, {whole: true, min: getClusterProfileFieldMinimum(key), max: clusterProfileFieldMaximums[key]});
+  return number(field, {integer: true, min: getClusterProfileFieldMinimum(key), max: clusterProfileFieldMaximums[key]});
 }
 
 function findControlPlaneField({cell}: ParsedInventoryRow, {has}: ParsedInventoryTable): string {
@@ -109,7 +109,7 @@ function interpretRow(
   const workers = cell("machines") && !cell("workers") ? undefined : parseCount(row, "workers");
 
   if (workers === undefined) {
-    const total = number("machines", {whole: true, min: controlPlane ?? 0}) ?? 0;
+    const total = number("machines", {integer: true, min: controlPlane ?? 0}) ?? 0;
     if (controlPlane !== undefined) return createCluster(controlPlane, total - controlPlane);
     const machines = total >= assumed ? assumed : Math.min(total, 1);
     return createCluster(machines, total - machines, assumed ? "assumed" : "external");
@@ -123,7 +123,7 @@ function interpretRow(
   if (isPods || !cell("machines")) return createCluster(assumed, workers, assumed ? "added" : "external");
 
   const total = number("machines", {
-    whole: true,
+    integer: true,
     min: workers,
     max: workers + clusterProfileFieldMaximums.controlPlaneMachines
   });

@@ -50,9 +50,9 @@ export function parseClusterList(
   }))
     if (profiles.length)
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
-  if (listed.length <= scenarioFields.classes.most) return {value: withValidNames(listed), notes, totals, layout};
+  if (listed.length <= scenarioFields.classes.maxItems) return {value: withValidNames(listed), notes, totals, layout};
 
-  const {classes, members} = mergeClusterProfiles(listed, scenarioFields.classes.most);
+  const {classes, members} = mergeClusterProfiles(listed, scenarioFields.classes.maxItems);
   const merged = members.flatMap((profiles) => {
     const workers = formatRange(profiles, "workers");
     const deployments = formatRange(profiles, "machineDeployments");

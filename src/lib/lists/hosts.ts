@@ -94,7 +94,7 @@ function removeDuplicateHosts({rows, has, getHeading}: ParsedInventoryTable) {
 }
 
 const PERCENT = {max: 100, unit: "%", percents: true};
-const COUNT = {whole: true, min: 1};
+const COUNT = {integer: true, min: 1};
 
 function parseHost(row: ParsedInventoryRow) {
   const {number} = row;
@@ -135,6 +135,6 @@ function deriveCpuPercent({number}: ParsedInventoryRow): number | undefined {
   if (fraction !== undefined) return 100 * fraction;
 
   const total = number("cpuTotalMHz", {...COUNT, unit: "MHz"});
-  const used = number("cpuUsedMHz", {whole: true, unit: "MHz"});
+  const used = number("cpuUsedMHz", {integer: true, unit: "MHz"});
   return total === undefined || used === undefined ? undefined : Math.min(100, (100 * used) / total);
 }

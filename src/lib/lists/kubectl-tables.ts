@@ -17,7 +17,7 @@ export function parseKubectlTables(text: string, maxRows: number): KubernetesObj
   return text.split(TABLE_START).flatMap((table) => {
     const {header, bodyRows, problem} = readTextTable(table, {
       isHeader: (names) => names.includes("name"),
-      most: maxRows
+      maxRows
     });
     if (problem || bodyRows.length >= maxRows)
       throw new Error(problem ?? "has too many rows. Export it as JSON instead");

@@ -96,7 +96,7 @@ export function buildHeaderRowDetectionRules(
   return {
     columns: formatInventoryImportMessage(tables, `columns/${list}`),
     isHeader: (names) => mapColumns(names).hasRequiredFields,
-    most: MAX_IMPORTED_LIST_ROWS + 1
+    maxRows: MAX_IMPORTED_LIST_ROWS + 1
   };
 }
 
@@ -238,7 +238,7 @@ function createNumberParser(
       ...constraints,
       min: (constraints.min ?? 0) / scale,
       ...(constraints.max && {max: constraints.max / scale}),
-      ...(scale < 1 && /^\d{1,3}[.,]\d{3}(?!\d|[.,])/.test(text) && {whole: true}),
+      ...(scale < 1 && /^\d{1,3}[.,]\d{3}(?!\d|[.,])/.test(text) && {integer: true}),
       ...(hasDecimals && {decimal: text.includes(",") ? "," : "."})
     });
     if ("problem" in parsed) throw createError(parsed.problem);

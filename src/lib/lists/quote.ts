@@ -71,7 +71,7 @@ export function mayBeVendorQuote(text: string, tables: InventoryImportLookupTabl
 }
 
 function hasHeaderRow(text: string, {isHeader}: Pick<TableParseOptions, "isHeader">): boolean {
-  return readTextTable(text, {isHeader, most: MAX_TITLE_ROWS}).header !== undefined;
+  return readTextTable(text, {isHeader, maxRows: MAX_TITLE_ROWS}).header !== undefined;
 }
 
 /**
@@ -176,8 +176,8 @@ function parseQuoteItem(
   rate: number,
   tables: InventoryImportLookupTables
 ): QuoteItem {
-  const count = number("quantity", {whole: true, min: 1}) ?? 1;
-  const usd = (number("price", {min: -1e12, takes: "must be a price such as 8589.95"}) ?? 0) / rate;
+  const count = number("quantity", {integer: true, min: 1}) ?? 1;
+  const usd = (number("price", {min: -1e12, requirement: "must be a price such as 8589.95"}) ?? 0) / rate;
   const amounts = tables.quoted.flatMap(({id, pattern}) => {
     const [match, times = 1, size = "1"] =
       new RegExp(pattern, "i").exec(normalizePastedText(name.slice(0, MAX_NAME_LENGTH))) ?? [];

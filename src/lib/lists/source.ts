@@ -62,7 +62,7 @@ export function parseRawImportedTable(
   if (resources.length) return convertResources(resources, "kubectl tables");
 
   const readTable = (isHeader: (names: readonly string[]) => boolean) => {
-    const table = readTextTable(text, {isHeader, most: MAX_IMPORTED_LIST_ROWS + 1});
+    const table = readTextTable(text, {isHeader, maxRows: MAX_IMPORTED_LIST_ROWS + 1});
     if (table.problem) throw new Error(table.problem);
     if (table.isTruncated) throw new Error(TOO_MANY_ROWS);
     return table;

@@ -86,9 +86,9 @@ export function describeChangesBetweenSnapshots(
 
   const trend = ({from, to}: typeof database) => ({isSame: from === to, isMore: to > from});
   const versions = compare(({kubernetes}) => kubernetes);
-  const managers = now.managers.flatMap(({provider: name, version, flags}) => {
-    const previous = before.managers.find(({provider}) => provider === name);
-    if (!previous) return [describeIf(before.managers.length, "manager", {name, version})];
+  const managers = now.controllers.flatMap(({provider: name, version, flags}) => {
+    const previous = before.controllers.find(({provider}) => provider === name);
+    if (!previous) return [describeIf(before.controllers.length, "manager", {name, version})];
     const changedFlags = [...flags].flatMap(([flag, value]) =>
       previous.flags.get(flag) === value ? [] : `${flag}=${value}`
     );

@@ -178,14 +178,14 @@ function providerLabel(component: CapiControllerId, {scenario}: Pick<Plan, "scen
  * running version, the planned version is used instead.
  */
 function buildRunningContext(
-  {managers}: ManagementClusterSnapshot,
+  {controllers}: ManagementClusterSnapshot,
   plan: Plan,
   catalog: Catalog,
   tables: Tables
 ): ConfigGenerationInputs {
   const {scenario} = plan;
   const findRunningVersion = (component: CapiControllerId, product: string = component) =>
-    managers.find(
+    controllers.find(
       ({provider, version}) =>
         provider === providerLabel(component, plan) &&
         catalog.capiVersions.some((row) => row.component === product && row.version === toMinorVersion(version))
@@ -204,7 +204,7 @@ function buildRunningContext(
 }
 
 interface RunningController {
-  readonly own: ObservedControllerDeployment;
+  readonly deployment: ObservedControllerDeployment;
   readonly tuned: ControllerWithPlannedSettings;
 }
 
@@ -220,7 +220,7 @@ function runningManagers(
     const label = providerLabel(tuned.component, context.plan);
     const matches = ({provider, version}: ObservedControllerDeployment) =>
       provider === label && toMinorVersion(version) === toMinorVersion(tuned.version);
-    return managers.filter(matches).map((controller) => ({own: controller, tuned}));
+    return managers.filter(matches).map((controller) => ({deployment: controller, tuned}));
   });
 }
 
@@ -229,7 +229,7 @@ function runningManagers(
  * two replicas could assign the same host to two machines.
  */
 function remediateLeaderElection(
-  {own: {copies: replicas, flags}, tuned}: RunningController,
+  {deployment: {copies: replicas, flags}, tuned}: RunningController,
   context: ConfigGenerationInputs,
   texts: Tables
 ): ClusterRemediation[] {
@@ -242,7 +242,7 @@ function remediateLeaderElection(
 
 /** Returns a remediation that raises a controller's QPS, concurrency and sync period flags to the planned values. */
 function remediateFlags(
-  {own: controller, tuned}: RunningController,
+  {deployment: controller, tuned}: RunningController,
   context: ConfigGenerationInputs,
   texts: Tables
 ): ClusterRemediation[] {
@@ -317,7 +317,7 @@ function remediateVersion(
     runningManagers(managers, targetContext).flatMap((running) => remediateFlags(running, targetContext, texts));
   const capi = toMinorVersion(versions.capi);
   const supported = tables.capiSupport.filter(({ended}) => ended === null || ended > today);
-  if (supported.some((row) => row.capi === capi)) return remediateFlagsAt(snapshot.managers, context);
+  if (supported.some((row) => row.capi === capi)) return remediateFlagsAt(snapshot.controllers, context);
 
   const endOfLife = getClusterApiSupportWindow(tables, capi).ended;
   const ended = endOfLife && formatLongDate(endOfLife);
@@ -332,7 +332,7 @@ function remediateVersion(
     const params = {version: capi, ended, platform, kubernetes: supported[0]?.managementFrom};
     const problem = formatMessage(texts, "mend/version", params);
     return [
-      ...remediateFlagsAt(snapshot.managers, context),
+      ...remediateFlagsAt(snapshot.controllers, context),
       {problem, setting, value: "a version that is supported", command: ""}
     ];
   }
@@ -340,11 +340,11 @@ function remediateVersion(
   const patches = path.map((version) => getRowById(catalog.capiVersions, `capi-${version}`, "capi/versions.csv").patch);
   const [patch = ""] = patches.slice(-1);
   const names = Object.keys(CORE_PROVIDER_ARGUMENTS).filter((label) =>
-    snapshot.managers.some(({provider}) => provider === label)
+    snapshot.controllers.some(({provider}) => provider === label)
   );
   const commandTo = (version: string) =>
     `${snapshot.objects.get(`clusterclasses.${CLUSTER_API_GROUP}`) ? "CLUSTER_TOPOLOGY=true " : ""}clusterctl upgrade apply --wait-providers ${names.map((label) => `${CORE_PROVIDER_ARGUMENTS[label]}:${version}`).join(" ")}`;
-  const upgraded = snapshot.managers.map((manager) =>
+  const upgraded = snapshot.controllers.map((manager) =>
     names.includes(manager.provider) ? {...manager, version: patch, flags: new Map<string, string>()} : manager
   );
   return [
@@ -407,7 +407,7 @@ export function assessRunningCluster(
   const context = buildRunningContext(snapshot, plan, catalog, tables);
   const remediations = [
     ...remediateEtcd(snapshot, plan, tables),
-    ...runningManagers(snapshot.managers, context).flatMap((running) =>
+    ...runningManagers(snapshot.controllers, context).flatMap((running) =>
       remediateLeaderElection(running, context, tables)
     ),
     ...sort(planOnCurrentNodes ? recommendNodeUpgrades(planOnCurrentNodes, limits, catalog) : [], urgencyRank).map(

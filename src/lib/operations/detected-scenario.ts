@@ -18,7 +18,7 @@ export function inferScenarioFromHealthCheckFiles(
   tables: HealthCheckQueriesAndScripts,
   catalog: Catalog
 ): ScenarioInput {
-  const {own: snapshot, looks: snapshots, answers = []} = files;
+  const {snapshot, snapshots, answers = []} = files;
   if (!snapshot) return inferScenarioFromPrometheusResults(answers, tables.queries, catalog);
   return {
     ...inferScenarioFromSnapshot(snapshot, tables.queries, catalog),

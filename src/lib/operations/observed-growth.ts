@@ -21,7 +21,8 @@ const DAYS_PER_MONTH = 365.25 / 12;
 export const getClusterReviewParameter = ({reviewRules}: HealthCheckQueriesAndScripts, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
-export const formatSnapshotDate = ({taken}: ManagementClusterSnapshot): string => formatLongDate(taken.slice(0, 10));
+export const formatSnapshotDate = ({collectedAt}: ManagementClusterSnapshot): string =>
+  formatLongDate(collectedAt.slice(0, 10));
 
 /** Returns a snapshot's value for a health check query, in the query's unit, or NaN if the snapshot lacks it. */
 export const getMetricValueFromSnapshot = (
@@ -49,7 +50,7 @@ function listIntervals(
       before,
       after,
       change: after - before,
-      months: countDaysBetween(from.taken, to.taken) / DAYS_PER_MONTH
+      months: countDaysBetween(from.collectedAt, to.collectedAt) / DAYS_PER_MONTH
     };
   });
 }
@@ -152,12 +153,16 @@ export function fitMetricTrendsToSnapshots(
   tables: HealthCheckQueriesAndScripts
 ): MetricTrendsAcrossSnapshots {
   const last = history.at(-1) as ManagementClusterSnapshot;
-  const since = last.taken && addMonths(last.taken.slice(0, 10), -getClusterReviewParameter(tables, "window"));
+  const since =
+    last.collectedAt && addMonths(last.collectedAt.slice(0, 10), -getClusterReviewParameter(tables, "window"));
   const snapshots: ManagementClusterSnapshot[] = [];
-  for (const snapshot of history.filter(({taken}, index) => taken >= since || index === history.length - 2).reverse())
+  for (const snapshot of history
+    .filter(({collectedAt}, index) => collectedAt >= since || index === history.length - 2)
+    .reverse())
     if (
       !snapshots[0] ||
-      countDaysBetween(snapshot.taken, snapshots[0].taken) >= getClusterReviewParameter(tables, "least-step")
+      countDaysBetween(snapshot.collectedAt, snapshots[0].collectedAt) >=
+        getClusterReviewParameter(tables, "least-step")
     )
       snapshots.unshift(snapshot);
 
@@ -165,8 +170,9 @@ export function fitMetricTrendsToSnapshots(
   const jumps = findJumps(clusterIntervals, tables);
   const trends = tables.trends.flatMap((row) => {
     const isTypical = (interval: Interval) =>
-      !jumps.some(({from, to}) => interval.from.taken <= from.taken && to.taken <= interval.to.taken) &&
-      !(row.id === "etcd-size" && interval.change < (-interval.before * row.noisePercent) / 100); // etcd was defragmented
+      !jumps.some(
+        ({from, to}) => interval.from.collectedAt <= from.collectedAt && to.collectedAt <= interval.to.collectedAt
+      ) && !(row.id === "etcd-size" && interval.change < (-interval.before * row.noisePercent) / 100); // etcd was defragmented
     const intervals = listIntervals(snapshots, row.id, tables).filter(isTypical);
     const now = getMetricValueFromSnapshot(last, row.id, tables);
     const isKnown =
@@ -189,7 +195,7 @@ export function fitMetricTrendsToSnapshots(
     return kind ? formatMessage(tables, `pace/${kind}`, params) : [];
   });
 
-  const days = countDaysBetween(snapshots[0]?.taken ?? "", last.taken);
+  const days = countDaysBetween(snapshots[0]?.collectedAt ?? "", last.collectedAt);
   const span = formatMessage(tables, "pace/span", {
     months: days > 45 && Math.round(days / DAYS_PER_MONTH),
     weeks: Math.round(days / 7)

@@ -41,7 +41,7 @@ interface ReviewContext {
   /** The plan's capacity limits, evaluated with the usage in the newest snapshot. */
   readonly limits?: readonly EvaluatedCapacityLimit[] | undefined;
   /** The baseline plan that the cluster was deployed from. */
-  readonly madeBy?: Plan | undefined;
+  readonly baseline?: Plan | undefined;
 }
 
 /** A recommended action with its due date. */
@@ -84,7 +84,7 @@ export function reviewRunningCluster(
   plan: Plan,
   context: ReviewContext
 ): ClusterReview {
-  const {catalog, tables, today, limits = [], madeBy: baseline} = context;
+  const {catalog, tables, today, limits = [], baseline} = context;
   const latest = snapshots.at(-1) as ManagementClusterSnapshot;
   const previous = snapshots.at(-2);
   const assessment = assessRunningCluster(latest, plan, catalog, tables, today, limits);
@@ -98,7 +98,7 @@ export function reviewRunningCluster(
     (Object.keys(observedSettings) as (keyof typeof observedSettings)[]).every(
       (key) => settings[key] === observedSettings[key]
     );
-  const isStale = previous && countDaysBetween(latest.taken, today) > getClusterReviewParameter(tables, "gap");
+  const isStale = previous && countDaysBetween(latest.collectedAt, today) > getClusterReviewParameter(tables, "gap");
   const notes = [
     ...observed.notes,
     ...(isStale ? [formatMessage(tables, "pace/old", {day: formatSnapshotDate(latest)})] : [])
@@ -106,7 +106,7 @@ export function reviewRunningCluster(
 
   const outliers = findGrowthOutliers(
     observed,
-    latest.taken,
+    latest.collectedAt,
     forecast.months.at(-1)?.fleet.date ?? today,
     limits,
     tables
@@ -120,7 +120,7 @@ export function reviewRunningCluster(
     ? [
         formatMessage(tables, "outlook", {
           span: observed.span,
-          lack: urgentOutlier.lack,
+          lack: urgentOutlier.shortage,
           date: formatForecastDate(urgentOutlier.date)
         }),
         urgentOutlier.range
@@ -130,7 +130,9 @@ export function reviewRunningCluster(
     formatMessage(
       tables,
       "faster/cause",
-      outlier === urgentOutlier ? {what: outlier.what} : {...outlier, date: formatForecastDate(outlier.date)}
+      outlier === urgentOutlier
+        ? {description: outlier.description}
+        : {...outlier, date: formatForecastDate(outlier.date)}
     )
   );
 
@@ -192,9 +194,9 @@ interface GrowthOutlier {
   /** The ISO date on which the resource is likely to reach its limit. */
   readonly date: string;
   /** A description of how fast the resource grows. */
-  readonly what: string;
+  readonly description: string;
   /** A description of what runs out when the resource reaches its limit. */
-  readonly lack: string;
+  readonly shortage: string;
   /** A sentence that gives the earliest and latest dates on which the resource could reach its limit. */
   readonly range: string;
   readonly note: string;
@@ -231,8 +233,8 @@ function findGrowthOutliers(
     return {
       id,
       date: addMonths(first, monthsUntilFull("likely") - 1),
-      what: describeGrowthOutpacingFleet(trend, tables),
-      lack: formatMessage(tables, `faster-lack/${id}`),
+      description: describeGrowthOutpacingFleet(trend, tables),
+      shortage: formatMessage(tables, `faster-lack/${id}`),
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
       times: 1 + share * months
@@ -332,8 +334,8 @@ function scheduleSteps(
 
   const covered = [...remediations.map(findAction), areFlagsDue && flags];
   const others = actions.filter((action) => !covered.includes(action)).map(actionToStep);
-  const investigations = outliers.map(({id, lack, date}) =>
-    step(start, formatMessage(tables, `faster-step/${id}`), `${lack} in ${formatForecastDate(date)}`)
+  const investigations = outliers.map(({id, shortage, date}) =>
+    step(start, formatMessage(tables, `faster-step/${id}`), `${shortage} in ${formatForecastDate(date)}`)
   );
   return sort([...remediationSteps, ...investigations, ...others], ({date}) => (date && date < start ? start : date));
 }

@@ -263,7 +263,7 @@ export interface SmallestFleetOverCapacity {
   /** The capacity limit that this fleet exceeds. It is absent if the planner would add a management cluster instead. */
   readonly by?: EvaluatedCapacityLimit;
   /** The number of management clusters that this fleet requires. */
-  readonly takes: number;
+  readonly managementClusters: number;
 }
 
 /**
@@ -274,7 +274,9 @@ export function getPlanOutgrownLabel(
   outgrown: SmallestFleetOverCapacity | null,
   {management}: Pick<Plan, "management">
 ): string {
-  return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
+  return outgrown && outgrown.managementClusters <= management.clusters
+    ? "Capacity exceeded"
+    : "Next management cluster";
 }
 
 /**
@@ -297,7 +299,7 @@ export function findSmallestFleetOverCapacity({
     clusters,
     machines: scaleScenarioToClusterCount(scenario, clusters).machines,
     ...(limit && {by: limit}),
-    takes: required
+    managementClusters: required
   };
 }
 

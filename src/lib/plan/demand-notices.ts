@@ -168,8 +168,9 @@ function checkExtrapolation(
 ): Notice[] {
   const maxClusters = Math.max(...sized.map(({fleetShare}) => toNumberBranchingOnSamples(fleetShare.clusters)));
   const {value: known, source} = getModelParameterRow(catalog, "measured-clusters");
-  const exceeded = checkCoefficientsAgainstMeasuredRange(plan, catalog).flatMap(({constant, here, beyond}) =>
-    beyond && constant.kind !== "estimate" ? {...constant, ...here} : []
+  const exceeded = checkCoefficientsAgainstMeasuredRange(plan, catalog).flatMap(
+    ({constant, planValue, isExtrapolated}) =>
+      isExtrapolated && constant.kind !== "estimate" ? {...constant, ...planValue} : []
   );
 
   const notices = groups(exceeded, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {

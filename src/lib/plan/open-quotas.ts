@@ -117,22 +117,25 @@ export interface QuotaTableRow extends ModelValuesAsNumbers<QuotaWithUnknownLimi
   readonly capacity?: number;
   readonly isEntered?: boolean;
   readonly status: Plan["quotas"][number]["status"] | "unchecked" | "raised";
-  readonly toDo: string;
+  readonly action: string;
 }
 
 export function buildQuotaTableRows({quotas, uncheckedQuotas, scenario}: Plan, catalog: Catalog): QuotaTableRow[] {
   const checked = quotas.map((quota): QuotaTableRow => {
     if (isQuotaAlreadyRaised(quota, scenario))
-      return {...quota, status: "raised", toDo: formatMessage(catalog, "quota/raised")};
+      return {...quota, status: "raised", action: formatMessage(catalog, "quota/raised")};
     const endsAt = quota.endsAt <= scenarioFields.clusters.max && quota.endsAt;
-    const toDo =
+    const action =
       quota.status === "over"
         ? formatQuotaShortfalls([quota], scenario, catalog)
         : formatMessage(catalog, "quota/enough", {endsAt});
-    return {...quota, toDo};
+    return {...quota, action};
   });
 
-  const toDo = ({demand}: ModelValuesAsNumbers<QuotaWithUnknownLimitOrUsage>) =>
+  const describeAction = ({demand}: ModelValuesAsNumbers<QuotaWithUnknownLimitOrUsage>) =>
     formatMessage(catalog, demand === null ? "quota/not-counted" : "quota/no-default");
-  return [...checked, ...uncheckedQuotas.map((quota) => ({...quota, status: "unchecked" as const, toDo: toDo(quota)}))];
+  return [
+    ...checked,
+    ...uncheckedQuotas.map((quota) => ({...quota, status: "unchecked" as const, action: describeAction(quota)}))
+  ];
 }

@@ -54,7 +54,7 @@ export function buildTraceablePlan(input: ScenarioInput, tables: Catalog): Trace
   const notices = lazy(() => buildPlanNotices(plan, sizing));
   const quotaReport = lazy(() =>
     checkProviderQuotas(
-      {scenario, regions: management.regions, managers: sumManagementResourcesByRegion(figures)},
+      {scenario, regions: management.regions, managementUsage: sumManagementResourcesByRegion(figures)},
       catalog
     )
   );

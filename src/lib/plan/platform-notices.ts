@@ -73,7 +73,7 @@ export function buildPlatformNotices(sized: readonly SizedManagementCluster[], c
 
 /** Warns if a platform with a fixed node count has reached the largest node size, so that it cannot grow further. */
 function checkLargestNodeSize(platform: string, sized: readonly SizedManagementCluster[], context: SizingContext) {
-  if (!getSizingMethodTraits(context.scenario).nodesGrow) return undefined;
+  if (!getSizingMethodTraits(context.scenario).resizesNodes) return undefined;
   const maxSize = getMaxNodeSize(context);
   const lines = sized.flatMap(({rows}) => rows()).filter(({role}) => role === "control-plane" || role === "platform");
   const capped = (["memoryGiB", "vcpu"] as const).find((key) =>

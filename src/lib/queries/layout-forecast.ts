@@ -25,15 +25,15 @@ export interface LayoutCostAndBlastRadiusColumn
   extends Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical"> {
   readonly name: string;
   /** A short description of the layout's management clusters. */
-  readonly what: string;
+  readonly description: string;
   /** The number of management clusters in each region. */
   readonly regions: readonly number[];
   /** The scenario changes that select this layout. */
   readonly changes: ScenarioInput;
   /** Why the layout is not viable, either now or at the planning horizon. It is "" if the layout is viable. */
-  readonly fault: string;
+  readonly infeasibleReason: string;
   /** A description of the hardware to acquire at the start and by the planning horizon. */
-  readonly buy: string;
+  readonly hardware: string;
   /** The TCO in USD, or `undefined` without prices. */
   readonly usd: number | undefined;
   /** The recurring monthly payment in USD, or `undefined` without prices. */
@@ -59,13 +59,13 @@ export interface ClusterLayoutComparison {
   readonly date: string;
   readonly caption: string;
   /** The sentences that explain why the layouts missing from `columns` are not viable. */
-  readonly faults: string;
+  readonly infeasibleReasons: string;
   /** The text that compares the current layout with its best alternative. */
   readonly sentence: string;
 }
 
 /** A layout considered for the comparison table. `column` is set only for a viable layout or the current one. */
-interface LayoutCandidate extends Pick<LayoutCostAndBlastRadiusColumn, "name" | "fault"> {
+interface LayoutCandidate extends Pick<LayoutCostAndBlastRadiusColumn, "name" | "infeasibleReason"> {
   readonly column?: LayoutCostAndBlastRadiusColumn;
 }
 
@@ -96,8 +96,8 @@ export function forecastAlternativeLayouts(
     if (option.isCurrent) return [];
 
     // A layout that does not work is only named, so it needs no forecast.
-    const fault = findLayoutFault(option, catalog, today);
-    if (fault) return {name: getLayoutNameAndDescription(option.plan, catalog).name, fault};
+    const infeasibleReason = findLayoutFault(option, catalog, today);
+    if (infeasibleReason) return {name: getLayoutNameAndDescription(option.plan, catalog).name, infeasibleReason};
     return buildCandidate(option, forecastGrowth(option.input, catalog, today), catalog);
   });
   const currentIndex = options.findIndex(({isCurrent}) => isCurrent);
@@ -110,7 +110,7 @@ function buildCandidate(
   catalog: Catalog
 ): LayoutCandidate {
   const column = buildColumn(option, forecast, catalog);
-  return {name: column.name, fault: column.fault, column};
+  return {name: column.name, infeasibleReason: column.infeasibleReason, column};
 }
 
 /**
@@ -132,19 +132,19 @@ export function compareClusterLayoutsOverForecast(
   );
   const candidates = alternatives.toSpliced(currentIndex, 0, ...current);
 
-  const viable = candidates.filter(({fault}) => !fault);
+  const viable = candidates.filter(({infeasibleReason}) => !infeasibleReason);
   const shown = candidates.flatMap(({column}) => column ?? []);
   const columns = [...shown.filter(({isCurrent}) => isCurrent), ...shown.filter(({isCurrent}) => !isCurrent)];
   const months = currentForecast.months.length - 1;
   const params = {
     clusters,
     date: formatForecastDate(date),
-    names: formatList(columns.flatMap(({name, fault}) => (fault ? [] : name))),
+    names: formatList(columns.flatMap(({name, infeasibleReason}) => (infeasibleReason ? [] : name))),
     isSeveral: viable.length > 1,
-    unviable: otherSizing.fault && otherSizing.name
+    unviable: otherSizing.infeasibleReason && otherSizing.name
   };
   const faults = Array.from(
-    group(candidates, ({fault}) => fault),
+    group(candidates, ({infeasibleReason}) => infeasibleReason),
     ([fault, layouts]) =>
       fault && formatMessage(catalog, "layouts/fault", {names: layouts.map(({name}) => `“${name}”`), fault})
   );
@@ -156,7 +156,7 @@ export function compareClusterLayoutsOverForecast(
     months,
     date: params.date,
     caption: formatMessage(catalog, `layouts/${viable.length ? "work" : "none"}`, params),
-    faults: faults.filter(Boolean).join(" "),
+    infeasibleReasons: faults.filter(Boolean).join(" "),
     sentence: viable.length
       ? compareWithBestAlternative(columns, months, getDisplayCurrency(input), catalog)
       : formatMessage(catalog, "layouts/none", params)
@@ -209,7 +209,7 @@ function buildColumn(
     evaluateAsNumbers(() => analyzeOutageImpactAndRecovery(findLargestBlastRadius(losses, scope), plan, catalog));
   const clusterFailure = describeWorstFailure("management-cluster");
   const regionFailure = describeWorstFailure("region");
-  const {name, what} = getLayoutNameAndDescription(plan, catalog);
+  const {name, description} = getLayoutNameAndDescription(plan, catalog);
   const {layout = "auto", managementClusters = "auto", regions} = input;
   const changes: ScenarioInput = {layout, managementClusters, ...(regions && {regions})};
 
@@ -218,16 +218,16 @@ function buildColumn(
     isCurrent,
     hypothetical,
     name,
-    what: formatMessage(catalog, "layouts/what", {
-      what,
+    description: formatMessage(catalog, "layouts/what", {
+      what: description,
       hypothetical,
       more: finalCount,
       date: formatForecastDate(lastMonth.fleet.date)
     }),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    fault: explainWhyLayoutIsRuledOut(plan) || explainWhyLayoutIsRuledOut(lastMonth.plan),
-    buy: describePurchases(forecast, plan, catalog),
+    infeasibleReason: explainWhyLayoutIsRuledOut(plan) || explainWhyLayoutIsRuledOut(lastMonth.plan),
+    hardware: describePurchases(forecast, plan, catalog),
     usd: forecast.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,
     clusterFailure: summarizeFailure(clusterFailure),
@@ -284,7 +284,7 @@ function compareWithBestAlternative(
 ): string {
   if (!current) return "";
   const real = others.filter(({hypothetical}) => !hypothetical);
-  const cheaper = real.filter(({usd = 0}) => current.fault || usd < (current.usd ?? 0));
+  const cheaper = real.filter(({usd = 0}) => current.infeasibleReason || usd < (current.usd ?? 0));
   const safer = real.filter(({regionShare}) => regionShare < current.regionShare);
   const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
   const params = {label: formatTcoLabel(months), tco: formatUsdInCurrency(current.usd ?? 0, currency)};

@@ -25,30 +25,30 @@ export interface PlannerQueryInputs {
   /** A URL query with the simulation settings. Any other parameters in it are ignored. */
   readonly uncertainty: string;
   /** The price book, optionally with the user's own prices. Without it, results have no cost. */
-  readonly book?: {readonly id: PriceBookId; readonly own?: {readonly name: string; readonly text: string}};
+  readonly book?: {readonly id: PriceBookId; readonly custom?: {readonly name: string; readonly text: string}};
 }
 
-/** A request to the Web Worker that runs slow planning calculations. `about` selects the calculation. */
+/** A request to the Web Worker that runs slow planning calculations. `type` selects the calculation. */
 export type PlannerQuery =
-  | {readonly about: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
-  | {readonly about: "risk"}
-  | {readonly about: "marginal"}
-  | ({readonly about: "cost" | "limits"} & DatedQuery)
-  | {readonly about: "outcome"; readonly outcome: SimulationOutcomeId}
-  | ({readonly about: "growth"} & DatedQuery)
-  | {readonly about: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
-  | ({readonly about: "forecast" | "overview" | "alternatives" | "money"} & DatedQuery)
+  | {readonly type: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
+  | {readonly type: "risk"}
+  | {readonly type: "marginal"}
+  | ({readonly type: "cost" | "limits"} & DatedQuery)
+  | {readonly type: "outcome"; readonly outcome: SimulationOutcomeId}
+  | ({readonly type: "growth"} & DatedQuery)
+  | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
+  | ({readonly type: "forecast" | "overview" | "alternatives" | "money"} & DatedQuery)
   | LayoutsQuery
   | BudgetQuery;
 
 interface LayoutsQuery extends DatedQuery {
-  readonly about: "layouts";
+  readonly type: "layouts";
   /** The forecasts of the other layouts, if another Web Worker has already computed them. */
   readonly alternatives?: AlternativeLayoutForecasts;
 }
 
 interface BudgetQuery extends DatedQuery {
-  readonly about: "budget";
+  readonly type: "budget";
   /**
    * The scenario's cost summary, if another Web Worker has already computed it. Passing it avoids repeating the
    * forecast.
@@ -61,7 +61,7 @@ interface DatedQuery {
 }
 
 /** The name of a calculation that the planning Web Worker can run. */
-export type PlannerQueryName = PlannerQuery["about"];
+export type PlannerQueryName = PlannerQuery["type"];
 
 /** The Monte Carlo report that the Web Worker returns. It omits the plan and parameters, which the page already has. */
 export type MonteCarloResultsForPage = Omit<MonteCarloReport, "plan" | "parameters">;

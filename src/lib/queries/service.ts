@@ -27,7 +27,7 @@ export interface PlannerQueryService {
    */
   answer<S extends PlannerQueryName>(
     setting: PlannerQueryInputs,
-    query: PlannerQuery & {readonly about: S}
+    query: PlannerQuery & {readonly type: S}
   ): Promise<PlannerQueryResults[S]>;
 }
 
@@ -50,34 +50,34 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     setting: PlannerQueryInputs,
     query: PlannerQuery
   ): Promise<PlannerQueryResults[PlannerQueryName]> {
-    if (query.about === "risk" || query.about === "outcome" || query.about === "growth")
+    if (query.type === "risk" || query.type === "outcome" || query.type === "growth")
       return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
 
     const {input, uncertainty} = setting;
     const catalog = await catalogFor(setting);
-    if (query.about === "zones")
+    if (query.type === "zones")
       return findManagementClusterCountBreakpoints(completeScenario(input, catalog), query.kind, query.range, catalog);
-    if (query.about === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
-    if (query.about === "marginal")
+    if (query.type === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
+    if (query.type === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeCostOfAddingClusters(input, catalog);
-    if (query.about === "alternatives")
+    if (query.type === "alternatives")
       return (await import("./layout-forecast.js")).forecastAlternativeLayouts(input, catalog, query.today);
-    if (query.about === "budget") {
+    if (query.type === "budget") {
       const growth = resolveForecastInputs(completeScenario(input, catalog), query.today);
       const money = query.money ?? forecastCached(input, catalog, query.today).money;
       return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery({growth, money, catalog}, uncertainty);
     }
 
     const forecast = forecastCached(input, catalog, query.today);
-    if (query.about === "layouts") {
+    if (query.type === "layouts") {
       const {compareClusterLayoutsOverForecast} = await import("./layout-forecast.js");
       return compareClusterLayoutsOverForecast(input, catalog, query.today, forecast, query.alternatives);
     }
-    if (query.about === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
-    if (query.about === "limits")
+    if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
+    if (query.type === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
-    if (query.about === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
-    if (query.about === "overview") return (await import("./overview.js")).computeOverviewPageDeferredData(forecast);
+    if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
+    if (query.type === "overview") return (await import("./overview.js")).computeOverviewPageDeferredData(forecast);
     return {money: forecast.money, payments: forecast.payments, reserve: describeHardwareToReserveNow(forecast)};
   }
 
@@ -96,9 +96,9 @@ function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQ
   const load = async ({book: requested}: PlannerQueryInputs): Promise<Catalog> => {
     if (!requested) return catalog();
     const [tables, shipped] = await Promise.all([catalog(), book(requested.id)]);
-    if (!requested.own) return {...tables, prices: shipped};
+    if (!requested.custom) return {...tables, prices: shipped};
     const {applyCustomPriceBookIfValid: withOwnBook} = await import("../cost/custom-price-book.js");
-    return {...tables, prices: withOwnBook(requested.own.text, shipped, requested.own.name)};
+    return {...tables, prices: withOwnBook(requested.custom.text, shipped, requested.custom.name)};
   };
   return (setting) => {
     const key = JSON.stringify(setting.book ?? null);

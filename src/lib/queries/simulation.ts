@@ -31,7 +31,7 @@ export interface CachedMonteCarloRun {
   readonly problems: readonly string[];
 }
 
-type GrowthQuery = PlannerQuery & {readonly about: "growth"};
+type GrowthQuery = PlannerQuery & {readonly type: "growth"};
 
 /** Runs the Monte Carlo simulation of a scenario, with the settings in the URL query string `uncertainty`. */
 export function simulateScenario({input, uncertainty}: PlannerQueryInputs, catalog: Catalog): CachedMonteCarloRun {
@@ -54,11 +54,11 @@ export function simulateScenario({input, uncertainty}: PlannerQueryInputs, catal
 /** Answers a risk, sensitivity or growth query from a completed simulation. */
 export function answerSimulationQuery(
   simulation: CachedMonteCarloRun,
-  query: Extract<PlannerQuery, {about: "risk" | "outcome" | "growth"}>
+  query: Extract<PlannerQuery, {type: "risk" | "outcome" | "growth"}>
 ): PlannerQueryResults[PlannerQueryName] {
   const {run, problems} = simulation;
-  if (query.about === "outcome") return computeOutcomeSensitivity(query.outcome, run, simulation.ends());
-  if (query.about === "growth") return answerGrowthQuery(query, simulation);
+  if (query.type === "outcome") return computeOutcomeSensitivity(query.outcome, run, simulation.ends());
+  if (query.type === "growth") return answerGrowthQuery(query, simulation);
   const {plan: _plan, parameters: _parameters, ...risk} = run.risk;
   return {risk, problems};
 }

@@ -85,7 +85,7 @@ export function startVectorizedMonteCarloBatch(
     apply,
     branch: (pick, operands) =>
       operands.every(isNumber) ? pick(...operands) : followMajority(createChoiceReader(pick, operands, active)),
-    holdsForAll: (test, operands) => {
+    isAlwaysTrue: (test, operands) => {
       if (operands.every(isNumber)) return test(...operands);
       const numbers = createOperandReader(operands);
       return active.every((draw) => test(...numbers(draw)));

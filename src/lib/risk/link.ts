@@ -41,5 +41,5 @@ export function parseSimulationUrlQuery(query: string): ParsedSimulationSettings
 
 /** Parses the number of simulations or the seed, and checks that it is in range. */
 export function parseSimulationSetting(key: RiskField, text: string): NumberParseResult {
-  return parseLocalizedNumber(text, {...bounds[key], whole: true, written: "program"});
+  return parseLocalizedNumber(text, {...bounds[key], integer: true, written: "program"});
 }

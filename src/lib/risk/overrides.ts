@@ -29,7 +29,7 @@ export function parseDistribution(text: string, id = ""): ParsedDistribution {
 
   const numbers: number[] = [];
   for (const token of tokens) {
-    const parsed = parseParameterValue(token, id, {written: "program", takes: formatHint});
+    const parsed = parseParameterValue(token, id, {written: "program", requirement: formatHint});
     if ("problem" in parsed) return {problem: parsed.problem};
     numbers.push(parsed.value);
   }
@@ -51,7 +51,7 @@ function parseParameterValue(text: string, id: string, options: NumberParseOptio
   const {enters} = resolveFieldParameter(id) ?? {};
   const field = enters && scenarioFields[enters.field];
   const count =
-    enters?.way === "input" && field?.whole ? parseLocalizedNumber(text, {...options, whole: true}) : undefined;
+    enters?.way === "input" && field?.integer ? parseLocalizedNumber(text, {...options, integer: true}) : undefined;
   return count && "value" in count ? count : parseLocalizedNumber(text, {...options, unit: field?.unit ?? ""});
 }
 

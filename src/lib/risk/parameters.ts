@@ -176,10 +176,10 @@ export function toUncertainScenarioParameter(
   enters: Extract<ModelInputToReplaceWithSample, {readonly field: string}>,
   value: number
 ): UncertainModelParameter {
-  const {label, unit, whole} = scenarioFields[enters.field];
+  const {label, unit, integer} = scenarioFields[enters.field];
   const source = enters.way === "input" ? "scenario" : "growth";
   const row = {id: enters.field, label, unit, low: value, likely: value, high: value, source, section: "", why: ""};
-  return {...createParameter(row, enters.way, enters), whole};
+  return {...createParameter(row, enters.way, enters), whole: integer};
 }
 
 function guideParameters(figures: UnpricedPlan, catalog: Catalog): UncertainModelParameter[] {

@@ -55,7 +55,7 @@ export function findClusterProfileFormError(drafts: readonly ClusterProfileFormR
       const limits = `${getClusterProfileFieldMinimum(key)} to ${formatNumber(clusterProfileFieldMaximums[key])}`;
       return `${subject} must be a whole number from ${limits}, got ${draft[key].trim() || "an empty value"}.`;
     }
-    const problem = findClusterProfileListError(classes.slice(0, row + 1), scenarioFields.classes.most);
+    const problem = findClusterProfileListError(classes.slice(0, row + 1), scenarioFields.classes.maxItems);
     if (problem) return `Row ${row + 1}: Cluster profiles ${problem}.`;
   }
   const problem = findConflictBetweenScenarioFields({classes});

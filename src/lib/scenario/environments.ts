@@ -57,7 +57,7 @@ export function formatEnvironments(environments: readonly FleetDeploymentEnviron
   );
 }
 
-export function validateEnvironments({most: maxCount}: EnvironmentsField, value: unknown): EnvironmentsResult {
+export function validateEnvironments({maxItems: maxCount}: EnvironmentsField, value: unknown): EnvironmentsResult {
   if (!Array.isArray(value) || !value.every(isEnvironment))
     return {
       problem: "must be a list of environments with the fields name, share or clusters, regions, classes and sharesWith"

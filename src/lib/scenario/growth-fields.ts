@@ -46,7 +46,7 @@ export const growthFields = {
     "year"
   )`
     The period for compound and linear growth. It does not apply to milestones.`,
-  milestones: defineField("Growth", "Milestones", {type: "milestones", most: 120}, [])`
+  milestones: defineField("Growth", "Milestones", {type: "milestones", maxItems: 120}, [])`
     Each milestone has a date, a cluster count and an optional machine count. If you omit the machine count, the current average cluster size is used.`,
   start: defineField("Growth", "Start date", {type: "date"}, "auto")`
     Start date of the forecast. Auto uses the first day of next month. If the plan requires new servers, Auto uses the first day of the month after delivery.`,

@@ -94,8 +94,8 @@ export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string
 /** Formats a field's value as a user would type it, such as "4 hosts, 16 cores, 64 GiB" instead of key:number pairs. */
 export function formatFieldAsEditableText(key: FieldKey, input: ScenarioInput): string {
   const field: FieldDefinition = scenarioFields[key];
-  if (field.type !== "amounts" || !field.spoken) return serializeFieldValue(key, input);
-  const units = Object.entries(field.spoken);
+  if (field.type !== "amounts" || !field.entryUnits) return serializeFieldValue(key, input);
+  const units = Object.entries(field.entryUnits);
   const formatSize = (size: NameToNumberMap) =>
     units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
   return splitHostSpecsByHostType((input[key] ?? {}) as NameToNumberMap)
@@ -351,7 +351,7 @@ function formatNamedAmounts(amounts: NameToNumberMap = {}, unit: string): string
   );
 }
 
-export function getOptionLabel({words: labels}: Extract<FieldDefinition, {type: "choice"}>, option: string): string {
+export function getOptionLabel({labels}: Extract<FieldDefinition, {type: "choice"}>, option: string): string {
   return labels?.[option] ?? option;
 }
 

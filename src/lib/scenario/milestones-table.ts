@@ -18,7 +18,7 @@ export const milestonesImportRules: TableParseOptions = {
   columns: formatList(milestoneColumns),
   isHeader: (names) => requiredColumns.every((column) => names.includes(column)),
   dates: "date",
-  most: 2 * MAX_MILESTONES
+  maxRows: 2 * MAX_MILESTONES
 };
 
 /**

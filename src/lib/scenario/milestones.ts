@@ -18,7 +18,7 @@ export type MilestonesParseResult =
   | {readonly milestones: readonly FleetSizeMilestone[]; readonly notes?: readonly string[]}
   | {readonly problem: string};
 
-export const MAX_MILESTONES = scenarioFields.milestones.most;
+export const MAX_MILESTONES = scenarioFields.milestones.maxItems;
 
 export const milestoneColumns = ["date", "clusters", "machines"] as const;
 
@@ -62,7 +62,7 @@ export function parseMilestoneRows(
   const dateTexts = rows.map(({cells: [dateText = ""]}) => dateText);
   const formats: CellFormats = {
     numbers,
-    parseDateCell: createDateColumnParser(dateTexts, {takes: `must be ${DATE_FORMAT_DESCRIPTION}`})
+    parseDateCell: createDateColumnParser(dateTexts, {requirement: `must be ${DATE_FORMAT_DESCRIPTION}`})
   };
 
   const milestones: FleetSizeMilestone[] = [];
@@ -109,7 +109,7 @@ function parseMilestoneRow(
 function parseCount(text: string, key: "clusters" | "machines", {numbers}: CellFormats): number | string {
   const {min, max, unit} = scenarioFields[key];
   if (!text) return `${key} must be a whole number from ${min} to ${max}, got an empty value`;
-  const parsed = parseLocalizedNumber(text, {whole: true, min, max, unit, ...numbers});
+  const parsed = parseLocalizedNumber(text, {integer: true, min, max, unit, ...numbers});
   return "value" in parsed ? parsed.value : `${key} ${parsed.problem}`;
 }
 

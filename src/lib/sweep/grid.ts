@@ -67,7 +67,7 @@ export interface SweepAxis {
 /** The name of the `headroom sweep` flag that varies the number of regions, which split the fleet equally. */
 export const REGION_COUNT_CLI_FLAG = "regions-count";
 
-const regionsCount: NumberField = {...scenarioFields.clusters, unit: "regions", max: scenarioFields.regions.most};
+const regionsCount: NumberField = {...scenarioFields.clusters, unit: "regions", max: scenarioFields.regions.maxItems};
 
 /** Returns whether a CLI flag's value is a list or range to sweep. Only number, choice and boolean fields qualify. */
 export function isSweepListOrRange({type}: FieldDefinition, text: string): boolean {
@@ -111,7 +111,7 @@ function parseValueList(field: FieldDefinition, text: string): unknown[] {
 
 /** Returns whether text such as 1,500 could be either a list or one valid number with a thousands separator. */
 function isAmbiguous({min, max}: NumberField, text: string): boolean {
-  return text.includes(",") && !text.includes(";") && "value" in parseLocalizedNumber(text, {whole: true, min, max});
+  return text.includes(",") && !text.includes(";") && "value" in parseLocalizedNumber(text, {integer: true, min, max});
 }
 
 /** The number of decimal places in a range's values, unless the scenario field is an integer. */
@@ -136,7 +136,7 @@ function parseRange(field: NumberField, text: string) {
   const from = parseRangeEnd(field, low);
   const to = parseRangeEnd(field, high);
   const isLog = spacing === "log";
-  if (points === undefined && !field.whole)
+  if (points === undefined && !field.integer)
     throwInvalidValue(`must include the number of points, such as ${text}/10`, text);
   if (from > to) throwInvalidValue("must be an ascending range, such as 1..100", text);
   if (isLog && from === 0) throwInvalidValue("must start above 0 for a logarithmic range, such as 1..100/log10", text);
@@ -153,7 +153,7 @@ function parseRange(field: NumberField, text: string) {
   const values =
     requested === 1
       ? [from]
-      : generateSpacedValues(from, to, requested, spacing as Spacing, field.whole ? 0 : DECIMALS);
+      : generateSpacedValues(from, to, requested, spacing as Spacing, field.integer ? 0 : DECIMALS);
   return {values, asked: requested};
 }
 

@@ -8,7 +8,7 @@ export type DateParseResult = {readonly date: string} | {readonly problem: strin
 
 interface DateOptions {
   /** The requirement to state in error messages, such as "must be a date". */
-  readonly takes?: string;
+  readonly requirement?: string;
   /** Whether "Aug 26" means August 2026, which is how a spreadsheet displays 2026-08. */
   readonly months?: boolean;
 }
@@ -22,7 +22,7 @@ export function createDateColumnParser(
   column: readonly string[],
   options: DateOptions = {}
 ): (text: string) => DateParseResult {
-  const {takes: requirement = "must be a date such as 2026-01-31", months = false} = options;
+  const {requirement = "must be a date such as 2026-01-31", months = false} = options;
   const interpretations = column.map(interpretDate);
   const order = detectDayMonthOrder(interpretations);
   const hasMonths = months || interpretations.some(({short}) => short === "month");
@@ -56,7 +56,7 @@ export const DATE_FORMAT_DESCRIPTION = `a date between ${FIRST_YEAR} and ${LAST_
 
 /** Parses a day or a month and returns a full ISO date. A month becomes its first day. */
 export function parseDate(text: string, requirement = `must be ${DATE_FORMAT_DESCRIPTION}`): DateParseResult {
-  return expandToFullDate(parsePartialDate(text, {takes: requirement}), text, requirement);
+  return expandToFullDate(parsePartialDate(text, {requirement}), text, requirement);
 }
 
 /** Expands a parsed month to its first day. It rejects a bare year and any date outside the supported years. */

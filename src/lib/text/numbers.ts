@@ -6,7 +6,7 @@ type DecimalMark = "." | ",";
 
 /** The constraints and format hints for parsing a number. */
 export interface NumberParseOptions {
-  readonly whole?: boolean;
+  readonly integer?: boolean;
   readonly min?: number;
   readonly max?: number;
   /** The decimal separator that the surrounding table or file is known to use. */
@@ -20,7 +20,7 @@ export interface NumberParseOptions {
   /** Whether the number is in percent. If so, a bare value below 1 is ambiguous: "0.2" could mean 0.2% or 20%. */
   readonly percents?: boolean;
   /** The error text for an invalid number, such as "must be auto or a number". The default gives the allowed range. */
-  readonly takes?: string;
+  readonly requirement?: string;
 }
 
 /**
@@ -111,7 +111,7 @@ function findDecimalMark(digits: string): DecimalMark | undefined {
 }
 
 /** Returns each possible interpretation of the digits in JavaScript number syntax. */
-function normalizeDigits(digits: string, {whole, decimal, written: origin}: NumberParseOptions): string[] {
+function normalizeDigits(digits: string, {integer, decimal, written: origin}: NumberParseOptions): string[] {
   const groupSeparator = GROUPED_DIGITS.exec(digits)?.[1];
   const asDecimal = DECIMAL_DIGITS.test(digits) ? [digits.replace(",", ".")] : [];
   if (groupSeparator === undefined) return asDecimal;
@@ -123,7 +123,7 @@ function normalizeDigits(digits: string, {whole, decimal, written: origin}: Numb
   if (origin === "program" && String(Number(digits)) === digits) return asDecimal;
   // Nobody types 1,000 to mean 1.
   const isRound = digits.endsWith("000") && (groupSeparator === "," || origin !== "program");
-  return whole || isRound ? asGrouped : [...asGrouped, ...asDecimal];
+  return integer || isRound ? asGrouped : [...asGrouped, ...asDecimal];
 }
 
 const unitAliases: Readonly<Record<string, readonly string[]>> = {
@@ -146,9 +146,9 @@ function isUnit(word: string, {unit = ""}: NumberParseOptions): boolean {
 
 function meetsConstraints(
   value: number,
-  {whole, min = -Number.MAX_VALUE, max = Number.MAX_VALUE}: NumberParseOptions
+  {integer, min = -Number.MAX_VALUE, max = Number.MAX_VALUE}: NumberParseOptions
 ): boolean {
-  return value >= min && value <= max && (!whole || Number.isInteger(value));
+  return value >= min && value <= max && (!integer || Number.isInteger(value));
 }
 
 function createNumberError(
@@ -156,9 +156,9 @@ function createNumberError(
   candidates: readonly number[],
   options: NumberParseOptions
 ): NumberParseResult {
-  const {whole, min = -Number.MAX_VALUE, max = Number.MAX_VALUE, percent, unit} = options;
+  const {integer, min = -Number.MAX_VALUE, max = Number.MAX_VALUE, percent, unit} = options;
   const [value] = candidates;
-  const requirement = options.takes ?? describeAllowedRange(options);
+  const requirement = options.requirement ?? describeAllowedRange(options);
 
   if (value === undefined) {
     const inUnit = unit && /\d\s*\p{L}/u.test(text) ? ` (in ${unit})` : "";
@@ -166,8 +166,8 @@ function createNumberError(
   }
 
   const problem = `${requirement}, got ${String(value) === text.trim() ? value : quoteForMessage(text)}`;
-  if (whole && Number.isFinite(value) && !Number.isInteger(value)) {
-    const [grouped] = normalizeDigits(text.trim(), {whole});
+  if (integer && Number.isFinite(value) && !Number.isInteger(value)) {
+    const [grouped] = normalizeDigits(text.trim(), {integer});
     return {problem: grouped?.includes(".") === false ? `${problem} (did you mean ${grouped}?)` : problem};
   }
 
@@ -177,8 +177,8 @@ function createNumberError(
   return candidates.every((candidate) => candidate < min) ? {problem, nearest: min} : {problem};
 }
 
-function describeAllowedRange({whole, min, max, percent}: NumberParseOptions): string {
-  const kind = percent ? "fraction" : whole ? "whole number" : "number";
+function describeAllowedRange({integer, min, max, percent}: NumberParseOptions): string {
+  const kind = percent ? "fraction" : integer ? "whole number" : "number";
   if (min !== undefined && max !== undefined) return `must be a ${kind} from ${min} to ${max}`;
   if (min !== undefined) return `must be a ${kind} of at least ${min}`;
   return `must be a ${kind}${max === undefined ? "" : ` of at most ${max}`}`;

@@ -57,16 +57,16 @@ export function extractJsonDocuments(input: string): string[] {
  * Scans JSON text from `start` to the bracket that matches the first opening bracket. Returns the index after it and
  * the maximum nesting depth.
  */
-function scanBrackets(text: string, start: number): {end: number; deepest: number} {
+function scanBrackets(text: string, start: number): {end: number; maxDepth: number} {
   let depth = 0;
-  let deepest = 0;
+  let maxDepth = 0;
   for (let index = start; index < text.length; index++) {
     const character = text[index];
     if (character === '"') index = findClosingQuote(text, index);
-    else if (character === "{" || character === "[") deepest = Math.max(deepest, ++depth);
-    else if ((character === "}" || character === "]") && --depth === 0) return {end: index + 1, deepest};
+    else if (character === "{" || character === "[") maxDepth = Math.max(maxDepth, ++depth);
+    else if ((character === "}" || character === "]") && --depth === 0) return {end: index + 1, maxDepth};
   }
-  return {end: text.length, deepest};
+  return {end: text.length, maxDepth};
 }
 
 function findClosingQuote(text: string, start: number): number {
@@ -168,7 +168,7 @@ const MAX_JSON_DEPTH = 100;
  */
 export function parseJson(text: string): unknown {
   if (text.trim() === "") throw new Error("is empty");
-  if (scanBrackets(text, 0).deepest > MAX_JSON_DEPTH)
+  if (scanBrackets(text, 0).maxDepth > MAX_JSON_DEPTH)
     throw new Error(`exceeds the maximum JSON nesting depth of ${MAX_JSON_DEPTH}`);
   return withErrorPrefix("is not valid JSON:", () => JSON.parse(text));
 }

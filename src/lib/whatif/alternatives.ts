@@ -63,7 +63,7 @@ export function switchScenarioPriceBook(
     ...input,
     ...(regions && {regions: mapRegionsToBook(book, regions, books)}),
     priceBook: book.id,
-    ownBook: book.own
+    ownBook: book.customName
   };
 }
 

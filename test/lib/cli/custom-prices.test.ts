@@ -21,7 +21,7 @@ async function runPlan(args: string, text: string, notes: readonly string[] = []
   const {output} = await runCliCommand(
     command,
     catalog,
-    cliFiles({readTable: table, book: async () => builtInBook, say: (message) => messages.push(message)})
+    cliFiles({readTable: table, book: async () => builtInBook, log: (message) => messages.push(message)})
   );
   return {messages, month: JSON.parse(output).cost.month.plan as number};
 }

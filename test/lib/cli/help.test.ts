@@ -38,7 +38,7 @@ describe.each(cliCommandNames)("headroom %s --help", (command) => {
 
   test("is available as --help, -h and the help command", () => {
     for (const line of [`${command} --help`, `help ${command}`, `${command} -h`])
-      expect(parseArguments(line.split(" "))).toMatchObject({name: "help", words: [command]});
+      expect(parseArguments(line.split(" "))).toMatchObject({name: "help", positionals: [command]});
   });
 
   test("has a usage line and valid examples", () => {

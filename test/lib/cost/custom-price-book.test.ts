@@ -43,9 +43,9 @@ describe("price book CSV export", () => {
 describe("price book CSV import", () => {
   test("round-trips every built-in price book", () => {
     for (const book of books) {
-      const {own, version, ...read} = parseCustomPriceBook(formatPriceBookCsv(book), book, {name: "mine"});
-      expect({own: "", version: book.version, ...read}).toEqual(book);
-      expect(own).toBe("mine");
+      const {customName, version, ...read} = parseCustomPriceBook(formatPriceBookCsv(book), book, {name: "mine"});
+      expect({customName: "", version: book.version, ...read}).toEqual(book);
+      expect(customName).toBe("mine");
       expect(version).toMatch(new RegExp(`^${book.version}\\+[0-9a-f]{8}$`));
     }
   });
@@ -184,8 +184,8 @@ describe("price book CSV import", () => {
         .replace(/^20(\d\d)-(\d\d)$/, (_, year, month) => `${monthsInGerman[Number(month) - 1]} ${year}`);
     for (const book of books)
       for (const text of [savedByExcel(book, ",", english), savedByExcel(book, ";", german)]) {
-        const {own: _, version: __, ...read} = parseCustomPriceBook(text, book);
-        expect({own: "", version: book.version, ...read}).toEqual(book);
+        const {customName: _, version: __, ...read} = parseCustomPriceBook(text, book);
+        expect({customName: "", version: book.version, ...read}).toEqual(book);
       }
   });
 });

@@ -126,17 +126,17 @@ describe("host packing", () => {
   test("places every VM without exceeding any host's cores or memory", () => {
     fc.assert(
       fc.property(machines, (vms) => {
-        const {rooms, hosts} = packVmsOntoHosts(vms, host);
-        expect(sum(rooms, (hostGroup) => hostGroup.hosts)).toBe(hosts);
+        const {bins, hosts} = packVmsOntoHosts(vms, host);
+        expect(sum(bins, (hostGroup) => hostGroup.hosts)).toBe(hosts);
         const countPlaced = (id: string) =>
           sum(
-            rooms,
-            (hostGroup) => hostGroup.hosts * sum(hostGroup.machines, ({vm, each}) => (vm.id === id ? each : 0))
+            bins,
+            (hostGroup) => hostGroup.hosts * sum(hostGroup.machines, ({vm, perHost}) => (vm.id === id ? perHost : 0))
           );
         for (const {id, count} of vms) expect(countPlaced(id)).toBe(count);
-        for (const {machines} of rooms)
+        for (const {machines} of bins)
           for (const size of ["cores", "memoryGiB"] as const)
-            expect(sum(machines, ({vm, each}) => each * vm[size])).toBeLessThanOrEqual(host[size] + 1e-6);
+            expect(sum(machines, ({vm, perHost}) => perHost * vm[size])).toBeLessThanOrEqual(host[size] + 1e-6);
       })
     );
   });
@@ -144,8 +144,8 @@ describe("host packing", () => {
   test("never puts two VMs of an anti-affinity group on the same host", () => {
     fc.assert(
       fc.property(machines, (vms) => {
-        for (const {machines} of packVmsOntoHosts(vms, host).rooms) {
-          const groups = machines.flatMap(({vm, each}) => (vm.group === null ? [] : Array(each).fill(vm.group)));
+        for (const {machines} of packVmsOntoHosts(vms, host).bins) {
+          const groups = machines.flatMap(({vm, perHost}) => (vm.group === null ? [] : Array(perHost).fill(vm.group)));
           expect(new Set(groups).size).toBe(groups.length);
         }
       })

@@ -120,7 +120,7 @@ describe("cloud instance and volume selection", () => {
     expect(fitNeed({storageGB: 100}, temporary)).toMatchInlineSnapshot(`
     {
       "chosen": null,
-      "lacks": "disk",
+      "constraint": "disk",
       "params": {
         "architecture": "x86",
         "memoryGiB": 16,

@@ -170,7 +170,7 @@ describe("capacity check of a running cluster's nodes", () => {
       const snapshot = parseClusterSnapshot(formatSnapshot(lines).replaceAll(from, to));
       const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
       const limitsOn = (candidate: Plan) =>
-        runHealthCheck({own: snapshot}, candidate, {...verify(), catalog}).measured?.limits ?? [];
+        runHealthCheck({snapshot}, candidate, {...verify(), catalog}).measured?.limits ?? [];
       const statusOn = (candidate: Plan) => limitsOn(candidate).find((limit) => limit.id === id)?.status;
       const changes = recommendNodeUpgrades(planned, limitsOn(planned), catalog);
       expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);

@@ -117,8 +117,8 @@ describe("growth forecast", () => {
       {date: "2028-09-01", orderBy: coveringPurchase?.orderBy, purchase: coveringPurchase?.number}
     ]);
     const clouds = forecastGrowth({clusters: 500, priceBook: "aws", provider: "aws"}, aws, TODAY);
-    expect(clouds.rises.length).toBeGreaterThan(0);
-    for (const {date, orderBy, purchase} of clouds.rises) {
+    expect(clouds.scaleOuts.length).toBeGreaterThan(0);
+    for (const {date, orderBy, purchase} of clouds.scaleOuts) {
       expect(orderBy).toBe(date);
       expect(clouds.purchases.find(({number}) => number === purchase)?.date).toBe(date);
     }
@@ -131,14 +131,14 @@ describe("growth forecast", () => {
       {name: "b", share: 0.5}
     ];
     const input = {mode: "linear", per: "month", clustersNumber: 100, horizon: 8} as const;
-    const {rises} = forecastGrowth(
+    const {scaleOuts} = forecastGrowth(
       {clusters: 1_000, machines: 20_000, regions, basis: "guide", ...input},
       catalog,
       TODAY
     );
     // Two are full at 1,200 clusters (month 2), a third is needed at 1,300 (month 3), and three are full at 1,800
     // (month 8).
-    expect(rises).toMatchObject([{month: 3, date: "2027-03-01", region: "a", from: 1, to: 2, clusters: 3}]);
+    expect(scaleOuts).toMatchObject([{month: 3, date: "2027-03-01", region: "a", from: 1, to: 2, clusters: 3}]);
   });
 
   test("accumulates spending to the cent for the low, planned and high estimates", () => {

@@ -140,12 +140,12 @@ describe("the forecast of remaining capacity", () => {
 });
 
 /** Checks whether a plan fits the hardware and management clusters that have been added by the given month. */
-function fitsIn(month: number, planned: Plan, {months, purchases, rises, growth}: GrowthForecast): boolean {
+function fitsIn(month: number, planned: Plan, {months, purchases, scaleOuts, growth}: GrowthForecast): boolean {
   const start = months[0]?.plan as Plan;
   const done = purchases.filter((item) => item.month <= month);
   const maxCount = (first: number, counts: readonly number[]) => Math.max(first, ...counts);
   const isManaged = planned.management.regions.every(({name, managementClusters}, index) => {
-    const later = rises.flatMap((rise) => (rise.region === name && rise.month <= month ? rise.to : []));
+    const later = scaleOuts.flatMap((rise) => (rise.region === name && rise.month <= month ? rise.to : []));
     return managementClusters <= maxCount(start.management.regions[index]?.managementClusters ?? 0, later);
   });
   const hostsIn = (name: string, key: "hosts" | "drives") =>

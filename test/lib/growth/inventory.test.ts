@@ -16,8 +16,8 @@ const prepaid = (
   family: kind,
   termMonths: 3,
   units,
-  monthEach: 10,
-  upfrontEach: 30,
+  monthlyPerUnit: 10,
+  upfrontPerUnit: 30,
   ...rest
 });
 const month = (clusters: number, ...all: ServerOrCloudCommitment[]): MonthlyServerAndCommitmentNeeds => ({
@@ -58,7 +58,7 @@ describe("cost of prepaid capacity", () => {
 
   test("amortizes to exactly the prepayment, with the rounding difference in the last month", () => {
     // Over three months, $100 is $33.33 twice and then $33.34.
-    const third = prepaid(1, "m6a", {monthEach: 100 / 3, upfrontEach: 100});
+    const third = prepaid(1, "m6a", {monthlyPerUnit: 100 / 3, upfrontPerUnit: 100});
     const costs = computeServerAndCommitmentCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
     expect(costs.map(({share, rounding}) => [share, rounding])).toEqual([
       [33.33, 0],

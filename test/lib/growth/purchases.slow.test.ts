@@ -105,7 +105,7 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
   const planPayments = buildPaymentSchedule(cost, growth.scenario, book);
   const forGrowth = months.slice(0, 1).flatMap(listSurplusHardwarePurchases);
   expect(start.total).toBeCloseTo(
-    planPayments.upfront + sum(forGrowth.map(({units, upfrontEach}) => units * upfrontEach)),
+    planPayments.upfront + sum(forGrowth.map(({units, upfrontPerUnit}) => units * upfrontPerUnit)),
     2
   );
   expect(months[0]?.paid?.byMonth).toBeCloseTo(planPayments.month, 1);

@@ -80,7 +80,7 @@ describe("the list of layout options", () => {
 
   test("advises against stretching etcd across regions at any RTT", () => {
     const stretched = (regionRtt: Record<string, number>, count: number) =>
-      listOptions({regions: numberedRegions(count), regionRtt})[3]?.stretched;
+      listOptions({regions: numberedRegions(count), regionRtt})[3]?.stretchedEtcdWarning;
     expect(stretched({"r1/r2": 40, "r2/r3": 140, "r3/r1": 90}, 3)).toContain(
       "The round trip between r2 and r3 would add 140 ms to every write"
     );

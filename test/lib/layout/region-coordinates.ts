@@ -22,7 +22,7 @@ export const catalogWithCoordinates: Catalog = {
   ...catalog,
   prices: {
     id: "aws",
-    own: "",
+    customName: "",
     version: "000000000000",
     regions: [
       place("us-east-1", 38.9, -77.45),

@@ -12,7 +12,7 @@ import {catalog, operations, priceBook} from "../../library.js";
 async function importList(flag: string, source: string, ...flags: string[]) {
   const messages: string[] = [];
   const bytes = source.includes("\n") ? Buffer.from(source) : readFileSync(`test/fixtures/lists/${source}`);
-  const files = cliFiles({readTable: (_, form) => decodeTableFile(bytes, form), say: (line) => messages.push(line)});
+  const files = cliFiles({readTable: (_, form) => decodeTableFile(bytes, form), log: (line) => messages.push(line)});
   const {input} = await loadScenarioAndPricedCatalog(
     await createCliInvocation(parseArguments(["plan", `--${flag}`, "list.txt", ...flags]), catalog, files)
   );

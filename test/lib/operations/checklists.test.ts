@@ -73,10 +73,10 @@ describe("operations checklists", () => {
       const planned = plan(input, catalog);
       const valueFor = createChecklistPlaceholderResolver(planned, operations, catalog);
       for (const {id} of operations.stepValues) {
-        const {filling, path} = valueFor(id);
+        const {value, path} = valueFor(id);
         if (!path) continue;
         const explained = explain(planned, catalog, path).value;
-        const shown = typeof filling === "number" ? filling : Number.parseFloat(String(filling)) / 100;
+        const shown = typeof value === "number" ? value : Number.parseFloat(String(value)) / 100;
         expect(Math.abs(shown - explained), `${id} at ${path}`).toBeLessThanOrEqual(Math.max(0.5, 0.01 * explained));
       }
     }

@@ -17,7 +17,7 @@ function assessSnapshot(...changes: readonly (readonly [from: string | RegExp, t
   const text = changes.reduce((all, [from, to]) => all.replace(from, to), formatSnapshot(lines));
   const snapshot = parseClusterSnapshot(text);
   const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
-  const {limits} = runHealthCheck({own: snapshot}, planned, {...verify(), catalog}).measured ?? {};
+  const {limits} = runHealthCheck({snapshot}, planned, {...verify(), catalog}).measured ?? {};
   return assessRunningCluster(snapshot, planned, catalog, tables, "2026-12-22", limits);
 }
 

@@ -25,7 +25,7 @@ async function headroom(line: string, snapshots: readonly string[], saved: objec
   const files = cliFiles({
     read: (name) => snapshots[names.indexOf(name)] ?? JSON.stringify(saved),
     listFiles: (path) => (path === "looks" ? names : undefined),
-    say: (sentence) => messages.push(sentence),
+    log: (sentence) => messages.push(sentence),
     today: "2026-12-22"
   });
   const args = `${line}${line.includes("--cluster ") ? "" : " --cluster looks"}`.split(" ");

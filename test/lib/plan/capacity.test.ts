@@ -8,6 +8,6 @@ describe("the capacity search", () => {
     const fleet = {clusters: 300, machines: 6_000, provider: "aws", platform: "cluster-api"} as const;
     const reached = findSmallestFleetOverCapacity(plan(fleet, catalog));
     // With headroom, 16,000 of the 20,000 Machine objects are usable.
-    expect(reached).toEqual({clusters: 801, machines: 16_020, takes: 2});
+    expect(reached).toEqual({clusters: 801, machines: 16_020, managementClusters: 2});
   });
 });

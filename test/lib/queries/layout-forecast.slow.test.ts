@@ -40,13 +40,17 @@ describe("layout comparison for the forecast fleet", () => {
     expect(names({clusters: 1})).toEqual(["Single"]);
 
     const threeRegions = {...small, layout: "regional", regions: equalRegions("a", "b", "c")} as const;
-    expect(columns({...threeRegions, managementClusters: 6}).map(({name, what}) => `${name}: ${what}`)).toEqual([
+    expect(
+      columns({...threeRegions, managementClusters: 6}).map(({name, description}) => `${name}: ${description}`)
+    ).toEqual([
       expect.stringMatching(/^Regional: 2 management clusters per region/),
       expect.stringMatching(/^Single: 1 management cluster/),
       expect.stringMatching(/^Centralized: 6 management clusters in one region/),
       expect.stringMatching(/^Hierarchical: .* under a fleet controller/)
     ]);
-    expect(columns({...threeRegions, managementClusters: 4})[0]?.what).toMatch(/^4 management clusters in 3 regions/);
+    expect(columns({...threeRegions, managementClusters: 4})[0]?.description).toMatch(
+      /^4 management clusters in 3 regions/
+    );
   });
 
   test("marks the NKP scaling guide's design as not viable when it exceeds a limit", () => {
@@ -60,15 +64,15 @@ describe("layout comparison for the forecast fleet", () => {
 
   test("omits a layout that exceeds a limit by the target date", () => {
     const input = {...small, to: 1_000, managementClusters: 4};
-    const {columns, faults} = compareClusterLayoutsOverForecast(input, onprem, today);
+    const {columns, infeasibleReasons} = compareClusterLayoutsOverForecast(input, onprem, today);
     expect(columns.map(({id}) => id)).not.toContain("single");
-    expect(faults).toMatch(/^“Single” cannot be used: /);
+    expect(infeasibleReasons).toMatch(/^“Single” cannot be used: /);
   });
 
   test("keeps an infeasible current layout and suggests a feasible one", () => {
     const input = {...small, layout: "single", regions: equalRegions("a", "b"), residency: ["b"]} as const;
     const {columns, caption, sentence} = compareClusterLayoutsOverForecast(input, onprem, today);
-    expect(columns.map(({id, fault}) => [id, Boolean(fault)])).toEqual([
+    expect(columns.map(({id, infeasibleReason}) => [id, Boolean(infeasibleReason)])).toEqual([
       ["single", true],
       ["regional", false],
       ["hierarchical", false]
@@ -80,6 +84,6 @@ describe("layout comparison for the forecast fleet", () => {
   test("includes an extra host for a layout that does not fit the free host capacity", () => {
     const {columns} = compareClusterLayoutsOverForecast({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
     // NKP requires 44 vCPU and 176 GiB per management cluster. One fits, but two in the same region do not.
-    expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU on existing hosts", "1 more host"]);
+    expect(columns.slice(0, 2).map(({hardware}) => hardware)).toEqual(["44 vCPU on existing hosts", "1 more host"]);
   });
 });

@@ -27,7 +27,7 @@ describe("the Web Worker's query service", () => {
       parseSimulationUrlQuery(fewDraws).uncertainty
     );
     const {plan: _plan, parameters: _parameters, ...summary} = risk;
-    expect(await service.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
+    expect(await service.answer(setting, {type: "risk"})).toEqual({risk: summary, problems: []});
   });
 
   test("gives the same risk results whether a parameter is set to a constant in the URL or in its data table", async () => {
@@ -39,15 +39,15 @@ describe("the Web Worker's query service", () => {
       catalog: async () => ({...catalog, constants: rows}),
       book: priceBook
     });
-    const {limits} = (await createService().answer(fixed, {about: "risk"})).risk;
+    const {limits} = (await createService().answer(fixed, {type: "risk"})).risk;
     const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
     expect(utilisations(limits)).toEqual(
-      utilisations((await editedService.answer(setting, {about: "risk"})).risk.limits)
+      utilisations((await editedService.answer(setting, {type: "risk"})).risk.limits)
     );
     expect(utilisations(limits)).not.toEqual(
-      utilisations((await createService().answer(setting, {about: "risk"})).risk.limits)
+      utilisations((await createService().answer(setting, {type: "risk"})).risk.limits)
     );
-    const {correlations} = await createService().answer(fixed, {about: "outcome", outcome: "limit/etcd-db"});
+    const {correlations} = await createService().answer(fixed, {type: "outcome", outcome: "limit/etcd-db"});
     expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
   });
 
@@ -55,7 +55,7 @@ describe("the Web Worker's query service", () => {
     const input = {...setting.input, policyCap: 500};
     const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
     const {plan: planned, base} = await createService().answer(marked, {
-      about: "outcome",
+      type: "outcome",
       outcome: "limit/clusters-per-management-cluster"
     });
     expect([planned, base]).toEqual([0.6, 0.8]);
@@ -67,20 +67,20 @@ describe("the Web Worker's query service", () => {
       priced,
       parseSimulationUrlQuery(fewDraws).uncertainty
     );
-    const answer = await createService().answer(setting, {about: "outcome", outcome: "month"});
+    const answer = await createService().answer(setting, {type: "outcome", outcome: "month"});
     expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
     expect(answer.bars).toEqual(
       computeTornadoBars("month", planAtParameterExtremes({clusters: 300}, priced, risk.parameters))
     );
     expect(answer.correlations).toEqual(computeRankCorrelations("month", plans, sample));
-    const limit = await createService().answer(setting, {about: "outcome", outcome: "limit/objects-per-namespace"});
+    const limit = await createService().answer(setting, {type: "outcome", outcome: "limit/objects-per-namespace"});
     expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
   });
 
   test("runs 500 simulations for a large plan unless a count is requested", async () => {
     const countDraws = async (managementClusters: number, uncertainty: string) => {
       const input = {clusters: 900, machines: 9_000, layout: "multi", managementClusters} as const;
-      return (await createService().answer({input, uncertainty}, {about: "risk"})).risk.draws;
+      return (await createService().answer({input, uncertainty}, {type: "risk"})).risk.draws;
     };
     expect(await countDraws(9, "")).toBe(500);
     expect(await countDraws(9, fewDraws)).toBe(200);
@@ -90,8 +90,8 @@ describe("the Web Worker's query service", () => {
   test("answers overview and forecast queries with structured-cloneable data", async () => {
     const input = {clusters: 300, to: 600, by: "2028-12-01"};
     const today = "2026-12-23";
-    const answer = await createService().answer({...setting, input}, {about: "overview", today});
-    const forecast = await createService().answer({...setting, input}, {about: "forecast", today});
+    const answer = await createService().answer({...setting, input}, {type: "overview", today});
+    const forecast = await createService().answer({...setting, input}, {type: "forecast", today});
     const {scenario} = plan(input, priced);
     const {room, actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
     const {enough, months, shortages} = forecast;
@@ -102,7 +102,7 @@ describe("the Web Worker's query service", () => {
   });
 
   test("answers a layouts query with structured-cloneable data", async () => {
-    const answer = await createService().answer(setting, {about: "layouts", today: "2026-12-23"});
+    const answer = await createService().answer(setting, {type: "layouts", today: "2026-12-23"});
     expect(answer.columns.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
     expect(structuredClone(answer)).toEqual(answer);
   });
@@ -110,10 +110,10 @@ describe("the Web Worker's query service", () => {
   test("gives the same layout comparison when another worker forecasts the alternatives", async () => {
     const today = "2026-12-23";
     const regional = {...setting, input: {clusters: 300, regions: createEqualRegions(3), horizon: 6}};
-    const alternatives = structuredClone(await createService().answer(regional, {about: "alternatives", today}));
-    const combined = await createService().answer(regional, {about: "layouts", today, alternatives});
+    const alternatives = structuredClone(await createService().answer(regional, {type: "alternatives", today}));
+    const combined = await createService().answer(regional, {type: "layouts", today, alternatives});
 
     expect(combined.columns.length).toBeGreaterThan(1);
-    expect(combined).toEqual(await createService().answer(regional, {about: "layouts", today}));
+    expect(combined).toEqual(await createService().answer(regional, {type: "layouts", today}));
   });
 });

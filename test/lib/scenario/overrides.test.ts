@@ -65,7 +65,7 @@ describe("an override", () => {
     ] as const) {
       const answer = await service.answer(
         {input, uncertainty: "", book: {id: "onprem"}},
-        {about: "money", today: TODAY}
+        {type: "money", today: TODAY}
       );
       expect(answer.money?.tco).toBeCloseTo(forecastGrowth(fleet, tables, TODAY).money?.tco ?? Number.NaN);
     }

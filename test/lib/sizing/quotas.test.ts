@@ -171,7 +171,7 @@ function quotasAt(planned: Plan, clusters: number) {
   const scenario = scaleScenarioToClusterCount(planned.scenario, clusters);
   const regions = distributeFleetAcrossRegions(scenario.regions, scenario);
   return evaluateAsNumbers(
-    () => quotasFor({scenario, regions, managers: sumManagementResourcesByRegion(planned)}, catalog).quotas
+    () => quotasFor({scenario, regions, managementUsage: sumManagementResourcesByRegion(planned)}, catalog).quotas
   );
 }
 

@@ -87,7 +87,9 @@ describe("date parsing", () => {
   });
 
   test("uses the caller's description of the expected value in the error", () => {
-    expect(parsePartialDate("soon", {takes: "must be a month"})).toEqual({problem: 'must be a month, got "soon"'});
+    expect(parsePartialDate("soon", {requirement: "must be a month"})).toEqual({
+      problem: 'must be a month, got "soon"'
+    });
   });
 
   test("explains how to fix an Excel serial date", () => {

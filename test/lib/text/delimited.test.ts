@@ -41,7 +41,7 @@ describe("delimited text parsing", () => {
 describe("text table parsing", () => {
   test("skips the blank lines of a table that is aligned with spaces", () => {
     const text = `NAME   NODES\n${"   \n".repeat(1_000)}shop   12\n`;
-    const {bodyRows: filled} = readTextTable(text, {isHeader: (names) => names.includes("nodes"), most: 5});
+    const {bodyRows: filled} = readTextTable(text, {isHeader: (names) => names.includes("nodes"), maxRows: 5});
     expect(filled).toMatchObject([{place: "row 1002", cells: ["shop", "12"]}]);
   });
 });

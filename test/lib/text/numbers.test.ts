@@ -47,8 +47,8 @@ describe("number parsing", () => {
     expect(parseValue("43.750", {decimal: ","})).toBe(43_750);
     expect(parseValue("43.125", {written: "program"})).toBe(43.125);
     expect(parseValue("43.750", {written: "program"})).toBeUndefined(); // Programs do not write trailing zeros.
-    expect(parseValue("1,500", {whole: true})).toBe(1500);
-    expect(parseValue("2.000", {whole: true, written: "program"})).toBe(2000);
+    expect(parseValue("1,500", {integer: true})).toBe(1500);
+    expect(parseValue("2.000", {integer: true, written: "program"})).toBe(2000);
     for (const range of [{max: 1000}, {min: 100}, {max: 1000, written: "program"} as const])
       expect(parseError("1,500", range), "whether or not one of them fits").toBe(
         'must be written as 1500 or 1.5 to avoid ambiguity, got "1,500"'
@@ -56,7 +56,7 @@ describe("number parsing", () => {
   });
 
   test("rejects out-of-range or fractional counts without reinterpreting them", () => {
-    const clusters = {whole: true, min: 1, max: 50_000};
+    const clusters = {integer: true, min: 1, max: 50_000};
     expect(parseLocalizedNumber("100,000", clusters)).toEqual({
       problem: 'must be a whole number from 1 to 50000, got "100,000"',
       nearest: 50_000
@@ -97,7 +97,7 @@ describe("number parsing", () => {
   });
 
   test("treats a separator before an exponent as a decimal separator", () => {
-    expect(parseValue("1.200E+01", {whole: true, min: 1, max: 50_000})).toBe(12);
+    expect(parseValue("1.200E+01", {integer: true, min: 1, max: 50_000})).toBe(12);
     expect(parseValue("1,200E+03")).toBe(1200);
     expect(detectDecimalSeparator(["4.375E+04", "43,750"])).toBe(".");
   });

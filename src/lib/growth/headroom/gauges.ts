@@ -48,7 +48,7 @@ export interface ResourceUsageAndCapacity {
    * then use the resource's usage at the largest fleet size that fits.
    */
   readonly capacity: number | undefined;
-  readonly isShort: boolean;
+  readonly isExceeded: boolean;
 }
 
 const units: Record<string, string> = {nodes: "", vcpu: "vCPU", memoryGiB: "GiB", storageGB: "GB", objectTB: "TB"};
@@ -74,7 +74,7 @@ function createHostGauges(
       unit: units[use.of] ?? use.of,
       used: use.used,
       capacity: use.capacity,
-      isShort: areShort && (use === fullest || use.used > use.capacity)
+      isExceeded: areShort && (use === fullest || use.used > use.capacity)
     })
   );
 }
@@ -98,7 +98,7 @@ export function measureObjectStorageUsage(planned: Plan, catalog: Catalog): Reso
       const load = pricing && computeRegionVmRequirements(region, planned, pricing);
       if (!load?.objectTB || storageGB === null) return [];
       const use = {unit: "TB", used: load.objectTB, capacity: Math.max(0, storageGB - load.storageGB) / 1000};
-      return [{id: "objects", scope: region, kind: "objects", params: {}, ...use, isShort: !objectsFit}];
+      return [{id: "objects", scope: region, kind: "objects", params: {}, ...use, isExceeded: !objectsFit}];
     }
   );
 }
@@ -127,8 +127,8 @@ export function measurePurchasedServerUsage(
     const storageGB = load.storageGB + (serversWithDrives ? 0 : Math.round(1000 * load.objectTB));
     const uses = computeHostResourceUsage([{...host, hosts: servers - reserve}], {...load, storageGB});
     const params = {servers, isBought: true, region: (inventory.hosts?.size ?? 0) > 1 && region};
-    const isShort = hosts.plan > servers;
-    const serverUse = {unit: "", used: hosts.plan - reserve, capacity: servers - reserve, isShort};
+    const isExceeded = hosts.plan > servers;
+    const serverUse = {unit: "", used: hosts.plan - reserve, capacity: servers - reserve, isExceeded};
     const gauges: ResourceUsageAndCapacity[] = planned.scenario.bareMetal
       ? [
           {id: "servers", scope: region, kind: "servers", params, ...serverUse},
@@ -140,11 +140,11 @@ export function measurePurchasedServerUsage(
             catalog
           )
         ]
-      : createHostGauges(uses, isShort, region, params, catalog);
+      : createHostGauges(uses, isExceeded, region, params, catalog);
 
     const needsDrives = drives.plan > serversWithDrives;
     if (!serversWithDrives)
-      return gauges.map((gauge) => (needsDrives && gauge.unit === "GB" ? {...gauge, isShort: true} : gauge));
+      return gauges.map((gauge) => (needsDrives && gauge.unit === "GB" ? {...gauge, isExceeded: true} : gauge));
 
     const objectUse = {
       of: "objectTB",
@@ -197,7 +197,7 @@ function createNodeGauge(
   tier: BomTierId,
   resourceId: string,
   used: number,
-  isShort: boolean,
+  isExceeded: boolean,
   planned: Plan,
   catalog: Catalog
 ): ResourceUsageAndCapacity {
@@ -213,7 +213,7 @@ function createNodeGauge(
     unit,
     used,
     capacity: undefined,
-    isShort
+    isExceeded
   };
 }
 
@@ -363,7 +363,7 @@ export function measureScalingLimitUsage(
         several: management.clusters > 1,
         isUntested: isNamed && catalog.largestRuns.some((run) => run.source === source && run.kind === "measured")
       };
-      const use = {unit: isCounted ? "" : unit, used, capacity: alarm || usable, isShort: used > (alarm || usable)};
+      const use = {unit: isCounted ? "" : unit, used, capacity: alarm || usable, isExceeded: used > (alarm || usable)};
       return [{id, scope: "", kind: alarm ? "quota" : "limit", params, ...use}];
     }
   );
@@ -376,7 +376,7 @@ export function measureProviderQuotaUsage(planned: Plan): ResourceUsageAndCapaci
     places.flatMap(({id: scope, demand: used, capacity, isEntered}): ResourceUsageAndCapacity[] => {
       const params = {noun, region: places.length > 1 && scope};
       return isEntered
-        ? [{id, scope, kind: "account", params, unit: "", used, capacity, isShort: used > capacity}]
+        ? [{id, scope, kind: "account", params, unit: "", used, capacity, isExceeded: used > capacity}]
         : [];
     })
   );
@@ -386,8 +386,8 @@ export function measureProviderQuotaUsage(planned: Plan): ResourceUsageAndCapaci
  * Measures how many workload clusters the largest management cluster manages. This is tracked like a resource, because
  * a high count can require another management cluster even if no scaling limit is reached.
  */
-export function measureMaxClustersPerManagementCluster(planned: Plan, isShort: boolean): ResourceUsageAndCapacity {
+export function measureMaxClustersPerManagementCluster(planned: Plan, isExceeded: boolean): ResourceUsageAndCapacity {
   const used = findLargestManagementClusterDemand(planned)?.clusters ?? 0;
   const params = {several: planned.management.clusters > 1};
-  return {id: "size", scope: "", kind: "size", params, unit: "clusters", used, capacity: undefined, isShort};
+  return {id: "size", scope: "", kind: "size", params, unit: "clusters", used, capacity: undefined, isExceeded};
 }

@@ -31,7 +31,7 @@ export interface InstalledCapacityPeriod {
   /** The month in which the capacity is installed, or `undefined` if it exists before the forecast starts. */
   readonly since: number | undefined;
   /** Returns whether a plan exceeds this installed capacity. */
-  readonly isShort: (planned: Plan) => boolean;
+  readonly isExceededBy: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
   readonly gauges: (planned: Plan) => readonly ResourceUsageAndCapacity[];
   /** Whether this capacity can never run out, which lets a capacity search skip it. */
@@ -54,7 +54,7 @@ export type BottleneckCategory = (typeof bottleneckCategories)[number];
 export type InstalledCapacityTimelines = Readonly<Record<BottleneckCategory, readonly InstalledCapacityPeriod[]>>;
 
 function capacityFromGauges(gauges: InstalledCapacityPeriod["gauges"], since?: number): InstalledCapacityPeriod {
-  return {since, gauges, isShort: (planned) => gauges(planned).some(({isShort}) => isShort)};
+  return {since, gauges, isExceededBy: (planned) => gauges(planned).some(({isExceeded}) => isExceeded)};
 }
 
 function unlimitedCapacity(since?: number): InstalledCapacityPeriod {
@@ -69,7 +69,7 @@ export function buildInstalledCapacityTimelines(
   // These kinds are assumed to be raised once and for good, in the first month that exceeds them.
   const untilRaised = (gauges: InstalledCapacityPeriod["gauges"]) => {
     const initial = capacityFromGauges(gauges);
-    const exceeded = forecast.months.find(({plan}) => initial.isShort(plan));
+    const exceeded = forecast.months.find(({plan}) => initial.isExceededBy(plan));
     return exceeded ? [initial, unlimitedCapacity(exceeded.fleet.month)] : [initial];
   };
   const isQuota = ({kind}: ResourceUsageAndCapacity) => kind === "quota";
@@ -124,7 +124,7 @@ export function isResourceNearlyFull(gauge: ResourceUsageAndCapacity, catalog: C
   return gaugeUtilization(gauge) > getModelParameterRow(catalog, "nearly-full").value / 100;
 }
 
-function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catalog): InstalledCapacityPeriod[] {
+function buildManagementTimeline({months, scaleOuts}: GrowthForecast, catalog: Catalog): InstalledCapacityPeriod[] {
   // Management clusters are never removed, so each region keeps its highest count.
   const highestCounts = new Map<string, number>();
   const install = (management: Plan["management"], since?: number): InstalledCapacityPeriod => {
@@ -132,10 +132,10 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
       highestCounts.set(name, Math.max(managementClusters, highestCounts.get(name) ?? 0));
     const counts = new Map(highestCounts);
 
-    const isShort = (planned: Plan) =>
+    const isExceededBy = (planned: Plan) =>
       planned.management.regions.some(({name, managementClusters}) => managementClusters > (counts.get(name) ?? 0));
     const gauges = (planned: Plan) => {
-      const fixedPlan = isShort(planned)
+      const fixedPlan = isExceededBy(planned)
         ? planWithFixedManagementClusterCount(management, planned.scenario, catalog)
         : planned;
       const isSolvedByScaleOut = ({id}: ResourceUsageAndCapacity) =>
@@ -143,21 +143,21 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
       const limits = measureScalingLimitUsage(fixedPlan, catalog).filter(isSolvedByScaleOut);
 
       // The cause of a scale-out is the fullest limit if it is nearly full, and otherwise the cluster's size.
-      const fullest = isShort(planned) && greatest(limits, gaugeUtilization);
+      const fullest = isExceededBy(planned) && greatest(limits, gaugeUtilization);
       const isCausedByLimit = fullest && isResourceNearlyFull(fullest, catalog);
       return [
-        ...limits.map((gauge) => (isCausedByLimit && gauge === fullest ? {...gauge, isShort: true} : gauge)),
-        measureMaxClustersPerManagementCluster(fixedPlan, isShort(planned) && !isCausedByLimit)
+        ...limits.map((gauge) => (isCausedByLimit && gauge === fullest ? {...gauge, isExceeded: true} : gauge)),
+        measureMaxClustersPerManagementCluster(fixedPlan, isExceededBy(planned) && !isCausedByLimit)
       ];
     };
-    return {since, isShort, gauges};
+    return {since, isExceededBy, gauges};
   };
 
-  const scaleOutsByMonth = group(rises, ({month}) => month);
+  const scaleOutsByMonth = group(scaleOuts, ({month}) => month);
   return months.flatMap(({plan: planned}, month) => {
     if (month) return scaleOutsByMonth.has(month) ? install(planned.management, month) : [];
     const initial = install(getInitialManagementClusters(planned, catalog));
-    return initial.isShort(planned) ? [initial, install(planned.management, 0)] : initial;
+    return initial.isExceededBy(planned) ? [initial, install(planned.management, 0)] : initial;
   });
 }
 
@@ -173,7 +173,7 @@ function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): Inst
   const hasExistingHosts = hasExistingHostInventory(growth.scenario);
   const install = (inventory: HardwareInventory, since?: number): InstalledCapacityPeriod => ({
     since,
-    isShort: (planned) =>
+    isExceededBy: (planned) =>
       hasExistingHosts
         ? checkExistingHostCapacityByRegion(planned, catalog, inventory.hosts).some(
             ({fitsWithOneLost}) => !fitsWithOneLost

@@ -223,7 +223,7 @@ function createProbe(
     installed,
     template,
     planAt,
-    exceedsAt: memoize((clusters: number) => !installed.isUnlimited && installed.isShort(planAt(clusters))),
+    exceedsAt: memoize((clusters: number) => !installed.isUnlimited && installed.isExceededBy(planAt(clusters))),
     forecastBounds: lazy(() => findForecastBounds(state, probe)),
     maxClusters: lazy(() => findMaxClusters(state, probe))
   };
@@ -369,7 +369,7 @@ function listLimitsWithRoomAtScaleOut(state: SearchState, index: number): string
   if (!exceedsAt(month.fleet.clusters)) return [];
 
   const gauges = installed.gauges(month.plan);
-  return gauges.flatMap((gauge) => (gauge.isShort || isResourceNearlyFull(gauge, catalog) ? [] : gauge.id));
+  return gauges.flatMap((gauge) => (gauge.isExceeded || isResourceNearlyFull(gauge, catalog) ? [] : gauge.id));
 }
 
 function findShortage(state: SearchState, kind: BottleneckCategory, index: number): CapacityShortage | undefined {
@@ -436,7 +436,7 @@ function describeBottleneck(
   catalog: Catalog
 ): BottleneckDescription {
   const {clusters} = exceeding.scenario;
-  const shortGauges = installed.gauges(exceeding).filter(({isShort}) => isShort);
+  const shortGauges = installed.gauges(exceeding).filter(({isExceeded}) => isExceeded);
   const gauge = least(shortGauges, ({used, capacity}) => (used ? (capacity ?? used) / used : 1));
   if (!gauge) throw new Error(`${clusters} clusters exceed capacity, but no bottleneck was found`);
 

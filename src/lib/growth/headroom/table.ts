@@ -169,7 +169,7 @@ function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: K
 }
 
 function findShortGauge(gauges: readonly ResourceUsageAndCapacity[], id: string): ResourceUsageAndCapacity | undefined {
-  return gauges.find((gauge) => gauge.id === id && gauge.isShort);
+  return gauges.find((gauge) => gauge.id === id && gauge.isExceeded);
 }
 
 /** Finds how many workload clusters each scaling limit allows if no management clusters are added. */

@@ -53,7 +53,7 @@ export function buildScalingChecklists(plan: Plan, tables: OperationsTables, cat
         id,
         title,
         command: command || findQuery(query),
-        text: renderMessageParts(text, (name) => resolveValue(name).filling).map((piece) => ({
+        text: renderMessageParts(text, (name) => resolveValue(name).value).map((piece) => ({
           text: piece.text,
           path: piece.name && resolveValue(piece.name).path
         }))

@@ -15,7 +15,7 @@ import type {MessageParamValue} from "../../text/message-template.js";
 
 /** The value of a placeholder in a checklist step. A number from the plan also has its dotted path in the plan. */
 interface StepValue {
-  readonly filling: MessageParamValue;
+  readonly value: MessageParamValue;
   readonly path?: string;
 }
 
@@ -33,13 +33,13 @@ export function createChecklistPlaceholderResolver(
   const valueAt = createPlanValueByPathGetter(plan, catalog);
   const namedValues = buildNamedValues(plan, valueAt, catalog);
   return (name) => {
-    if (/^\d+$/.test(name)) return {filling: Number(name) < plan.scenario.clusters && Number(name)};
-    if (Object.hasOwn(namedValues, name)) return {filling: namedValues[name]};
+    if (/^\d+$/.test(name)) return {value: Number(name) < plan.scenario.clusters && Number(name)};
+    if (Object.hasOwn(namedValues, name)) return {value: namedValues[name]};
 
     const path = expandPath(getRowById(stepValues, name, "operations/values.csv").path, plan);
     const value = valueAt(path);
-    if (typeof value !== "number") return {filling: value};
-    return {filling: path.endsWith(".utilisation") ? formatPercent(value) : value, path};
+    if (typeof value !== "number") return {value};
+    return {value: path.endsWith(".utilisation") ? formatPercent(value) : value, path};
   };
 }
 

@@ -197,8 +197,13 @@ function programSettings(context: ConfigGenerationInputs): ConfigSettingWithRati
 }
 
 export function computeApiServerFlags(context: ConfigGenerationInputs): ConfigSettingWithRationale[] {
-  const {total, mutating, whyTotal} = allocateApfSeats(context);
-  return renderComponentFlagSettings("kube-apiserver", context, {total, mutating, whyTotal, reading: total - mutating});
+  const {total, mutating, totalReason} = allocateApfSeats(context);
+  return renderComponentFlagSettings("kube-apiserver", context, {
+    total,
+    mutating,
+    totalReason,
+    reading: total - mutating
+  });
 }
 
 /** Maps the kubeadm patch target of each static pod to its display name. */
@@ -278,7 +283,7 @@ export function generateApfManifest(context: ConfigGenerationInputs): ConfigFile
   const params = {
     ...seats,
     api: findNewestComponentConfigApiVersion(tables, "flowcontrol", versions.kubernetes),
-    enough: seats.wanted <= seats.before,
+    enough: seats.required <= seats.before,
     managed,
     ownControlPlane: !managed,
     lendable: planned("lendablePercent"),
@@ -330,22 +335,22 @@ type ApfSeatAllocation = {
   /** The seats of the built-in workload-low priority level in a default Kubernetes installation. */
   before: number;
   /** The API Priority and Fairness seats that the Cluster API controllers need at their request rate. */
-  wanted: number;
+  required: number;
   /** The nominal concurrency shares of the new priority level. */
   shares: number;
-  whyShares: string;
+  sharesReason: string;
   /** The seats of the Cluster API priority level if the API server's in-flight request limits are raised to `total`. */
-  own: number;
+  capi: number;
   /** The seats of the Cluster API priority level if the in-flight request limits keep their defaults. */
-  ownUnraised: number;
+  capiAtDefaults: number;
   /** The seats of workload-low if the in-flight request limits are raised to `total`. */
   shared: number;
   /** The seats of workload-low if the in-flight request limits keep their defaults. */
-  sharedUnraised: number;
+  sharedAtDefaults: number;
   /** The sum of --max-requests-inflight and --max-mutating-requests-inflight at which no existing level loses seats. */
   total: number;
   mutating: number;
-  whyTotal: string;
+  totalReason: string;
 };
 
 /**
@@ -365,19 +370,19 @@ export function allocateApfSeats(context: ConfigGenerationInputs): ApfSeatAlloca
   const total = Math.ceil((defaultInflight * (defaultShares + shares)) / defaultShares);
   return {
     before: computeNominalApfSeats(defaultInflight, sharedLevelShares, defaultShares),
-    wanted: seats,
+    required: seats,
     shares,
-    whyShares:
+    sharesReason:
       wanted >= minShares
         ? `${wanted} shares cover the controllers' request rate`
         : `By default, the controllers use ${SHARED_LEVEL} (${sharedLevelShares} shares). A dedicated level needs ${minShares} shares to give them more seats than that, although their request rate needs only ${wanted} shares`,
-    own: computeNominalApfSeats(total, shares, defaultShares + shares),
-    ownUnraised: computeNominalApfSeats(defaultInflight, shares, defaultShares + shares),
+    capi: computeNominalApfSeats(total, shares, defaultShares + shares),
+    capiAtDefaults: computeNominalApfSeats(defaultInflight, shares, defaultShares + shares),
     shared: computeNominalApfSeats(total, sharedLevelShares, defaultShares + shares),
-    sharedUnraised: computeNominalApfSeats(defaultInflight, sharedLevelShares, defaultShares + shares),
+    sharedAtDefaults: computeNominalApfSeats(defaultInflight, sharedLevelShares, defaultShares + shares),
     total,
     mutating: Math.ceil(total / 3),
-    whyTotal: `The total is raised from the default of ${defaultInflight} so that the new Cluster API priority level takes no seats from the other levels`
+    totalReason: `The total is raised from the default of ${defaultInflight} so that the new Cluster API priority level takes no seats from the other levels`
   };
 }
 

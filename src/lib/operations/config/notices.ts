@@ -37,7 +37,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
   const {plan, tables} = context;
   const {scenario, management} = plan;
   const managers = listCapiControllerDeployments(context);
-  const {own: hasSelfManaged, without: hasHosted} = detectWorkloadControlPlaneTypes(scenario);
+  const {hasMachineBased: hasSelfManaged, hasHostedOrManaged: hasHosted} = detectWorkloadControlPlaneTypes(scenario);
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   const {name, isUnknown} = getProviderMetadata(scenario.provider);
 

@@ -72,15 +72,15 @@ export function isUnshardedAtPlannedVersion(
 }
 
 /**
- * Returns which kinds of control plane the workload clusters have. `own` is true if any cluster has control plane
- * machines, and `without` is true if any has a hosted or managed control plane.
+ * Returns which kinds of control plane the workload clusters have. `hasMachineBased` is true if any cluster has control
+ * plane machines, and `hasHostedOrManaged` is true if any has a hosted or managed control plane.
  */
 export function detectWorkloadControlPlaneTypes({classes, controlPlaneMachines}: Scenario): {
-  own: boolean;
-  without: boolean;
+  hasMachineBased: boolean;
+  hasHostedOrManaged: boolean;
 } {
   const machines = classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
-  return {own: machines.some((count) => count > 0), without: machines.includes(0)};
+  return {hasMachineBased: machines.some((count) => count > 0), hasHostedOrManaged: machines.includes(0)};
 }
 
 type Fleet = Pick<ConfigGenerationInputs, "plan" | "tables">;
@@ -94,7 +94,7 @@ type ControlPlaneProvider = DeploymentConfigTables["controlPlaneProviders"][numb
 export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
   const {hostedControlPlanes: host, provider, workersIn} = scenario;
   const row = tables.controlPlaneProviders.find(({id}) => id === (host === "managed" ? provider : host));
-  return row && detectWorkloadControlPlaneTypes(scenario).without
+  return row && detectWorkloadControlPlaneTypes(scenario).hasHostedOrManaged
     ? {...row, flavor: row.flavors[workersIn] ?? row.flavor}
     : undefined;
 }
@@ -103,7 +103,7 @@ export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet
  * Returns whether any workload cluster is created from a generated template rather than by a control plane provider.
  */
 export const needsClusterTemplates = (fleet: Fleet): boolean =>
-  !findHostedControlPlaneProvider(fleet) || detectWorkloadControlPlaneTypes(fleet.plan.scenario).own;
+  !findHostedControlPlaneProvider(fleet) || detectWorkloadControlPlaneTypes(fleet.plan.scenario).hasMachineBased;
 
 /**
  * Returns whether Cluster API creates any workload cluster, from either a generated template or a clusterctl flavor.

@@ -150,7 +150,7 @@ function compareReconcilers(
   values: readonly HealthCheckQueryReading[],
   demand: ManagementClusterDemand
 ): MeasuredVsPlannedMetric[] {
-  const rates = values.find(({query}) => query.id === "reconciles")?.each ?? [];
+  const rates = values.find(({query}) => query.id === "reconciles")?.series ?? [];
   return demand.reconcilers.flatMap(({id, flag, perSecond}) => {
     const found = rates.find(({name}) => name === (id === "clustertopology" ? "topology/cluster" : id));
     const row = {id, label: `Reconcile rate (${found?.name})`, unit: "reconciles/s", why: flag};

@@ -68,7 +68,7 @@ export interface FioResult {
   /** The fastest job that measured concurrent IOPS, if there is one. */
   concurrent?: WriteStats;
   /** The reason for each fio job that was ignored. */
-  leftOut: string[];
+  skipReasons: string[];
 }
 
 /** One node's unparsed jobs and global options from a fio report. */
@@ -158,15 +158,16 @@ function readNode({jobs, version, global}: NodeReport): Omit<FioResult, "name"> 
   if (/^fio-(?:[0-2]\.|3\.0\b)/.test(version)) throw new Error(`${version} is not supported. Use fio-3.1 or later`);
   const read = jobs.map((job, index) => readJob(job, index, global));
   const wal = read.flatMap((job) => job.wal ?? []);
-  const leftOut = read.flatMap(({problem}) => problem ?? []);
-  if (!wal.length) throw new Error(leftOut[0] ?? "no job simulates etcd writes. Run fio with --rw=write --fdatasync=1");
+  const skipReasons = read.flatMap(({problem}) => problem ?? []);
+  if (!wal.length)
+    throw new Error(skipReasons[0] ?? "no job simulates etcd writes. Run fio with --rw=write --fdatasync=1");
 
   const [concurrent, ...slower] = read.flatMap((job) => job.concurrent ?? []).sort((a, b) => b.iops - a.iops);
   return {
     version,
     wal,
     ...(concurrent && {concurrent}),
-    leftOut: [...leftOut, ...slower.map(({name}) => `job ${name} has lower IOPS than job ${concurrent?.name}`)]
+    skipReasons: [...skipReasons, ...slower.map(({name}) => `job ${name} has lower IOPS than job ${concurrent?.name}`)]
   };
 }
 
@@ -354,10 +355,10 @@ export function checkFioAgainstTargets(
 
 /** Returns notes on the reliability of the results. A note that applies to only some nodes starts with their names. */
 function listNotes(results: readonly FioResult[], texts: HealthCheckMessages): string[] {
-  const all = results.flatMap(({name, wal, leftOut}) => {
+  const all = results.flatMap(({name, wal, skipReasons}) => {
     const notes = [
       ...wal.flatMap((job) => listJobNotes(job, texts)),
-      ...leftOut.map((job) => formatMessage(texts, "fio/left-out", {job}))
+      ...skipReasons.map((job) => formatMessage(texts, "fio/left-out", {job}))
     ];
     return Array.from(new Set(notes), (note) => ({name, note}));
   });

@@ -116,7 +116,7 @@ function evaluateQuotaUsage(
 ): CapacityLimitUsage {
   const alarm = figure("Quota alert threshold", "MB", etcdQuotaAlertMBFormula, context.rule("quota-alarm"), quota);
   return createCapacityLimitUsage(row.id, demand, alarm, "MB", context, {
-    said: {by, sentence: `${row.sentence} (${by})`}
+    attribution: {by, sentence: `${row.sentence} (${by})`}
   });
 }
 
@@ -137,7 +137,7 @@ function withMeasured(
     machines: machines ?? demand.machines,
     prismVms: createExactLowLikelyHigh(machines ?? demand.machines),
     ...(writes != null && {peakWritesPerSecond: createExactLowLikelyHigh(writes)}),
-    controllers: withMeasuredRates(demand, values.find(({query}) => query.id === "controller-calls")?.each ?? [])
+    controllers: withMeasuredRates(demand, values.find(({query}) => query.id === "controller-calls")?.series ?? [])
   };
 }
 
@@ -216,7 +216,7 @@ export function checkMeasuredThresholds(
       );
     }
 
-    const {alert, most: threshold} = query.alertBound ?? {};
+    const {alert, max: threshold} = query.alertBound ?? {};
     if (threshold !== undefined)
       alerts.push(checkAgainst({target: threshold}, formatMessage(texts, "alert", {of: seriesName, alert})));
 
@@ -239,7 +239,7 @@ export interface HealthCheckQueryReading {
   /** The name of the Prometheus series that has the query's worst value, such as the API resource with most objects. */
   readonly of: string;
   /** The name and value of every Prometheus series that the query returned. */
-  readonly each: readonly NamedValue[];
+  readonly series: readonly NamedValue[];
   readonly problem: string;
 }
 
@@ -275,7 +275,7 @@ function reduceAnswer(answer: PrometheusResult, query: HealthCheckQuery): Health
   const top = findWorst(query, series);
   if (!top) return missingValue(query, explainUnusableSamples(answer.samples));
   const value = query.take === "sum" ? sum(series, ({value}) => value) : top.value;
-  return {query, value, of: top.name, each: series, problem: ""};
+  return {query, value, of: top.name, series, problem: ""};
 }
 
 function formatSeriesName({by}: HealthCheckQuery, labels: PrometheusSample["labels"]): string {
@@ -291,7 +291,7 @@ function explainUnusableSamples(samples: readonly PrometheusSample[]): string {
 }
 
 function missingValue(query: HealthCheckQuery, problem: string): HealthCheckQueryReading {
-  return {query, value: null, of: "", each: [], problem};
+  return {query, value: null, of: "", series: [], problem};
 }
 
 /** Returns the measured value of the query with this id, or `null` if it was not measured. */

@@ -22,7 +22,7 @@ import type {HealthCheckResults} from "./verdict.js";
 /** The measurements of a running management cluster. A field is `undefined` if that kind of file was not supplied. */
 export interface HealthCheckMeasurements {
   /** The newest snapshot of the management cluster. */
-  readonly own?: ManagementClusterSnapshot | undefined;
+  readonly snapshot?: ManagementClusterSnapshot | undefined;
   readonly fio?: readonly FioResult[] | undefined;
   readonly answers?: readonly PrometheusResultsByQuery[] | undefined;
   readonly lists?: readonly ParsedKubernetesObjectList[] | undefined;
@@ -31,9 +31,9 @@ export interface HealthCheckMeasurements {
 /** The parsed contents of all files that were supplied for a health check. */
 export interface ParsedHealthCheckFiles extends Required<HealthCheckMeasurements> {
   /** The snapshots of the management cluster, oldest first. */
-  readonly looks: SnapshotWithFileName[];
+  readonly snapshots: SnapshotWithFileName[];
   /** The scenario that the cluster was deployed from, or `undefined` if no plan or scenario file was supplied. */
-  readonly madeBy: ScenarioInput | undefined;
+  readonly baseline: ScenarioInput | undefined;
   /** Messages about files that could not be read or were ignored. Each message names its file. */
   readonly problems: string[];
 }
@@ -46,7 +46,7 @@ type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "for
 
 /** Checks a cluster's snapshot, fio results, Prometheus results and object lists against a plan. */
 export function runHealthCheck(
-  {own: snapshot, fio, answers, lists}: HealthCheckMeasurements,
+  {snapshot, fio, answers, lists}: HealthCheckMeasurements,
   plan: Plan,
   context: MeasuredVsPlannedOptions
 ): HealthCheckResults {
@@ -82,14 +82,14 @@ export function parseMeasurementFiles(
     return parsed.length ? parsed : undefined;
   };
 
-  const {looks: snapshots, notes, mixed} = buildSnapshotHistory(read("looks", parseSnapshotFile) ?? [], tables);
+  const {snapshots, notes, mixed} = buildSnapshotHistory(read("looks", parseSnapshotFile) ?? [], tables);
   const unrecognized = read("foreign", ({name}) => [name]);
   if (unrecognized) problems.push(formatMessage(tables, "foreign", {foreign: unrecognized}));
 
   return {
-    looks: snapshots,
-    own: snapshots.at(-1),
-    madeBy: read("plan", ({text}) => [parseScenarioFile(text).input])?.at(-1),
+    snapshots,
+    snapshot: snapshots.at(-1),
+    baseline: read("plan", ({text}) => [parseScenarioFile(text).input])?.at(-1),
     fio: read("fio", ({name, text}) => parseFioResults(text, files.length > 1 ? name : "")),
     lists: read("lists", ({text}) => parseKubernetesObjectLists(text)),
     answers: read("answers", ({name, text}) => parsePrometheusResults(text, tables.queries, name)),

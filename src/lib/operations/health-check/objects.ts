@@ -79,7 +79,7 @@ function parseScriptLists(text: string): ListedObject[][] {
 const EMPTY_LIST_MESSAGE = "the list is empty. Query the management cluster as a user who can list Cluster API objects";
 
 function parseKubectlLists(text: string): ListedObject[][] {
-  const documents = parseJsonDocuments(text, {most: MAX_OBJECT_LIST_BYTES, hint: FIX_HINT, key: "apiVersion"});
+  const documents = parseJsonDocuments(text, {maxBytes: MAX_OBJECT_LIST_BYTES, hint: FIX_HINT, key: "apiVersion"});
   const lists = documents.flatMap(extractItems);
   if (!lists.length) throw new Error(`not a list of Kubernetes objects. ${FIX_HINT}`);
   const all = lists.flat();

@@ -7,7 +7,7 @@ type JsonObject = Readonly<Record<string, unknown>>;
 
 interface JsonReadOptions {
   /** The maximum file size, in bytes. */
-  readonly most?: number;
+  readonly maxBytes?: number;
   /** Instructions for producing a valid file, which are appended to error messages. */
   readonly hint: string;
   /** A JSON key that every result from the tool contains. Invalid JSON without this key is ignored as log output. */
@@ -23,7 +23,7 @@ export type JsonObjectOrArray = JsonObject | readonly unknown[];
  */
 export function parseJsonDocuments(
   text: string,
-  {most: maxBytes = MAX_FILE_BYTES, hint, key}: JsonReadOptions
+  {maxBytes = MAX_FILE_BYTES, hint, key}: JsonReadOptions
 ): JsonObjectOrArray[] {
   const trimmed = trimAndValidateToolOutput(text, maxBytes, hint);
   const found = extractJsonDocuments(trimmed);

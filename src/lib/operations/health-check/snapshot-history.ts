@@ -19,7 +19,7 @@ export interface SnapshotWithFileName extends ManagementClusterSnapshot {
 /** The snapshots of one management cluster over time. */
 interface SnapshotHistory {
   /** The snapshots, oldest first and without duplicates. */
-  looks: SnapshotWithFileName[];
+  snapshots: SnapshotWithFileName[];
   /** Sentences about snapshots that were ignored because they are duplicates or have no date. */
   notes: string[];
   /** A warning that some snapshots are from a different cluster, or "" if none are. */
@@ -46,8 +46,8 @@ export function parseSnapshotFile({name, text}: NamedTextFile): SnapshotWithFile
  */
 function isOtherCluster(a: SnapshotWithFileName, b: SnapshotWithFileName): boolean {
   if (a.fingerprint && b.fingerprint) return a.fingerprint !== b.fingerprint;
-  const [providersA = [], providersB = []] = [a, b].map(({managers}) =>
-    managers.flatMap(({provider}) => (provider.startsWith("infrastructure-") ? provider : []))
+  const [providersA = [], providersB = []] = [a, b].map(({controllers}) =>
+    controllers.flatMap(({provider}) => (provider.startsWith("infrastructure-") ? provider : []))
   );
   return (
     providersA.length > 0 && providersB.length > 0 && !providersA.some((provider) => providersB.includes(provider))
@@ -64,13 +64,14 @@ export function buildSnapshotHistory(
   const last = snapshots.at(-1);
   const other = last && snapshots.find((snapshot) => isOtherCluster(snapshot, last));
   const sameCluster = snapshots.filter((snapshot) => last && !isOtherCluster(snapshot, last));
-  const dated = sort(sameCluster, ({taken}) => taken).filter(({taken}) => taken);
+  const dated = sort(sameCluster, ({collectedAt}) => collectedAt).filter(({collectedAt}) => collectedAt);
   const history = dated.length
-    ? dated.filter(({taken}, index) => taken !== dated[index + 1]?.taken)
+    ? dated.filter(({collectedAt}, index) => collectedAt !== dated[index + 1]?.collectedAt)
     : sameCluster.slice(-1);
 
   const notes = sameCluster.flatMap((snapshot) => {
-    const duplicateFile = snapshot.taken && history.find(({taken}) => taken === snapshot.taken)?.file;
+    const duplicateFile =
+      snapshot.collectedAt && history.find(({collectedAt}) => collectedAt === snapshot.collectedAt)?.file;
     if (history.includes(snapshot)) return [];
     return formatMessage(texts, `looks/${duplicateFile ? "twice" : "undated"}`, {
       file: snapshot.file,
@@ -81,5 +82,5 @@ export function buildSnapshotHistory(
     ? formatMessage(texts, "looks/mixed", {one: other.file, other: other.file !== last.file && last.file})
     : "";
 
-  return {looks: history, notes: [...new Set(notes)], mixed};
+  return {snapshots: history, notes: [...new Set(notes)], mixed};
 }

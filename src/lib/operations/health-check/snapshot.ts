@@ -32,7 +32,7 @@ export interface ObservedControllerDeployment {
 /** The counts, sizes and versions that headroom-cluster.sh collected from a management cluster at one time. */
 export interface ManagementClusterSnapshot {
   /** The time of collection in ISO format, or "" if the file does not record it. */
-  taken: string;
+  collectedAt: string;
   /** An identifier that distinguishes this management cluster from others, or `undefined` if it was not recorded. */
   fingerprint: string | undefined;
   /** The object counts by resource type, such as "machines.cluster.x-k8s.io". */
@@ -42,7 +42,7 @@ export interface ManagementClusterSnapshot {
   databaseBytes: number | undefined;
   kubernetes: string | undefined;
   nodes: ExistingNodeGroup[];
-  managers: ObservedControllerDeployment[];
+  controllers: ObservedControllerDeployment[];
   /** The flags of the etcd member with the smallest quota, or `undefined` if etcd is not visible, as on EKS. */
   etcd: ReadonlyMap<string, string> | undefined;
   platform: PlatformId | undefined;
@@ -50,7 +50,7 @@ export interface ManagementClusterSnapshot {
    * The display names of the data missing from the snapshot, because the script could not read it or the API server
    * could not count it.
    */
-  unread: string[];
+  missingData: string[];
   /** The snapshot's values converted to Prometheus query results, so that the same checks apply to either source. */
   answers: PrometheusResultsByQuery;
 }
@@ -120,7 +120,7 @@ export function parseClusterSnapshot(text: string): ManagementClusterSnapshot {
   const seconds = Number(getRows("taken")[0]?.[0] ?? getRows("api-server")[0]?.[1]);
   const unknown = getRows("objects").flatMap(([type = "", count]) => (Number(count) < 0 ? type : []));
   return {
-    taken: seconds > 0 && seconds < MAX_TIMESTAMP_SECONDS ? new Date(1000 * seconds).toISOString() : "",
+    collectedAt: seconds > 0 && seconds < MAX_TIMESTAMP_SECONDS ? new Date(1000 * seconds).toISOString() : "",
     fingerprint: getRows("fingerprint")[0]?.[0],
     objects,
     pools: {count: objects.get(`machinepools.${CLUSTER_API_GROUP}`) ?? 0, replicas: sumReplicas(getRows("pools"))},
@@ -128,7 +128,7 @@ export function parseClusterSnapshot(text: string): ManagementClusterSnapshot {
     databaseBytes: getRows("database").map(([bytes]) => Number(bytes))[0],
     kubernetes: getRows("kubernetes")[0]?.[0],
     nodes: getRows("nodes").map(parseNodes),
-    managers: getRows("manager").map(([provider = "", version = "", copies, ...flags]) => ({
+    controllers: getRows("manager").map(([provider = "", version = "", copies, ...flags]) => ({
       provider,
       version: version.replace(/^(?=\d)/, "v"),
       copies: Number(copies),
@@ -136,7 +136,7 @@ export function parseClusterSnapshot(text: string): ManagementClusterSnapshot {
     })),
     etcd,
     platform: detectPlatform(getRows("group").flat()),
-    unread: [...new Set([...getRows("unread").flat(), ...unknown])].map(describeUnread),
+    missingData: [...new Set([...getRows("unread").flat(), ...unknown])].map(describeUnread),
     answers: toQueryResults(objects, getRows, getEtcdQuotaBytes({etcd}))
   };
 }
@@ -372,9 +372,9 @@ function roundToNominalMemory(reported: number, reservedShare: number): number {
   return Math.ceil(reported / step) * step || 0;
 }
 
-function detectSoftware({managers, platform}: ManagementClusterSnapshot, input: ScenarioInput): ScenarioInput {
+function detectSoftware({controllers, platform}: ManagementClusterSnapshot, input: ScenarioInput): ScenarioInput {
   const isRunning = (label: RegExp) => (minor: string) =>
-    managers.some(({provider, version}) => label.test(provider) && toMinorVersion(version) === minor);
+    controllers.some(({provider, version}) => label.test(provider) && toMinorVersion(version) === minor);
   const capiVersion = capiVersions.find(isRunning(/^cluster-api$/));
   const providerVersion = getProviderMetadata(input.provider ?? scenarioFields.provider.default).versions.find(
     isRunning(/^infrastructure-/)

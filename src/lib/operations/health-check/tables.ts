@@ -115,5 +115,5 @@ function withAlertBound(query: HealthCheckQuery, alerts: readonly AlertRow[]): H
     throw new Error(
       `${verifyTables.queries.file} row ${query.id}, column alert: ${alert} must compare this query with a threshold, got ${expr}`
     );
-  return {...query, alertBound: {alert, most: threshold}};
+  return {...query, alertBound: {alert, max: threshold}};
 }

@@ -202,9 +202,9 @@ function collectMeasuredFields(values: readonly HealthCheckQueryReading[]): Map<
 function roundForField(key: FieldKey, value: number): unknown {
   const field = scenarioFields[key];
   if (field.type !== "number" || !Number.isFinite(value)) return undefined;
-  const among = "among" in field ? field.among : undefined;
-  if (among) return [...among].sort((a, b) => Math.abs(a - value) - Math.abs(b - value))[0];
-  return field.whole ? Math.round(value) : Number(value.toFixed(2));
+  const allowedValues = "allowedValues" in field ? field.allowedValues : undefined;
+  if (allowedValues) return [...allowedValues].sort((a, b) => Math.abs(a - value) - Math.abs(b - value))[0];
+  return field.integer ? Math.round(value) : Number(value.toFixed(2));
 }
 
 /**

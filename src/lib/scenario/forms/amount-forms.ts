@@ -31,7 +31,7 @@ function createFixedForm(key: FixedAmountsKey, hint: string): SettingFormDefinit
     toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, formatNumberCell(scenario[key][name])]))],
     toChanges(rows) {
       const entries = labels.flatMap(([name, label]) => {
-        const unit = field.unit ?? field.spoken?.[name]?.[0] ?? "";
+        const unit = field.unit ?? field.entryUnits?.[name]?.[0] ?? "";
         const options = {...getAllowedRangeForMapKey(field, name), unit};
         const value = parseNumberCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
         return value === undefined ? [] : [[name, value] as const];
@@ -61,7 +61,7 @@ function createListForm(
     label: field.label,
     layout: "table",
     hint: () => hint,
-    list: {noun, maxRows: field.most, add: (rows) => [...rows, {name: "", value: initial}]},
+    list: {noun, maxRows: field.maxItems, add: (rows) => [...rows, {name: "", value: initial}]},
     columns(context, rows, index) {
       const usedNames = new Set(rows.toSpliced(index, 1).map(({name}) => name));
       const options: FormOption[] = [["", "Select…"], ...names(context).filter(([name]) => !usedNames.has(name))];

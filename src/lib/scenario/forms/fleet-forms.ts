@@ -51,8 +51,8 @@ const regionsForm: SettingFormDefinition = {
   layout: "table",
   list: {
     noun: "region",
-    least: 1,
-    maxRows: scenarioFields.regions.most,
+    minRows: 1,
+    maxRows: scenarioFields.regions.maxItems,
     add: (rows) => rebalance([...rows, {name: generateRowName("region", asShareDrafts(rows))}]),
     afterRemove: rebalance
   },
@@ -141,7 +141,7 @@ const profilesForm: SettingFormDefinition = {
   },
   list: {
     noun: "profile",
-    maxRows: scenarioFields.classes.most,
+    maxRows: scenarioFields.classes.maxItems,
     add: (rows, {scenario}) =>
       rows.length
         ? [...rows, createClusterProfileFormRow(rows as ClusterProfileFormRow[])]
@@ -186,7 +186,7 @@ const environmentsForm: SettingFormDefinition = {
   hint: () => "List production first. By default, each environment gets its own management clusters.",
   list: {
     noun: "environment",
-    maxRows: scenarioFields.environments.most,
+    maxRows: scenarioFields.environments.maxItems,
     add(rows) {
       if (!rows.length)
         return [
@@ -266,7 +266,7 @@ const milestonesForm: SettingFormDefinition = {
   layout: "table",
   hint: () =>
     "Enter a date and cluster count per milestone, in date order, or paste a table. If you omit the machine count, the average cluster size stays the same.",
-  list: {noun: "milestone", maxRows: scenarioFields.milestones.most, add: (rows) => [...rows, {}]},
+  list: {noun: "milestone", maxRows: scenarioFields.milestones.maxItems, add: (rows) => [...rows, {}]},
   columns: () => [
     {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
     {name: "clusters", label: "Clusters"},
@@ -294,7 +294,7 @@ const milestonesForm: SettingFormDefinition = {
 
 const {max} = scenarioFields.ownHosts;
 const hostColumns = [
-  {name: "hosts", label: "Hosts", min: 1, max, whole: true},
+  {name: "hosts", label: "Hosts", min: 1, max, integer: true},
   {name: "cores", label: "Cores per host", min: 0, max, unit: "cores"},
   {name: "memoryGiB", label: "RAM per host (GiB)", min: 0, max, unit: "GiB"},
   {name: "diskTB", label: "Disk per host (TB)", min: 0, max, unit: "TB"},

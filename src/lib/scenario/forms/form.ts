@@ -41,7 +41,7 @@ export interface FormColumn {
 export interface AddRemoveRowOptions {
   /** The noun for one row, as in "Add region". */
   readonly noun: string;
-  readonly least?: number;
+  readonly minRows?: number;
   readonly maxRows: number;
   readonly add: (rows: readonly FormRowValues[], context: ScenarioFormContext) => readonly FormRowValues[];
   /** Adjusts the remaining rows after one was removed. */
@@ -122,9 +122,9 @@ export function parseNumberCell(
   const text = rows[cell.row]?.[cell.column]?.trim();
   if (!text) return undefined;
 
-  const {whole, min, max} = options;
-  const requirement = `must be a ${whole ? "whole " : ""}number from ${formatUpToTenDecimals(min)} to ${formatUpToTenDecimals(max)}`;
-  const parsed = parseLocalizedNumber(text, {takes: requirement, ...options});
+  const {integer, min, max} = options;
+  const requirement = `must be a ${integer ? "whole " : ""}number from ${formatUpToTenDecimals(min)} to ${formatUpToTenDecimals(max)}`;
+  const parsed = parseLocalizedNumber(text, {requirement, ...options});
   if ("problem" in parsed) throw new FormError(`${subject} ${parsed.problem}.`, cell);
   return parsed.value;
 }

@@ -139,7 +139,7 @@ const currencyForm: SettingFormDefinition = {
     }
     const {min, max} = scenarioFields.currency;
     const requirement = "must be a positive number, such as 0.92";
-    const rate = parseNumberCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, takes: requirement});
+    const rate = parseNumberCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, requirement});
     if (rate === undefined)
       throw new FormError(`${label} needs an exchange rate: the value of 1 USD in ${code}.`, VALUE_CELL);
     return {currency: {[code]: rate}};

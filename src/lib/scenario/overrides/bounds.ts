@@ -4,7 +4,7 @@
 export interface OverrideBounds {
   readonly min: number;
   readonly max: number;
-  readonly whole: boolean;
+  readonly integer: boolean;
 }
 
 interface ParameterFacts {
@@ -47,17 +47,17 @@ const ADDITIVE_ID =
 
 /** Returns the range of a parameter, and whether its value must be a whole number. */
 export function getOverrideBounds({id, unit, defaultValue, lowEstimate}: ParameterFacts): OverrideBounds {
-  if (unit === "bits") return {min: 1, max: 30, whole: true};
+  if (unit === "bits") return {min: 1, max: 30, integer: true};
 
-  const whole = COUNT_UNIT.test(unit) && Number.isInteger(defaultValue);
+  const integer = COUNT_UNIT.test(unit) && Number.isInteger(defaultValue);
   const isPercentage = unit.startsWith("%");
   const allowsZero = defaultValue === 0 || lowEstimate === 0 || ADDITIVE_ID.test(id);
 
-  const smallest = whole || isPercentage ? Math.ceil(defaultValue / MAX_FACTOR) : round(defaultValue / MAX_FACTOR);
+  const smallest = integer || isPercentage ? Math.ceil(defaultValue / MAX_FACTOR) : round(defaultValue / MAX_FACTOR);
   const largest = round(defaultValue * MAX_FACTOR) || UNSCALED_MAX;
   // A limit that defaults to all of a vendor's maximum can be raised beyond that maximum.
   const isShare = isPercentage && defaultValue < 100;
-  return {min: allowsZero ? 0 : smallest, max: isShare ? 100 : largest, whole, ...specialBounds[id]};
+  return {min: allowsZero ? 0 : smallest, max: isShare ? 100 : largest, integer, ...specialBounds[id]};
 }
 
 const round = (value: number) => Number(value.toPrecision(10));

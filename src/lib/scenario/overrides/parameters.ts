@@ -104,7 +104,7 @@ function listRowParameters(name: OverridableTableName, row: OverridableRow): Ove
     const location = {id, table: name, row, column, replacedColumns: listReplacedColumns(row, column)};
     if (column === SCALING_GUIDE_RANGE_POSITION_COLUMN) {
       const label = `${row.component ?? row.label}: position in the guide's range (0 is low, 1 is high)`;
-      return {...location, label, unit: "", defaultValue: undefined, min: 0, max: 1, whole: false};
+      return {...location, label, unit: "", defaultValue: undefined, min: 0, max: 1, integer: false};
     }
 
     const defaultValue = row[column];

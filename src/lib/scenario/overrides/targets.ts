@@ -31,7 +31,7 @@ export function findOverridableScenarioEntry(
   const field = cell && findDedicatedField(cell);
   if (!cell || !field) return undefined;
   const {min, max} = getAllowedRangeForMapKey(scenarioFields[field], cell.row);
-  return {field, id: cell.row, label, unit, defaultValue: value, min, max, whole: false};
+  return {field, id: cell.row, label, unit, defaultValue: value, min, max, integer: false};
 }
 
 function findDedicatedField({

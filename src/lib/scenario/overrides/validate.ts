@@ -33,8 +33,8 @@ export function findOverrideProblem(
     const parameter = indexOverridableParameters(catalog).get(id);
     if (!parameter) return {id, message: describeUnknownId(id, catalog)};
 
-    const {min, max, whole} = parameter;
-    const isInRange = value >= min && value <= max && (!whole || Number.isInteger(value));
+    const {min, max, integer} = parameter;
+    const isInRange = value >= min && value <= max && (!integer || Number.isInteger(value));
     const requirement = isInRange ? findModelConflict(id, overrides, catalog) : describeOverrideBounds(parameter);
     if (requirement) return {id, message: `${id} ${requirement}, got ${value}`};
   }
@@ -42,8 +42,8 @@ export function findOverrideProblem(
 }
 
 /** Describes the allowed values as a phrase that follows a name, such as "must be a number from 1 to 100%". */
-export function describeOverrideBounds({min, max, whole, unit}: OverrideBounds & {readonly unit: string}): string {
-  return `must be a ${whole ? "whole " : ""}number from ${formatUpToTenDecimals(min)} to ${formatQuantity(max, unit, formatUpToTenDecimals)}`;
+export function describeOverrideBounds({min, max, integer, unit}: OverrideBounds & {readonly unit: string}): string {
+  return `must be a ${integer ? "whole " : ""}number from ${formatUpToTenDecimals(min)} to ${formatQuantity(max, unit, formatUpToTenDecimals)}`;
 }
 
 function findModelConflict(id: string, overrides: NameToNumberMap, catalog: Catalog): string | undefined {

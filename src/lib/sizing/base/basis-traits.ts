@@ -16,7 +16,7 @@ interface SizingMethodTraits {
    * Whether nodes are resized to fit their load. If so, capacity limits are measured against the largest available node
    * instead of the planned node.
    */
-  readonly nodesGrow: boolean;
+  readonly resizesNodes: boolean;
   /**
    * Whether the plan models the platform's components. If not, the NKP scaling guide's maximum cluster count replaces
    * the platform vendor's limits.
@@ -25,9 +25,9 @@ interface SizingMethodTraits {
 }
 
 const traits: Readonly<Record<Scenario["basis"], SizingMethodTraits>> = {
-  guide: {usesScaleTiers: true, nodesGrow: false, hasPlatform: false},
-  demand: {usesScaleTiers: false, nodesGrow: true, hasPlatform: true},
-  larger: {usesScaleTiers: true, nodesGrow: false, hasPlatform: true}
+  guide: {usesScaleTiers: true, resizesNodes: false, hasPlatform: false},
+  demand: {usesScaleTiers: false, resizesNodes: true, hasPlatform: true},
+  larger: {usesScaleTiers: true, resizesNodes: false, hasPlatform: true}
 };
 
 export const getSizingMethodTraits = ({basis}: Pick<Scenario, "basis">): SizingMethodTraits => traits[basis];

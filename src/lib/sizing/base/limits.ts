@@ -67,7 +67,7 @@ function summarizeLimit(
   context: SizingContext
 ): CapacityLimitWithPeakUsage {
   const worst = selectByMaxValue(items, ({use: usage}) => usage.usableShare);
-  const {row, wordingRow: wording, of: subject, usable, unit, source, attribution, withoutFlags} = worst.use;
+  const {row, messageRow: wording, of: subject, usable, unit, source, attribution, withoutFlags} = worst.use;
 
   return {
     id,
@@ -90,11 +90,11 @@ function summarizeLimit(
   };
 }
 
-const computeUtilization = (level: LowLikelyHighKey, {wordingRow: wording, demand, capacity}: CapacityLimitUsage) =>
+const computeUtilization = (level: LowLikelyHighKey, {messageRow: wording, demand, capacity}: CapacityLimitUsage) =>
   figure(`Utilization: ${wording.label}`, "ratio", utilizationFormula, demand[level], capacity);
 
 function describeUtilization(usage: CapacityLimitUsage, context: SizingContext): LimitUtilization {
-  const {demand, capacity, attribution, wordingRow: wording, of: subject} = usage;
+  const {demand, capacity, attribution, messageRow: wording, of: subject} = usage;
   const sentence =
     attribution.sentence.replace("{of}", getLimitSubjectDisplayName(subject)) +
     formatNodeSizeSuffix(wording, context.scenario);
@@ -119,7 +119,7 @@ const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-me
 /** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
 function formatNodeSizeSuffix({id}: ManagementClusterLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   if (!nodeLimitIds.includes(id)) return "";
-  if (getSizingMethodTraits(scenario).nodesGrow) return " at the maximum node size";
+  if (getSizingMethodTraits(scenario).resizesNodes) return " at the maximum node size";
   return scenario.ownNodes.controlPlanes ? " on your nodes" : " at the planned node size";
 }
 
@@ -224,7 +224,7 @@ export interface CapacityLimitUsage extends LimitCapacity {
    * The row of limits.csv that supplies the text shown to the user. Where a resource type has limits on both object
    * count and total bytes, it is the row of whichever limit is more utilized.
    */
-  readonly wordingRow: ManagementClusterLimitRow;
+  readonly messageRow: ManagementClusterLimitRow;
   /** Who set the limit, and the sentence template that describes the usage. */
   readonly attribution: LimitAttribution;
   readonly withoutFlags?: CapacityLimitUsage;
@@ -271,8 +271,8 @@ export function createCapacityLimitUsage(
     of: subject = "",
     usable,
     source,
-    said: attribution
-  }: {of?: string; usable?: ModelValue | undefined; source?: string; said?: LimitAttribution} = {}
+    attribution
+  }: {of?: string; usable?: ModelValue | undefined; source?: string; attribution?: LimitAttribution} = {}
 ): CapacityLimitUsage {
   const {catalog} = context;
   const row = getCapacityLimitRow(id, catalog);
@@ -281,7 +281,7 @@ export function createCapacityLimitUsage(
 
   return {
     row,
-    wordingRow: row,
+    messageRow: row,
     attribution: attribution ?? row,
     of: subject,
     demand,
@@ -334,7 +334,7 @@ export function isUnraisableHardLimitExceeded(
  * node.
  */
 export function pinCapacityLimitsToPlannedNodeSize(scenario: Scenario): Scenario {
-  return getSizingMethodTraits(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
+  return getSizingMethodTraits(scenario).resizesNodes ? {...scenario, basis: "larger"} : scenario;
 }
 
 /** Formats the usage of a limit, such as "60 namespaces; Kubernetes is tested to 10,000". */

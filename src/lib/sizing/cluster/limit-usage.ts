@@ -158,7 +158,7 @@ const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
  * calculated sizing, and the planned node otherwise.
  */
 function getNodeSizeForLimits({vcpu, memoryGiB}: NodeGroupCountAndSize, context: SizingContext): CpuAndMemory {
-  if (getSizingMethodTraits(context.scenario).nodesGrow) return getMaxNodeSize(context);
+  if (getSizingMethodTraits(context.scenario).resizesNodes) return getMaxNodeSize(context);
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
 }
 
@@ -393,7 +393,7 @@ function createVendorSupportCheck(
 function createMeasuredPlatformCheck(id: string, key: CpuOrMemoryKey): CapacityLimitCheckFunction {
   return ({demand, rows, context}) => {
     const platform = getPlatformWithEnabledComponents(context);
-    if (platform.row.sizedBy !== "use" || !getSizingMethodTraits(context.scenario).nodesGrow) return undefined;
+    if (platform.row.sizedBy !== "use" || !getSizingMethodTraits(context.scenario).resizesNodes) return undefined;
     const controlPlane = rows.find(({role}) => role === "control-plane");
     if (!controlPlane) return undefined;
 
@@ -427,13 +427,13 @@ function checkHostedControlPlanePods({demand, context}: CapacityLimitCheckInput)
  */
 function createUserLimitChecks({id, field: key}: ManagementClusterLimitRow): Checks {
   const field: FieldDefinition | undefined = scenarioFields[key as FieldKey];
-  if (field?.type !== "number" || !field.caps) return [];
-  const {caps, unit} = field;
+  if (field?.type !== "number" || !field.limitedMetric) return [];
+  const {limitedMetric, unit} = field;
   const check: CapacityLimitCheckFunction = ({demand, context}) => {
     const {scenario, limit, input} = context;
     if (scenario[key as FieldKey] === "none") return undefined;
     const capacity = figure("Your limit", unit, percentOfTotalFormula, limit(id), input(key as FieldKey));
-    return createCapacityLimitUsage(id, toLowLikelyHigh(demand[caps]), capacity, unit, context);
+    return createCapacityLimitUsage(id, toLowLikelyHigh(demand[limitedMetric]), capacity, unit, context);
   };
   return [[id, check]];
 }

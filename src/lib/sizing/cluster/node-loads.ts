@@ -30,7 +30,7 @@ export interface NodeUsageWithOneNodeDown extends Readonly<Record<CpuOrMemoryKey
  * planned nodes.
  */
 export function estimateNodeUsageWithOneNodeDown(cluster: SizedManagementCluster): NodeUsageWithOneNodeDown[] {
-  if (!getSizingMethodTraits(cluster.context.scenario).nodesGrow) return [];
+  if (!getSizingMethodTraits(cluster.context.scenario).resizesNodes) return [];
 
   const components = listCpuAndMemoryByComponent(cluster);
   const pools = cluster.rows().filter(({role}) => role !== "hosted-control-planes");
@@ -66,7 +66,7 @@ function estimateLoadPerNode(
   const load = toLowPlanHigh(figure(label, unit)`
     {replicated load}${sumComponents("Pods with a replica on each node", true)} / {nodes}${pool.nodes.plan}
     + {movable load}${sumComponents("Load that moves off a failed node", false)} / max(1, {nodes} − 1)
-    + {per-node overhead}${getPlatformWithEnabledComponents(context).eachNode[key]}`);
+    + {per-node overhead}${getPlatformWithEnabledComponents(context).perNode[key]}`);
   if (!apiServer) return load;
 
   return toLowPlanHigh(figure(`${label}, including the API server`, unit)`

@@ -42,7 +42,7 @@ interface PerTypeLimits {
    * The largest machine count that has been benchmarked. If set, it is the only limit on resource types that have one
    * object per machine.
    */
-  readonly ofMachines?: number;
+  readonly maxMachines?: number;
   readonly megabytes: number;
 }
 
@@ -51,7 +51,7 @@ interface ResourceType {
   readonly name: string;
   readonly rows: readonly EtcdObjectCountAndBytesRow[];
   /** Whether each machine has exactly one object of this type. */
-  readonly isOfMachines: boolean;
+  readonly isPerMachine: boolean;
 }
 
 /** The total object count or size of the custom resource type that is closest to a per-type limit. */
@@ -62,7 +62,7 @@ export interface CrdClosestToLimit {
   /** The total for the type, in objects or MB according to `by`. */
   readonly all: ModelValue;
   /** Whether each machine has exactly one object of this type. */
-  readonly isOfMachines: boolean;
+  readonly isPerMachine: boolean;
 }
 
 /** Finds the custom resource type that is closest to its limit on object count or total size. */
@@ -77,8 +77,8 @@ export function findCrdClosestToLimit(
   const {
     name: type,
     rows,
-    isOfMachines
-  } = types[Math.floor(encodedType / 2)] ?? {name: "", rows: [], isOfMachines: false};
+    isPerMachine
+  } = types[Math.floor(encodedType / 2)] ?? {name: "", rows: [], isPerMachine: false};
 
   const buildOperands = (getPerUnit: (row: EtcdObjectCountAndBytesRow) => ModelValue) =>
     rows.flatMap((row) => {
@@ -93,7 +93,7 @@ export function findCrdClosestToLimit(
       sumOfProductsFormula,
       ...buildOperands((row) => createValueCitingTableCell(OBJECT_KINDS_FILE, row, "count"))
     );
-    return {type, by: "count", all: total, isOfMachines};
+    return {type, by: "count", all: total, isPerMachine};
   }
   const total = figure(
     `Size of all ${type} objects`,
@@ -101,7 +101,7 @@ export function findCrdClosestToLimit(
     sumOfProductsDividedBy1000Formula,
     ...buildOperands(computeEtcdKBPerFleetUnit)
   );
-  return {type, by: "megabytes", all: total, isOfMachines};
+  return {type, by: "megabytes", all: total, isPerMachine};
 }
 
 /**
@@ -116,7 +116,7 @@ function encodeClosestType(
   let encodedType = 0;
   let maxRatio = -1;
 
-  types.forEach(({rows, isOfMachines}, index) => {
+  types.forEach(({rows, isPerMachine}, index) => {
     let count = 0;
     let bytes = 0;
     for (const row of rows) {
@@ -124,7 +124,7 @@ function encodeClosestType(
       bytes += computeEtcdBytesPerFleetUnit(row) * (counts[row.per] ?? 0);
     }
 
-    const benchmarkedCount = isOfMachines && maximums.ofMachines;
+    const benchmarkedCount = isPerMachine && maximums.maxMachines;
     const countRatio = count / (benchmarkedCount || maximums.count);
     if (countRatio > maxRatio) {
       encodedType = 2 * index;
@@ -145,8 +145,8 @@ const listResourceTypes = memoize((objectKinds: readonly EtcdObjectCountAndBytes
   const names = [...new Set(rows.map(({type}) => type))];
   return names.map((name) => {
     const typeRows = rows.filter(({type}) => type === name);
-    const isOfMachines = typeRows.some(({per, count}) => per === "worker" && count === 1);
-    return {name, rows: typeRows, isOfMachines};
+    const isPerMachine = typeRows.some(({per, count}) => per === "worker" && count === 1);
+    return {name, rows: typeRows, isPerMachine};
   });
 });
 
@@ -170,7 +170,7 @@ export function checkObjectCountAgainstBenchmarkMax(
   const row = findLargestBenchmark(kind, context);
   if (!row) return undefined;
   const capacity = createValueCitingTableCell(LARGEST_RUNS_FILE, row, "objects");
-  const details = {of: subject, source: row.source, said: row, usable: row.whole ? capacity : undefined};
+  const details = {of: subject, source: row.source, attribution: row, usable: row.whole ? capacity : undefined};
   return createCapacityLimitUsage(
     "objects-per-type",
     createExactLowLikelyHigh(objects),
@@ -272,20 +272,20 @@ function checkClosestType(
   const maximums = {
     count: getCapacityLimitRow(id, catalog).value,
     megabytes: getCapacityLimitRow(byBytes, catalog).value,
-    ...(run && {ofMachines: run.objects})
+    ...(run && {maxMachines: run.objects})
   };
 
   const {
     type: subject,
     by,
     all: total,
-    isOfMachines
+    isPerMachine
   } = findCrdClosestToLimit(demand, maximums, listProviderObjectKinds(catalog, scenario.provider));
   const unit = by === "count" ? "objects" : "MB";
   const amount =
     shards === undefined ? total : figure(`${subject} objects per shard`, unit, averageFormula, total, shards);
   const benchmarkUsage =
-    run && isOfMachines && checkObjectCountAgainstBenchmarkMax("machine", amount, subject, context);
+    run && isPerMachine && checkObjectCountAgainstBenchmarkMax("machine", amount, subject, context);
   if (benchmarkUsage) return benchmarkUsage;
 
   const capacity = by === "count" ? id : byBytes;

@@ -296,9 +296,9 @@ export interface CoefficientExtrapolationResult {
    * The plan's highest value of the measured quantity, such as machines, and the dotted path to that value in the plan.
    * It is null if the constant has no measured range.
    */
-  readonly here: {readonly value: number; readonly path: string} | null;
+  readonly planValue: {readonly value: number; readonly path: string} | null;
   /** Whether the plan uses the constant above its measured range. */
-  readonly beyond: boolean;
+  readonly isExtrapolated: boolean;
 }
 
 /**
@@ -318,11 +318,11 @@ export function checkCoefficientsAgainstMeasuredRange(
     !absent.some((name) => id.startsWith(`${name}-`));
 
   return catalog.constants.map((constant) => {
-    const here = constant.measuredUnit && getMax(constant.measuredUnit, parts);
+    const planValue = constant.measuredUnit && getMax(constant.measuredUnit, parts);
     return {
       constant,
-      here,
-      beyond: here !== null && here.value > (constant.measuredTo ?? Infinity) && isUsed(constant)
+      planValue,
+      isExtrapolated: planValue !== null && planValue.value > (constant.measuredTo ?? Infinity) && isUsed(constant)
     };
   });
 }

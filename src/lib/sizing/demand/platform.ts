@@ -69,7 +69,7 @@ export interface PlatformWithEnabledComponents {
   /** The total requests of the components that do not grow with the fleet. */
   readonly fixed: CpuAndMemory;
   /** The total requests, per node, of the components that run on every node. */
-  readonly eachNode: CpuAndMemory;
+  readonly perNode: CpuAndMemory;
   /** The total size of the components' persistent volumes. */
   readonly storageGB: ModelValue;
 }
@@ -138,7 +138,7 @@ function buildPlatform({scenario, catalog}: SizingContext): PlatformWithEnabledC
     prometheus: onHub.find(({row}) => row.standsFor === "prometheus"),
     onNodes,
     fixed: total(`${row.label} fixed requests`, steady),
-    eachNode: total("Per-node overhead", onNodes),
+    perNode: total("Per-node overhead", onNodes),
     storageGB: figure("Platform volumes", "GB", sumFormula, ...volumes)
   };
 }

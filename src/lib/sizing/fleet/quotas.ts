@@ -94,7 +94,7 @@ export interface QuotaWithUnknownLimitOrUsage
 interface QuotaCheckInput {
   readonly scenario: Scenario;
   readonly regions: readonly RegionClusterAndMachineCounts[];
-  readonly managers: readonly RegionalManagementUsage[];
+  readonly managementUsage: readonly RegionalManagementUsage[];
 }
 
 type RegionalManagementUsage = {readonly region: string} & Readonly<
@@ -158,20 +158,23 @@ interface QuotaConsumers {
   /** The number of clusters whose control plane the provider runs. */
   readonly managed: ModelValue;
   readonly machines: ModelValue;
-  readonly managers: readonly RegionalManagementUsage[];
+  readonly managementUsage: readonly RegionalManagementUsage[];
 }
 
-function listConsumers({scenario, regions, managers}: QuotaCheckInput, {input}: SizingContext): QuotaConsumers[] {
+function listConsumers(
+  {scenario, regions, managementUsage}: QuotaCheckInput,
+  {input}: SizingContext
+): QuotaConsumers[] {
   const managed = countCloudManagedClusters(scenario);
   const inRegions = distributeCloudManagedClusters(managed, scenario.regions);
   return [
-    {id: "", machines: input("machines"), clusters: input("clusters"), managed, managers},
+    {id: "", machines: input("machines"), clusters: input("clusters"), managed, managementUsage},
     ...regions.map(({name: id, machines, workloadClusters: clusters}, index) => ({
       id,
       machines,
       clusters,
       managed: inRegions[index] ?? managed,
-      managers: managers.filter(({region}) => region === id)
+      managementUsage: managementUsage.filter(({region}) => region === id)
     }))
   ];
 }
@@ -287,7 +290,7 @@ function computeOtherUsage(row: ProviderQuotaOrLimitRow, place: QuotaConsumers, 
   const appliesToManagement = !row.managed || (row.managed === "clusters") === context.scenario.managedControlPlane;
   const consumerKind = getConsumerKind(row);
   const getManagementTotals = (key: Exclude<keyof RegionalManagementUsage, "region">) =>
-    place.managers.map((usage) => usage[key]);
+    place.managementUsage.map((usage) => usage[key]);
 
   const isShared =
     consumerKind === "balancers" &&

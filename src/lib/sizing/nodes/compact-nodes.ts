@@ -105,7 +105,7 @@ function sizeRequestedCompactNode(
   const required = computeCompactNodeLoad(group, platform, controlPlane, nodes);
   const forLargestPod = figure("Node memory required for the largest pod", "GiB")`
     ceil({largest pod memory}${estimateLargestPodMemoryGiB(demand, context)}
-    + {per-node overhead}${platform.eachNode.memoryGiB} + {control plane usage}${controlPlane.memoryGiB})`;
+    + {per-node overhead}${platform.perNode.memoryGiB} + {control plane usage}${controlPlane.memoryGiB})`;
   const sizes = {
     vcpu: evaluateNodeGroupSizeFormula(group, "vcpu", maxFormula, floor.vcpu, required.vcpu),
     memoryGiB: evaluateNodeGroupSizeFormula(
@@ -199,7 +199,7 @@ function computeCompactNodeLoad(
     );
     return evaluateNodeGroupSizeFormula(group, key)`
       ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / max(1, {nodes} − 1))
-      + {per-node overhead}${platform.eachNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
+      + {per-node overhead}${platform.perNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
   });
 }
 

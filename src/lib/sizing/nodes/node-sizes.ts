@@ -79,14 +79,14 @@ export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Mode
 }
 
 /** Returns the CPU and memory that pods may use on a default-size worker node, after per-node overhead and headroom. */
-function computeWorkerAllocatable({eachNode}: PlatformWithEnabledComponents, context: SizingContext): CpuAndMemory {
+function computeWorkerAllocatable({perNode}: PlatformWithEnabledComponents, context: SizingContext): CpuAndMemory {
   const standardSize = getDefaultWorkerNodeSize(context);
   const headroomPercent = context.input("headroomPercent");
   return applyFormulaToCpuAndMemory<ModelValue>(
     "Usable capacity of a standard worker",
     allocatableFormula,
     standardSize,
-    eachNode,
+    perNode,
     headroomPercent
   );
 }
@@ -174,7 +174,7 @@ function allocatableOnMetricsNode(context: SizingContext): CpuAndMemory {
     "Capacity of the largest Prometheus node",
     formula("{node size} − {per-node overhead}"),
     maxSize,
-    getPlatformWithEnabledComponents(context).eachNode
+    getPlatformWithEnabledComponents(context).perNode
   );
 }
 
@@ -366,7 +366,7 @@ function lowerTargetForHeadroom(label: string, targetPercent: ModelValue, {input
  * is empty for the nodes of the NKP scaling guide, whose sizes already allow for them.
  */
 const listNodeOverhead = ({guideMinNodes, context}: NodeGroupSizingInput, key: CpuOrMemoryKey): ModelValue[] =>
-  guideMinNodes === undefined ? [getPlatformWithEnabledComponents(context).eachNode[key]] : [];
+  guideMinNodes === undefined ? [getPlatformWithEnabledComponents(context).perNode[key]] : [];
 
 function computeControllerCapacity({
   demand,
@@ -509,14 +509,14 @@ export function sizePrometheusReplicaNodes(group: NodeGroupSizingInput, withCont
 export function sizeDedicatedPrometheusNodes(group: NodeGroupSizingInput): NodeCountAndSize {
   const {demand, context} = group;
   const metrics = computePrometheusReplicaCapacity(group);
-  const {eachNode} = getPlatformWithEnabledComponents(context);
+  const {perNode} = getPlatformWithEnabledComponents(context);
   const replicas = context.rule("prometheus-replicas");
   const nodes = countPrometheusNodes(demand, context);
   const shards = countPrometheusShards(demand, true, context);
   const fractionalNodes = countPrometheusNodes(demand, context, unroundedNodeCountForReplicasFormula);
   const size = (key: CpuOrMemoryKey) => evaluateNodeGroupSizeFormula(group, key)`
     ceil({replicas}${replicas} × {replica size}${metrics[key]} / {nodes before rounding}${fractionalNodes}
-    + {per-node overhead}${eachNode[key]})`;
+    + {per-node overhead}${perNode[key]})`;
 
   // Like CPU and memory, the disk is sized for a full node, so that adding a node does not shrink the others.
   const dataPerShard = figure("Data per Prometheus shard on a full node", "GB")`

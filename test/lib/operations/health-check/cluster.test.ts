@@ -12,8 +12,8 @@ describe("cluster snapshots", () => {
       [3, "control-plane", 4, 16],
       [4, "worker", 8, 31]
     ]);
-    expect(snapshot.managers[0]?.flags.get("--kube-api-qps")).toBe("20");
-    expect(snapshot.unread).toEqual(["resource usage from metrics-server"]);
+    expect(snapshot.controllers[0]?.flags.get("--kube-api-qps")).toBe("20");
+    expect(snapshot.missingData).toEqual(["resource usage from metrics-server"]);
     const byQuery = snapshot.answers;
     expect(byQuery.get("control-plane-machines")).toEqual({samples: [{labels: new Map(), value: 420}]});
     // Each of the three API servers uses one core.
@@ -75,7 +75,7 @@ describe("cluster snapshots", () => {
     const snapshot = parseClusterSnapshot(formatSnapshot(lines));
     const {queries, sentences} = verify();
     const {measured} = runHealthCheck(
-      {own: snapshot},
+      {snapshot},
       plan(inferScenarioFromSnapshot(snapshot, queries, catalog), catalog),
       {
         queries,

@@ -69,7 +69,7 @@ describe("fio target checks", () => {
 
 describe("fio job parsing", () => {
   test("returns fdatasync percentiles in milliseconds, IOPS and bandwidth", () => {
-    const {version, wal, concurrent, leftOut} = readOne(fioFile(fioJob(), concurrentJob));
+    const {version, wal, concurrent, skipReasons} = readOne(fioFile(fioJob(), concurrentJob));
     expect([version, wal.name, wal.iops, wal.writes, wal.megabytesPerSecond]).toEqual([
       "fio-3.33",
       "etcd-wal",
@@ -80,16 +80,16 @@ describe("fio job parsing", () => {
     expect(wal.percentiles[0]).toEqual({percent: 50, ms: 1});
     expect(getFsyncP99LatencyMs(wal)).toBe(4);
     expect(concurrent?.iops).toBe(9_000);
-    expect(leftOut).toEqual([]);
+    expect(skipReasons).toEqual([]);
   });
 
   test("keeps every etcd-style write job and explains why it ignores the others", () => {
     const second = fioJob({name: "second", sync: {50: 2, 99: 30}});
     const reader = fioJob({name: "reader", read: {total_ios: 7}});
     const buffered = fioJob({name: "buffered", flushes: 0, options: {rw: "write"}});
-    const {jobs, concurrent, leftOut} = readOne(fioFile(fioJob(), second, reader, buffered));
+    const {jobs, concurrent, skipReasons} = readOne(fioFile(fioJob(), second, reader, buffered));
     expect([jobs.map(({name}) => name), concurrent]).toEqual([["etcd-wal", "second"], undefined]);
-    expect(leftOut).toEqual([
+    expect(skipReasons).toEqual([
       "job reader includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1",
       "job buffered writes to the page cache and never flushes. Add --fdatasync=1"
     ]);

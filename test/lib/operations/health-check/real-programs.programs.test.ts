@@ -39,9 +39,9 @@ describe("disk benchmark with a real fio", () => {
     const {command} = buildFioCommand(fioOptions, small);
     execFileSync("bash", ["-c", command], {stdio: "ignore"});
     const results = parseFioResults(readFileSync(small.output, "utf8"));
-    const [{wal: [wal] = [], concurrent = undefined, leftOut = undefined} = {}] = results;
+    const [{wal: [wal] = [], concurrent = undefined, skipReasons = undefined} = {}] = results;
     if (!wal) throw new Error("no job");
-    expect([results.length, wal.name, concurrent?.name, leftOut]).toEqual([1, "etcd-wal", "concurrent", []]);
+    expect([results.length, wal.name, concurrent?.name, skipReasons]).toEqual([1, "etcd-wal", "concurrent", []]);
     expect(wal.writes).toBe(455); // 1 MiB holds 455 whole writes of 2,300 bytes.
     expect(wal.percentiles.map(({percent}) => percent)).toEqual(expect.arrayContaining([50, 90, 95, 99, 99.9, 99.99]));
     expect(getFsyncP99LatencyMs(wal)).toBeGreaterThan(0);

@@ -94,7 +94,7 @@ interface CheckedComponent {
 interface FlagResult extends Pick<FlagOccurrence, "component" | "name" | "version"> {
   readonly finding: FlagValidationIssue | undefined;
   readonly isTooOld: boolean;
-  readonly isValueOpen: boolean;
+  readonly isValueUnchecked: boolean;
 }
 
 /** The component versions that flags are checked against. */
@@ -103,7 +103,7 @@ export interface VersionsToValidateAgainst extends TargetComponentVersions {
    * The names of the version fields, such as "etcd", that the user set explicitly. Those versions override any found in
    * the checked file, such as image tags.
    */
-  readonly asked?: readonly (keyof TargetComponentVersions)[];
+  readonly explicitFields?: readonly (keyof TargetComponentVersions)[];
 }
 
 /** Checks the flags and service accounts in a manifest, script or systemd unit against the given component versions. */
@@ -117,7 +117,7 @@ export function validateFlagsAndServiceAccounts(
   const tables = {...others, flagRanges: flagRanges.filter(({unless}) => !unless || !expandedText.includes(unless))};
 
   const found = findFlagsInText(text, tables);
-  const lists = found.loose.map((flags) => ({flags, component: guessComponent(flags, tables)}));
+  const lists = found.unattributed.map((flags) => ({flags, component: guessComponent(flags, tables)}));
   const guessed = lists.flatMap(({flags, component}) => (component ? flags.map((flag) => ({...flag, component})) : []));
   const uses = [...found.flags, ...guessed].map((use) => checkFlagUse(use, versions, tables));
 
@@ -172,7 +172,7 @@ function checkFlagUse(
 
   const problem = valueFinding && valueFinding !== "open" ? valueFinding : nameFinding;
   const finding = problem && {component, name, value, line, isGuess, replacement: "", ...problem};
-  return {component, name, version, finding, isTooOld, isValueOpen: valueFinding === "open" && !nameFinding};
+  return {component, name, version, finding, isTooOld, isValueUnchecked: valueFinding === "open" && !nameFinding};
 }
 
 type NameProblem = Pick<FlagValidationIssue, "problem" | "message"> &
@@ -250,7 +250,7 @@ function resolveVersion(
   tables: DeploymentConfigTables
 ) {
   const key = getComponentVersionKey(component, versions);
-  const isExplicit = key !== undefined && versions.asked?.includes(key);
+  const isExplicit = key !== undefined && versions.explicitFields?.includes(key);
   if (!isExplicit && version !== undefined) return version;
   const followsClusterVersion = kubernetes !== undefined && /^(?:etcd$|kubelet$|kube-(?!state))/.test(component);
   if (isExplicit || !followsClusterVersion) return getComponentVersion(component, versions);
@@ -289,7 +289,7 @@ const summarizeComponent = (
   versions: [...new Set(uses.flatMap(({version}) => version ?? []))],
   flags: uses.length,
   guessed,
-  openValues: [...new Set(uses.filter(({isValueOpen}) => isValueOpen).map(({name}) => name))],
+  openValues: [...new Set(uses.filter(({isValueUnchecked}) => isValueUnchecked).map(({name}) => name))],
   notKnown: [...new Set(uses.flatMap(({isTooOld, version}) => (isTooOld && version) || []))]
 });
 

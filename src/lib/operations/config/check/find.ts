@@ -95,7 +95,7 @@ export const findCommonlyMistakenFlag = (
 interface FoundFlags {
   flags: FlagOccurrence[];
   /** The flags that have no identifiable component, grouped by the list that they appear in. */
-  loose: LooseFlag[][];
+  unattributed: LooseFlag[][];
   unknown: UnrecognizedContainer[];
   /** The service accounts that the text refers to but does not define. */
   accounts: ServiceAccountReference[];
@@ -145,7 +145,7 @@ export function findFlagsInText(text: string, tables: DeploymentConfigTables): F
   }
 
   const referenced = accounts.filter(({namespace, name}) => !defined.has(`${namespace}/${name}`));
-  return {flags, loose: [...loose.values()], unknown: [...unknown.values()], accounts: referenced};
+  return {flags, unattributed: [...loose.values()], unknown: [...unknown.values()], accounts: referenced};
 }
 
 const VALUE = String.raw`"(?:(?!--)[^"'])*"|'(?:(?!--)[^"'])*'|(?:\$\{[^{}]*\}|\{\{[^{}]*\}\}|\$\([^()]*\)|[^\s"'\x60])+`;

@@ -16,14 +16,14 @@ export interface FlagValueProblem {
 
 /** The syntax that Go's flag and pflag packages accept for each flag type. */
 const TYPE_FORMATS: Readonly<
-  Partial<Record<ComponentFlagRow["type"], {readonly pattern: RegExp; readonly takes: string}>>
+  Partial<Record<ComponentFlagRow["type"], {readonly pattern: RegExp; readonly expected: string}>>
 > = {
-  int: {pattern: /^[+-]?(?:\d[\d_]*|0[xX][\da-fA-F]+)$/, takes: "an integer"},
-  float: {pattern: /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/, takes: "a number"},
-  bool: {pattern: /^(?:1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/, takes: "true or false"},
+  int: {pattern: /^[+-]?(?:\d[\d_]*|0[xX][\da-fA-F]+)$/, expected: "an integer"},
+  float: {pattern: /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/, expected: "a number"},
+  bool: {pattern: /^(?:1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/, expected: "true or false"},
   duration: {
     pattern: /^[+-]?(?:0|(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/,
-    takes: "a duration with a unit, such as 10m"
+    expected: "a duration with a unit, such as 10m"
   }
 };
 
@@ -34,7 +34,11 @@ const TYPE_FORMATS: Readonly<
 const CUSTOM_FORMATS = new Map([
   [
     "--watch-cache-sizes",
-    {pattern: /^(?:[^#,]*#\+?\d+(?:,|$))*$/, takes: "in the form resource.group#size", heeded: /^(?:[^#,]*#0(?:,|$))+$/}
+    {
+      pattern: /^(?:[^#,]*#\+?\d+(?:,|$))*$/,
+      expected: "in the form resource.group#size",
+      heeded: /^(?:[^#,]*#0(?:,|$))+$/
+    }
   ]
 ]);
 
@@ -71,7 +75,7 @@ export function validateFlagValue(
   const format = CUSTOM_FORMATS.get(name) ?? TYPE_FORMATS[flag.type];
   if (hasPlaceholder(value)) return "open";
   if (format && !format.pattern.test(value)) {
-    const message = `${name} in ${component} must be ${format.takes}, got ${JSON.stringify(value)}. The component would fail to start`;
+    const message = `${name} in ${component} must be ${format.expected}, got ${JSON.stringify(value)}. The component would fail to start`;
     return {problem: "bad-value", message, source: flag.source};
   }
 

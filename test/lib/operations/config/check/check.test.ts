@@ -141,7 +141,7 @@ describe("flag check of manifest files", () => {
       ["kube-apiserver", "v1.30.4"]
     ]);
     expect(checkedVersions(kubeadm("1.28.2"))[0]).toEqual(["etcd"]); // The catalog lacks this release's etcd version.
-    expect(checkedVersions(kubeadm("1.30.4"), {asked: ["etcd", "kubernetes"]})).toEqual([
+    expect(checkedVersions(kubeadm("1.30.4"), {explicitFields: ["etcd", "kubernetes"]})).toEqual([
       ["etcd", newest.etcd],
       ["kube-apiserver", newest.kubernetes]
     ]);

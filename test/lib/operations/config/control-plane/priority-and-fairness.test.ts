@@ -29,8 +29,8 @@ describe("API Priority and Fairness configuration", () => {
     for (const fleet of fleets) {
       const seats = allocateApfSeats(contextFor(fleet));
       expect(seats.before).toBe(245);
-      expect(seats.ownUnraised).toBeGreaterThan(seats.before);
-      expect(seats.own).toBeGreaterThanOrEqual(Math.max(seats.wanted, seats.ownUnraised));
+      expect(seats.capiAtDefaults).toBeGreaterThan(seats.before);
+      expect(seats.capi).toBeGreaterThanOrEqual(Math.max(seats.required, seats.capiAtDefaults));
       expect(seats.shared).toBeGreaterThanOrEqual(seats.before);
     }
   });
