@@ -81,7 +81,10 @@ export interface PlatformWithEnabledComponents {
 export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
   if (platform !== "auto") return platform;
   const entered = getProviderMetadata(provider).platform ?? "argo-cd";
-  return platformIds.find((id) => id === `${entered}-${edition}`) ?? (entered as PlatformId);
+  if (edition === "none") return entered as PlatformId;
+
+  const editionId = `${entered}-${edition}`;
+  return platformIds.find((id) => id === editionId) ?? (entered as PlatformId);
 }
 
 export const getPlatformWithEnabledComponents = memoize(buildPlatform, ({scenario, catalog}) => [
