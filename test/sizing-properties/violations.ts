@@ -216,7 +216,8 @@ export function findUnorderedRanges(fleet: Fleet): string[] {
 
 /** Lists the node pools whose likely load, with one node down, exceeds the nodes that the plan buys. */
 export function findOverloadedNodes(fleet: Fleet): string[] {
-  return listNodeUtilization(planFleet(fleet))
+  const planned = planFleet(fleet);
+  return listNodeUtilization(planned, catalogs[planned.scenario.priceBook])
     .filter(({used, nodeSize}) => !(used <= nodeSize))
     .map(({pool, used, nodeSize, unit}) => `${pool}: ${used} of ${nodeSize} ${unit}`);
 }

@@ -10,8 +10,8 @@ import {renderExplainableNumber, renderTable} from "../table.js";
  * Renders the node utilization section. Returns "" if the plan is sized by the NKP scaling guide instead of Headroom's
  * own calculation.
  */
-export function renderNodeUtilizationSection({plan}: PlanRenderContext): HTMLElement | string {
-  const rows = listNodeUtilization(plan).map(buildRow);
+export function renderNodeUtilizationSection({plan, catalog}: PlanRenderContext): HTMLElement | string {
+  const rows = listNodeUtilization(plan, catalog).map(buildRow);
   if (!rows.length) return "";
 
   const head = el(
@@ -39,7 +39,7 @@ function buildRow(utilization: NodeUtilization): Record<string, HTMLElement | st
   return {
     "Node pool": pool,
     Resource: upperFirst(resource),
-    "Node size": renderExplainableNumber(nodeSize, nodeSizePath, formatAmount),
+    "Node size": nodeSizePath ? renderExplainableNumber(nodeSize, nodeSizePath, formatAmount) : formatAmount(nodeSize),
     "Likely usage": renderExplainableNumber(used, `nodeLoads.${lineId}.${key}.plan`, formatAmount),
     "Likely utilization": formatPercent(used / nodeSize),
     "High estimate": renderExplainableNumber(usedHigh, `nodeLoads.${lineId}.${key}.high`, formatAmount),

@@ -232,7 +232,7 @@ function formatDetails(
     formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog).map(convert))),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
-    nodeUtilizationSection(plan),
+    nodeUtilizationSection(plan, catalog),
     limitsSection(plan.limits),
     quotasSection(buildQuotaTableRows(plan, catalog))
   );
@@ -353,8 +353,8 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   );
 }
 
-function nodeUtilizationSection(plan: Plan): string {
-  const rows = listNodeUtilization(plan).map(({pool, resource, unit, used, usedHigh, nodeSize}) => [
+function nodeUtilizationSection(plan: Plan, catalog: Catalog): string {
+  const rows = listNodeUtilization(plan, catalog).map(({pool, resource, unit, used, usedHigh, nodeSize}) => [
     pool,
     upperFirst(resource),
     formatToAboutThreeDigits(used),

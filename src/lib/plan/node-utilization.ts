@@ -7,6 +7,7 @@ import {isReplaceableByManagedControlPlane} from "../cost/cloud.js";
 import {toNumberFromOneSample} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
+import {usesBareMetalNodes} from "../scenario/scenario.js";
 import type {CpuOrMemoryKey} from "../sizing/base/resources.js";
 import {formatPercent, formatToAboutThreeDigits} from "../text/format.js";
 import type {TraceablePlan} from "./values.js";
@@ -22,10 +23,10 @@ export interface NodeUtilization {
   readonly unit: string;
   readonly used: number;
   readonly usedHigh: number;
-  /** The size of the purchased instance or VM. Without prices, it is the required size. */
+  /** The size of the purchased instance, VM or bare-metal server. Without prices, it is the required size. */
   readonly nodeSize: number;
-  /** The dotted path to `nodeSize`, for `explain()`. */
-  readonly nodeSizePath: string;
+  /** The dotted path to `nodeSize`, for `explain()`. It is `undefined` on bare metal. */
+  readonly nodeSizePath: string | undefined;
 }
 
 const resources = [
@@ -36,7 +37,9 @@ const resources = [
 type PlanWithNodes = Pick<TraceablePlan, "nodeLoads" | "bill" | "bought" | "scenario">;
 
 /** Lists the CPU and memory usage of each node pool that the largest management cluster runs itself. */
-export function listNodeUtilization({nodeLoads, bill, bought, scenario}: PlanWithNodes): NodeUtilization[] {
+export function listNodeUtilization(plan: PlanWithNodes, catalog: Catalog): NodeUtilization[] {
+  const {nodeLoads, bill, bought, scenario} = plan;
+  const server = findBareMetalServerSize(plan, catalog);
   const isManaged = scenario.managedControlPlane && scenario.priceBook !== "onprem";
 
   return nodeLoads.flatMap((load) => {
@@ -54,8 +57,8 @@ export function listNodeUtilization({nodeLoads, bill, bought, scenario}: PlanWit
       unit,
       used: toNumberFromOneSample(load[key].plan),
       usedHigh: toNumberFromOneSample(load[key].high),
-      nodeSize: toNumberFromOneSample(node[key].plan),
-      nodeSizePath: `${nodePath}.${key}.plan`
+      nodeSize: server?.[key] ?? toNumberFromOneSample(node[key].plan),
+      nodeSizePath: server ? undefined : `${nodePath}.${key}.plan`
     }));
   });
 }
@@ -64,7 +67,7 @@ export const NODE_OVERFLOW_NOTICE_CODE = "high-estimate-exceeds-nodes";
 
 /** Warns if the high estimate of CPU or memory usage exceeds the node size, and names the largest excess. */
 export function buildNodeOverflowNotices(plan: PlanWithNodes, catalog: Catalog): Notice[] {
-  const overflowing = listNodeUtilization(plan).filter(({usedHigh, nodeSize}) => usedHigh > nodeSize);
+  const overflowing = listNodeUtilization(plan, catalog).filter(({usedHigh, nodeSize}) => usedHigh > nodeSize);
   const worst = greatest(overflowing, ({usedHigh, nodeSize}) => usedHigh / nodeSize);
   if (!worst) return [];
 
@@ -80,4 +83,17 @@ export function buildNodeOverflowNotices(plan: PlanWithNodes, catalog: Catalog):
     others: overflowing.length - 1
   };
   return [createNotice(catalog, NODE_OVERFLOW_NOTICE_CODE, params)];
+}
+
+/** Returns the size of the server that each bare-metal node occupies, or `undefined` if the nodes are VMs. */
+function findBareMetalServerSize(
+  {bought, scenario}: PlanWithNodes,
+  {prices}: Catalog
+): Record<CpuOrMemoryKey, number> | undefined {
+  const [server] = bought?.orders ?? [];
+  if (!server || !usesBareMetalNodes(scenario)) return undefined;
+
+  const id = "onprem/threads-per-core";
+  const threads = scenario.prices[id] ?? prices?.host.find((row) => row.id === id)?.likely ?? 1;
+  return {vcpu: threads * toNumberFromOneSample(server.cores), memoryGiB: toNumberFromOneSample(server.memoryGiB)};
 }
