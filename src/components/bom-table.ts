@@ -205,8 +205,13 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
   };
 
-  const groups = groupBom(bom, by);
-  const groupsBefore = new Map(groupBom(before, by).map((group) => [group.key, group]));
+  const isListed = ({lines, upfront, amortized}: BomGroup) => lines.some(({tier}) => tier) || upfront || amortized;
+  const groups = groupBom(bom, by).filter(isListed);
+  const groupsBefore = new Map(
+    groupBom(before, by)
+      .filter(isListed)
+      .map((group) => [group.key, group])
+  );
   const rows = groups.map((group) => {
     const figures = renderFigures(
       group,
@@ -338,6 +343,12 @@ export function renderBomFootnote(
     servers && includeServers && [el("b", "", servers), " "],
     el("b", "", describePrerequisites(plan)),
     ` ${describeEtcdDiskTargets(plan)} `,
+    plan.bill.some(({region}) => region === GLOBAL_REGION) &&
+      `The global tier runs in ${plan.scenario.regions[0]?.name}. `,
+    plan.scenario.centraliseMetrics &&
+      plan.scenario.basis !== "guide" &&
+      plan.scenario.seriesPerCluster === "auto" &&
+      "Thanos and object storage are sized from an estimated series count, so measure yours before you order. ",
     servers && "Server cost is allocated to the rows by vCPU, memory and disk. ",
     "IOPS and latency are the strictest per-disk targets in each row. ",
     `Disk sizes are rounded up to a multiple of ${DISK_SIZE_INCREMENT_GIB} GiB. Costs use the unrounded size. `,

@@ -85,7 +85,8 @@
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). 2 management clusters would have failover capacity at today's fleet size. Cost change: +$180/month."
+    decision: Approve the selected design without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029).
     openIssues:
       - Reserve surge capacity for 120 machines on the hosts that run your workload clusters. A controller upgrade on management cluster mc1 can trigger a rollout in all of its workload clusters at once.
       - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
@@ -398,7 +399,7 @@
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
-          - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
+          - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters. Rebalance the workload clusters, and then downsize the original nodes to free 28 vCPU and 64 GiB RAM. Until then, the management plane requires 132 vCPU and 576 GiB RAM"
           - "By September 2027: Order 6 × r6i.xlarge. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters"
           - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
@@ -456,10 +457,11 @@
     selected: 0
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
+      - "No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. 5 management clusters would have failover capacity at today's fleet size. Cost change: +$3,519/month."
+    decision: Approve the selected design without failover capacity, and launch 8 × m6a.2xlarge and 6 × m6a.xlarge.
     openIssues:
-      - "The nodes fit the likely load, but not the high estimate. Platform workers: with one node down, each node could need 105 GiB and has 32. Its likely memory utilization is 78%. The Limits page and plan --details list 2 other shortfalls. Watch usage as the fleet grows."
-      - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time, so enter your own value if you have measured it.
+      - "The nodes fit the likely load, but not the high estimate. Platform workers: with one node down, each node could need 105 GiB and has 32. Its likely memory utilization is 78%. The high estimate causes 2 other shortfalls. Watch usage as the fleet grows."
+      - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller memory as you add clusters. The BOM budgets 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
       - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.48 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.97 GiB, which exceeds the default limit in the Helm chart.
       - Argo CD needs about 32 min to sync all applications. To reduce this to 7.7 min, raise its API rate limit with ARGOCD_K8S_CLIENT_QPS=200 and ARGOCD_K8S_CLIENT_BURST=400.
@@ -842,12 +844,13 @@
     fleet: 150 workload clusters with 900 machines
     warnings:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
+    decision: Approve the selected design without failover capacity, and launch 72 × Standard_D16s_v5 and 6 × Standard_D8s_v5.
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
-      - "The nodes fit the likely load, but not the high estimate. Platform workers: with one node down, each node could need 76.5 GiB and has 32. Its likely memory utilization is 58%. The Limits page and plan --details list 1 other shortfall. Watch usage as the fleet grows."
+      - "The nodes fit the likely load, but not the high estimate. Platform workers: with one node down, each node could need 76.5 GiB and has 32. Its likely memory utilization is 58%. The high estimate causes 1 other shortfall. Watch usage as the fleet grows."
       - Raise the Azure Service Operator memory limit. It ships with 512 MiB, and this plan estimates 404 MiB (up to 806 MiB). The generated controllers/limit-memory.sh raises it once the controller is installed.
-      - Provisioning concurrency is unknown for Azure. Creation and upgrade times assume 10 machines at a time, so enter your own value if you have measured it.
+      - Provisioning concurrency is unknown for Azure. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller memory as you add clusters. The BOM budgets 21.1 GiB for Argo CD per management cluster, but users have reported up to 127 GiB. Usage depends on how much it caches per workload cluster, which is not modeled.
       - Run a current cert-manager version with this plan's memory limits. The BOM budgets 0.4 GiB for cert-manager per management cluster. Versions that cache entire Secrets use up to 1.42 GiB.
       - Raise Kyverno's memory limits to the values in the generated configuration. The BOM budgets 0.45 GiB per management cluster for typical usage. Policies that match all objects can raise usage to 0.85 GiB, which exceeds the default limit in the Helm chart.

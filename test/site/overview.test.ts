@@ -33,6 +33,14 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
+  test("lowers the monthly cost by the stated amount when a lower-cost option is selected", async () => {
+    const {page, problems} = await visit("?clusters=15&provider=hetzner");
+    const saving = amount(await textOf(page, ".savings span:has-text('Compact')"));
+    await page.locator(".savings").getByRole("button", {name: "Compact topology"}).click();
+    await expect.poll(() => keyFigure(page, "Monthly"), {timeout: 10_000}).toContain(`−$${saving}`);
+    expect(problems).toEqual([]);
+  });
+
   test("switches to bare metal and another server size above the BOM", async () => {
     const {page, problems} = await visit("?clusters=15&platform=argo-cd&managementTopology=compact");
     await page.getByRole("button", {name: "Bare metal", exact: true}).click();

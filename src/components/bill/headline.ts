@@ -38,6 +38,7 @@ export function renderBomLeadParagraph(shown: DisplayedBom): HTMLElement {
     "",
     problem && [el("b", "warning", problem), " "],
     `Sized for ${fleet}${objectStorage}. `,
+    describeRebalancedSizes(shown),
     describeServers(shown),
     ["Upfront (CapEx): ", upfrontValue, ". "],
     ["Monthly (OpEx): ", boldAmount(monthly), ". "],
@@ -53,4 +54,11 @@ function describeServers({view: {live, forecast}}: DisplayedBom): string {
 
   const added = forecast?.input === live.input && forecast.value.addedPurchase;
   return `Runs on ${formatCount(servers, "servers")}${added ? `, plus ${lowerFirst(added.name)}` : ""}. `;
+}
+
+/** Warns if the displayed BOM spreads the fleet over more management clusters than exist today, or returns "". */
+function describeRebalancedSizes({view, today}: DisplayedBom): string {
+  const {clusters} = view.live.plan.management;
+  if (clusters <= today.plan.management.clusters) return "";
+  return `These sizes apply after the fleet is spread over ${clusters} management clusters. Until then, use the sizes under “Required today”. `;
 }

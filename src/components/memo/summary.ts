@@ -33,8 +33,11 @@ export function renderMemoSummary({memo, selected, forecast}: DecisionMemoState)
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
   const summary = summarizeSelectedPlan(memo.options, memo.fleet, catalog, memo.selected);
+  const decision =
+    memo.decision &&
+    el("p", "decision", el("b", "", "Decision requested: "), convertDollarAmountsInText(memo.decision, currency));
   return dimElementWhenStale(
-    el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)),
+    el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary), decision),
     isCurrentScenario(input)
   );
 }

@@ -1,9 +1,9 @@
 // Renders the paragraph below the Overview's heading.
 
 import {
+  describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
-  describePlanUnderOtherSizingMethod,
-  describeTightestLimit
+  describePlanUnderOtherSizingMethod
 } from "../../lib/plan/summary.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {createButton, el} from "../dom.js";
@@ -23,7 +23,7 @@ export function renderOverviewLeadParagraph({plan, catalog}: PlanRenderContext):
     "text-link"
   );
   showOther.id = "other-sizing"; // keeps the focus when the text changes
-  const constraint = problem ? el("b", "warning", problem) : describeTightestLimit(plan);
+  const constraint = problem ? el("b", "warning", problem) : describeClusterCountReason(plan, catalog);
   // The guide is about NKP. On other platforms, "Sizing method" still offers its design.
   if (!isGuide && !resolvePlatformId(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
   return el("span", "", constraint, ` ${describePlanUnderOtherSizingMethod(plan, catalog)} `, showOther);

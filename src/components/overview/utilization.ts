@@ -19,7 +19,7 @@ export function renderResourceUtilizationTable({
     const date = share > 1 ? "Over capacity now" : row.runsOut && formatShortMonth(row.runsOut);
     return {
       Resource: el("span", "", row.name, el("small", "", row.note)),
-      Utilization: el(
+      "Share of usable capacity": el(
         "span",
         "",
         el("b", "", Number.isFinite(share) ? formatPercent(share) : "Over"),
@@ -30,13 +30,9 @@ export function renderResourceUtilizationTable({
     };
   });
 
-  const element = renderTable(
-    "Current usage as a percentage of usable capacity, which excludes headroom. Dates assume that no hardware is added.",
-    cells,
-    {
-      initialRows: 4
-    }
-  );
+  const element = renderTable("Usable capacity excludes headroom. Dates assume that no hardware is added.", cells, {
+    initialRows: 4
+  });
   element.classList.replace("stacks", "utilization");
   return dimElementWhenStale(element);
 }

@@ -8,9 +8,9 @@ import {
   type MonthlyManagementPlaneSize
 } from "../../lib/growth/growth-path.js";
 import {
+  describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
-  describeManagementClusterCount,
-  describeTightestLimit
+  describeManagementClusterCount
 } from "../../lib/plan/summary.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
@@ -57,7 +57,7 @@ export function renderScaleLeadParagraph({plan, catalog, currency}: PlanRenderCo
     "span",
     "",
     `${describeManagementClusterCount(plan)}. `,
-    problem ? el("b", "warning", problem) : describeTightestLimit(plan)
+    problem ? el("b", "warning", problem) : describeClusterCountReason(plan, catalog)
   );
 }
 

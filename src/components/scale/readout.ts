@@ -72,7 +72,7 @@ export function renderFleetSummaryPanel(
       : el(
           "p",
           "",
-          `Closest limit: ${lowerFirst(displayed.closestLimit)} (${formatPercent(displayed.utilization)} used)`
+          `Closest limit: ${lowerFirst(displayed.closestLimit)} (${formatPercent(displayed.utilization)} of the limit)`
         )
   );
 }

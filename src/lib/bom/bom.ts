@@ -163,11 +163,11 @@ function describeLine(
 
 /** Describes the servers of a region, such as "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
 function describeServers(region: string, {bought, cost, scenario}: Plan): string {
-  const [order] = bought?.orders ?? [];
-  if (order?.id !== "host") return "Existing hosts";
-
   // The global tier runs in the first region.
   const site = region === GLOBAL_REGION ? scenario.regions[0]?.name : region;
+  const [order] = bought?.orders ?? [];
+  if (order?.id !== "host") return site === region ? "Existing hosts" : `Existing hosts in ${site}`;
+
   const pool = cost?.hosts.find((candidate) => candidate.region === site);
   const servers = pool ? `${formatCount(pool.hosts.plan, "new servers")} in ${site}` : "New servers";
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;

@@ -6,12 +6,14 @@ import {getBomTierToggleState, switchableBomTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getPlanHardwareTotals} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
+import {findNkpEditionRow} from "../sizing/base/guide.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {formatCurrencyAmount} from "../text/currency.js";
 import {formatList, formatNumber, formatPercent, formatScaleTierName} from "../text/format.js";
 import type {MeasuredVsPredictedValue} from "./evidence.js";
 import {
   type BySizingMethod,
+  buildPlanAndBom,
   type GuideVsCalculatedBomTier,
   pairGuideAndCalculatedBomTiers,
   planWithBothSizingMethods,
@@ -79,14 +81,17 @@ export function compareWithScalingGuide(
     ...row,
     reasons: explainBomTierDifference(row, designs, evidence)
   }));
+  const matchingChanges = findMatchingChanges(designs, rows);
+  const [result = "", ...causes] = summarize(scaleTier, designs, rows);
+  const likeForLike = describeLikeForLikeGap(designs, matchingChanges, catalog);
   return {
     ...designs,
     scaleTier,
-    summary: summarize(scaleTier, designs, rows),
+    summary: [result, likeForLike, ...causes, describeEditionOverhead(designs.guide, catalog)].filter(Boolean),
     clusterCountReasons: explainManagementClusterCounts(designs, catalog),
     rows,
     mismatches: findMismatches(designs, rows),
-    matchingChanges: findMatchingChanges(designs, rows)
+    matchingChanges
   };
 }
 
@@ -111,6 +116,29 @@ function summarize(
     `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, ` +
       `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
   ];
+}
+
+/** States the gap that remains if the calculated design gets the guide's components, or "" if it already has them. */
+function describeLikeForLikeGap(
+  {guide, calculated}: BySizingMethod<SizingMethodPlanAndBom>,
+  changes: ScenarioInput,
+  catalog: Catalog
+): string {
+  if (!Object.keys(changes).length) return "";
+
+  const matched = buildPlanAndBom({...calculated.plan.scenario, ...changes}, catalog);
+  const size = `With the guide's components, the calculated sizing is ${formatNumber(matched.totals.vcpu)} vCPU.`;
+  return `${size} The guide then ${describeGap({guide, calculated: matched})}.`;
+}
+
+/** States how much of the guide's design is overhead for the NKP edition, or "" if there is none. */
+function describeEditionOverhead({plan: {scenario}, totals}: SizingMethodPlanAndBom, catalog: Catalog): string {
+  const edition = findNkpEditionRow(scenario.edition, catalog);
+  if (!edition?.overheadHigh) return "";
+
+  const overhead = totals.vcpu - buildPlanAndBom({...scenario, edition: "none"}, catalog).totals.vcpu;
+  const percent = `${edition.overheadLow}–${edition.overheadHigh}%`;
+  return `The guide adds ${percent} to management cluster nodes for NKP ${edition.label}, which accounts for ${formatNumber(overhead)} of its vCPU.`;
 }
 
 function describeGap({guide, calculated}: BySizingMethod<SizingMethodPlanAndBom>): string {

@@ -35,12 +35,12 @@ export function planWithBothSizingMethods(
   catalog: Catalog
 ): BySizingMethod<SizingMethodPlanAndBom> {
   return {
-    guide: buildDesign({...input, basis: "guide"}, catalog),
-    calculated: buildDesign({...input, basis: "demand"}, catalog)
+    guide: buildPlanAndBom({...input, basis: "guide"}, catalog),
+    calculated: buildPlanAndBom({...input, basis: "demand"}, catalog)
   };
 }
 
-function buildDesign(input: ScenarioInput, catalog: Catalog): SizingMethodPlanAndBom {
+export function buildPlanAndBom(input: ScenarioInput, catalog: Catalog): SizingMethodPlanAndBom {
   const planned = plan(input, catalog);
   const bom = buildBom(planned, {currency: getDisplayCurrency(input)});
   return {plan: planned, bom, totals: sumBomLines(bom.lines)};

@@ -6,7 +6,7 @@ import {type BomGroup, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {isProvidedByManagedService, type Plan} from "../plan/plan.js";
-import {describeTightestLimit} from "../plan/summary.js";
+import {describeClusterCountReason} from "../plan/summary.js";
 import {isXlOrExtremeScaleTier} from "../sizing/base/guide.js";
 import {formatCount, formatList, formatNumber, formatPercent, formatToAboutThreeDigits} from "../text/format.js";
 import type {MeasuredVsPredictedValue} from "./evidence.js";
@@ -78,7 +78,7 @@ export function explainManagementClusterCounts(
   const isOnePerRegion = regions.length > 1 && regions.every(({managementClusters}) => managementClusters === 1);
   const calculatedRule = isOnePerRegion
     ? "Calculated sizing places one management cluster in each region."
-    : `Calculated sizing is based on scaling limits. ${describeTightestLimit(calculated.plan)}`.trim();
+    : `Calculated sizing is based on scaling limits. ${describeClusterCountReason(calculated.plan, catalog)}`.trim();
   return [reason(guideRule), reason(calculatedRule)];
 }
 

@@ -169,7 +169,7 @@ function capacityRows(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTa
   };
   const closestLimits = options.map(({plan: {limits, binding}}) => {
     const limit = limits.find(({id}) => id === binding);
-    return limit ? `${limit.label}, ${formatPercent(limit.utilisation)}` : "None";
+    return limit ? `${limit.label}, ${formatPercent(limit.utilisation)} of the limit` : "None";
   });
   return [
     ...(reserves.some(Boolean) ? [reserveRow] : []),

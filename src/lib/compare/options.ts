@@ -89,7 +89,15 @@ export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog):
 }
 
 /** The settings to try first when generating names that tell the compared plans apart, in order of preference. */
-const namingOrder: readonly FieldKey[] = ["clusters", "regions", "provider", "basis", "layout", "platform"];
+const namingOrder: readonly FieldKey[] = [
+  "clusters",
+  "regions",
+  "provider",
+  "basis",
+  "layout",
+  "platform",
+  "centraliseMetrics"
+];
 
 /**
  * Names each plan by the settings that distinguish it from the others, such as "350 clusters, 2 regions". A plan keeps
@@ -123,6 +131,7 @@ function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog
     if (key === "regions" && regionCounts.size > 1) return formatCount(scenario.regions.length, "regions");
     if (key === "layout") return `${getLayoutNameAndDescription(plan, catalog).name} layout`;
     if (key === "basis" && scenario.basis !== "larger") return `${formatSettingValue(key, scenario)} sizing`;
+    if (key === "centraliseMetrics") return scenario.centraliseMetrics ? "with Thanos" : "without Thanos";
     if (key === "provider" || key === "platform") return formatSettingValue(key, scenario);
     return `${scenarioFields[key].label}: ${formatSettingValue(key, scenario)}`;
   });

@@ -30,6 +30,7 @@ export function buildDecisionMemoSpreadsheetRows(
     [title, date],
     ...warnings.map((text) => ["Warning", convert(text)]),
     ["Summary", summarizeSelectedPlan(options, fleet, catalog, selected)],
+    ...(memo.decision ? [["Decision requested", convert(memo.decision)]] : []),
     ...(tco ? [[tco.name, `${formatUsdInCurrency(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
     ...(reason ? [["Rationale", reason]] : []),
     [],

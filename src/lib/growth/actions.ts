@@ -30,6 +30,7 @@ import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./headr
 import {type GrowthForecastMonth, roundUsdToCents} from "./inventory.js";
 import type {ForecastCostTotals} from "./money.js";
 import {computePurchaseDeadline, isDueWithinOneMonth, type ScheduledHardwarePurchase} from "./purchases.js";
+import {describeRebalancing} from "./rebalancing.js";
 
 /** An amount of hardware in vCPU, GiB of memory and GB of disk. */
 export interface CpuMemoryDiskTotals {
@@ -200,6 +201,8 @@ interface Task {
   /** The resource or limit that runs out unless this task is done, if any. */
   readonly shortage?: CapacityShortage | undefined;
   readonly path?: string;
+  /** Sentences to append to the reason, without a final period. */
+  readonly note?: string;
 }
 
 /** Returns the action plan for a forecast, the earliest deadline first. All pages and exports share this list. */
@@ -228,7 +231,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
     ...upgradeOrderTasks(forecast)
   ];
 
-  const actions = tasks.map(({kind, id = kind, deadline: {date, orderBy, late}, params, shortage, path = ""}) => {
+  const actions = tasks.map(({kind, id = kind, deadline: {date, orderBy, late}, params, shortage, path = "", note}) => {
     const why = shortage ? describeCapacityShortage(shortage, catalog) : formatMessage(catalog, `reason/${id}`, params);
     const isFirst = date === start && !shortage;
     const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueWithinOneMonth(orderBy, today);
@@ -240,7 +243,12 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
       neededBy: date,
       late,
       what: formatMessage(catalog, `action/${id}`, params),
-      why: formatMessage(catalog, "reason/late", {why, arrival: delivery, isWaiting: isFirst && Boolean(delivery)}),
+      why: formatMessage(catalog, "reason/late", {
+        why,
+        note,
+        arrival: delivery,
+        isWaiting: isFirst && Boolean(delivery)
+      }),
       reason: shortage?.reason ?? "",
       path
     };
@@ -324,6 +332,7 @@ function shortageTasks(
         deadline: withoutLeadTime(date),
         params,
         shortage,
+        note: isFirst ? "" : describeRebalancing(month, forecast),
         path: `growth.${month}.management.clusters`
       }
     ];
@@ -379,7 +388,8 @@ function purchaseTasks(
 
   const task = (kind: "order" | "reserve", what: string, shortage?: CapacityShortage): Task => {
     const id = shortage || !month ? kind : "renewal";
-    return {kind, id, deadline: purchase, params: {...params, what}, shortage, path: vcpuPathAt(month)};
+    const note = month && shortage && purchase.onHosts ? describeCoverage(purchase, forecast) : "";
+    return {kind, id, deadline: purchase, params: {...params, what}, shortage, note, path: vcpuPathAt(month)};
   };
 
   const shortage = isForManagement ? first : hardwareShortage;
@@ -412,6 +422,14 @@ function describeReservedGrowth(
 
   const added = (months[lastsTo] as GrowthForecastMonth).plan.management.clusters - plan.management.clusters;
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, laterManagers: Math.max(0, added)};
+}
+
+/** States how much growth a later purchase covers. Returns "" if it covers only the month in which it is needed. */
+function describeCoverage({month, lastsTo}: ScheduledHardwarePurchase, {months, catalog}: GrowthForecast): string {
+  if (lastsTo === month) return "";
+
+  const {clusters, date} = (months[lastsTo] as GrowthForecastMonth).fleet;
+  return formatMessage(catalog, "reason/coverage", {clusters, date: formatForecastDate(date)});
 }
 
 function flagTasks({limits, growth}: GrowthForecast): Task[] {

@@ -10,10 +10,10 @@ import {formatMessage} from "../model/messages.js";
 import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {listInfeasibilityReasons, listSizingWarnings, type Plan, plan} from "./plan.js";
-import {diffPlans} from "./tiers.js";
+import {diffPlans, type PricedScenarioChange} from "./tiers.js";
 
 /** An alternative design for the management clusters, such as one per region, with its effect on the monthly cost. */
-export interface ManagementDesignAlternative {
+export interface ManagementDesignAlternative extends PricedScenarioChange {
   readonly id:
     | "more-clusters"
     | "one-per-region"
@@ -22,9 +22,6 @@ export interface ManagementDesignAlternative {
     | "five-members"
     | "compact"
     | "single-node";
-  readonly input: ScenarioInput;
-  /** The change in amortized monthly cost in USD. A negative number is a saving. */
-  readonly month: number;
   /** Text that describes the design and the change in cost. */
   readonly text: string;
   /** The label of a button that selects the design. */
@@ -66,7 +63,8 @@ export function listManagementDesignAlternatives(planned: Plan, catalog: Catalog
         price
       };
       const text = formatMessage(catalog, `design-option/${id}`, params);
-      return {id, input, month, text, action: formatMessage(catalog, `design-action/${id}`, params)};
+      const label = formatMessage(catalog, `design-label/${id}`, params);
+      return {id, input, month, price, label, text, action: formatMessage(catalog, `design-action/${id}`, params)};
     });
 }
 
@@ -142,7 +140,7 @@ function findCheaperCount(planned: Plan, catalog: Catalog): Alternative | undefi
   const hasVendorSizes = catalog.makerSizes.some(({platform}) => platform === planned.platform?.id);
   const maxCount = Math.min(scenario.clusters, scenarioFields.managementClusters.max);
   const alternatives: Alternative[] = [];
-  for (const managementClusters of listCandidateCounts(management.clusters, scenario.regions.length)) {
+  for (const managementClusters of listLargerManagementClusterCounts(management.clusters, scenario.regions.length)) {
     if (managementClusters > maxCount) break;
     const alternative = planAlternative("more-clusters", {managementClusters}, planned, catalog);
     alternatives.push(alternative);
@@ -153,7 +151,8 @@ function findCheaperCount(planned: Plan, catalog: Catalog): Alternative | undefi
   return findCheapestSaving(alternatives, planned, catalog);
 }
 
-function listCandidateCounts(count: number, regions: number): number[] {
+/** Lists the management cluster counts above `count` that are worth planning, in ascending order. */
+export function listLargerManagementClusterCounts(count: number, regions: number): number[] {
   const steps = [1, 2, 3, 4, regions, 2 * regions, ...[0.25, 0.5, 1, 2].map((share) => Math.ceil(share * count))];
   return sort(new Set(steps.map((step) => count + step)));
 }

@@ -6,14 +6,11 @@ import {smallServerSizes} from "../cost/servers.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {type Plan, plan} from "./plan.js";
-import {diffPlans} from "./tiers.js";
+import {diffPlans, type PricedScenarioChange} from "./tiers.js";
 
 /** An alternative to the servers that a plan buys. */
-export interface ServerPurchaseAlternative {
+export interface ServerPurchaseAlternative extends PricedScenarioChange {
   readonly id: "smaller-servers" | "bare-metal";
-  readonly input: ScenarioInput;
-  /** The change in amortized monthly cost in USD. A negative number is a saving. */
-  readonly month: number;
   /** Text that describes the servers and the change in cost. */
   readonly text: string;
 }
@@ -57,5 +54,6 @@ function priceOption(
 
   const {month = 0, price} = diffPlans(planned, changed, catalog);
   const params = {servers: order.count.plan, cores: order.cores, isCompact: "managementTopology" in input, price};
-  return {id, input, month, text: formatMessage(catalog, `server-offer/${id}`, params)};
+  const label = formatMessage(catalog, `design-label/${id}`, params);
+  return {id, input, month, price, label, text: formatMessage(catalog, `server-offer/${id}`, params)};
 }

@@ -18,7 +18,7 @@ export function describeManagementClusterCount({scenario, management}: Plan): st
     formatCount(management.clusters, "management clusters") + (regions > 1 ? ` in ${regions} regions` : "");
 
   if (scenario.basis === "guide") return `The NKP scaling guide recommends ${design} for ${fleet}`;
-  if (scenario.managementClusters !== "auto") return `${fleet} on ${design}`;
+  if (scenario.managementClusters !== "auto" || scenario.layout !== "auto") return `${fleet} on ${design}`;
   return `${fleet} ${scenario.clusters === 1 ? "needs" : "need"} ${design}`;
 }
 
@@ -28,17 +28,32 @@ export function describeInfeasibilityOrExceededLimit(planned: Plan, catalog: Cat
   return describeInfeasibility(planned, catalog) || (exceeded ? `Limit exceeded: ${formatLimitUsage(exceeded)}.` : "");
 }
 
-/**
- * Describes the capacity limit that determines the number of management clusters or, if none does, the most utilized
- * limit.
- */
-export function describeTightestLimit(planned: Plan): string {
+/** Explains whether a limit or a setting determines the number of management clusters, and gives the limit's usage. */
+export function describeClusterCountReason(planned: Plan, catalog: Catalog): string {
   const {limits, binding} = planned;
   const deciding = limits.find(({id}) => id === getLimitIdThatAddedManagementClusters(planned));
-  if (deciding) return `The number of management clusters is determined by the limit on ${lowerFirst(deciding.label)}.`;
+  if (deciding)
+    return `The number of management clusters is determined by a limit. In this design: ${formatLimitUsage(deciding)}.`;
 
   const closest = limits.find(({id}) => id === binding);
-  return closest ? `Closest limit: ${lowerFirst(closest.label)}, ${formatPercent(closest.utilisation)} used.` : "";
+  const sentences = [describeCountSetting(planned, catalog), closest && `Closest limit: ${formatLimitUsage(closest)}.`];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/** Explains a management cluster count that no limit determines. Returns "" if there is nothing to add. */
+function describeCountSetting({scenario, management}: Plan, catalog: Catalog): string {
+  if (scenario.basis === "guide") return "";
+  if (management.clusters === 1) return "Today's fleet fits on one management cluster.";
+  if (scenario.layout === "auto" && scenario.managementClusters === "auto")
+    return "The fleet's size and layout requirements determine the number of management clusters.";
+
+  const automatic = plan({...scenario, layout: "auto", managementClusters: "auto"}, catalog);
+  const closest = automatic.limits.find(({id}) => id === automatic.binding);
+  if (!closest || automatic.management.clusters >= management.clusters) return "";
+
+  const minimum = formatCount(automatic.management.clusters, "management clusters");
+  const usage = `${formatPercent(closest.utilisation)} of the limit on ${closest.noun}`;
+  return `The minimum of ${minimum} would run at ${usage}, with a larger blast radius.`;
 }
 
 /**

@@ -171,6 +171,27 @@ export function describeDefaultPlatformCostShare(planned: Plan, catalog: Catalog
   return formatMessage(catalog, "platform-assumed", params);
 }
 
+/** A change to a scenario, with its effect on the cost. */
+export interface PricedScenarioChange extends Pick<HardwareAndCostDifference, "price"> {
+  /** A short name for the resulting design, such as "Compact topology (no worker nodes)". */
+  readonly label: string;
+  readonly input: ScenarioInput;
+  /** The change in amortized monthly cost in USD. A negative number is a saving. */
+  readonly month: number;
+}
+
+/**
+ * Prices Cluster API alone against Argo CD, which a plan assumes if the provider has no platform of its own. Returns
+ * `undefined` if the plan does not make that assumption.
+ */
+export function priceRemovingAssumedPlatform(planned: Plan, catalog: Catalog): PricedScenarioChange | undefined {
+  if (planned.scenario.platform !== "auto" || planned.platform?.id !== "argo-cd") return undefined;
+
+  const input = {platform: "cluster-api"} as const;
+  const {month = 0, price} = diffPlans(planned, plan({...planned.scenario, ...input}, catalog), catalog);
+  return {label: formatMessage(catalog, "design-label/no-platform"), input, month, price};
+}
+
 export function diffPlans(before: Plan, after: Plan, catalog: Catalog): HardwareAndCostDifference {
   const paid = (key: "upfront" | "eachMonth") =>
     Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));

@@ -28,6 +28,8 @@ import {
   estimateCanaryClusterCost,
   estimateManagedControlPlaneCost,
   type ManagedControlPlaneCostEstimate,
+  type PricedScenarioChange,
+  priceRemovingAssumedPlatform,
   summarizeBomTiers
 } from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
@@ -81,6 +83,7 @@ export interface OverviewPageDeferredData {
   readonly managed: ManagedControlPlaneCostEstimate | undefined;
   readonly designOptions: readonly ManagementDesignAlternative[];
   readonly serverOptions: readonly ServerPurchaseAlternative[];
+  readonly withoutPlatform: PricedScenarioChange | undefined;
   readonly canary: CanaryClusterCostEstimate | undefined;
   /** Text that says which platform, such as NKP, the plan assumes, or `undefined` if the user chose a platform. */
   readonly platform: string | undefined;
@@ -101,6 +104,7 @@ export function computeOverviewPageDeferredData(forecast: GrowthForecast): Overv
     managed: estimateManagedControlPlaneCost(plan, catalog),
     designOptions: listManagementDesignAlternatives(plan, catalog),
     serverOptions: listServerPurchaseAlternatives(plan, catalog),
+    withoutPlatform: priceRemovingAssumedPlatform(plan, catalog),
     canary: estimateCanaryClusterCost(plan, catalog),
     platform: describeDefaultPlatformCostShare(plan, catalog),
     resilience: describeFailureTolerance(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog)

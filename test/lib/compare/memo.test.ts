@@ -141,3 +141,21 @@ describe("the capacity row in the decision memo's comparison table", () => {
     ]);
   });
 });
+
+describe("the decision that a memo requests", () => {
+  test("names the first reservation and the missing failover capacity", () => {
+    // NKP requires at least 3 × 4 + 4 × 8 vCPU.
+    expect(buildMemo([{clusters: 60}]).decision).toMatch(/without failover capacity, and reserve 44 vCPU/);
+  });
+
+  test("is empty if the design exceeds a limit", () => {
+    expect(buildMemo([{clusters: 900, managementClusters: 1}]).decision).toBe("");
+  });
+
+  test("prices failover for a small fleet as a second, identical management cluster", () => {
+    const monthly = formatUsd(Math.round(plan({clusters: 60}, priced).cost?.eachMonth.plan ?? 0));
+    const [warning] = buildMemo([{clusters: 60}]).warnings;
+    expect(warning).toContain("2 management clusters would have failover capacity");
+    expect(warning).toContain(`+${monthly}/month`);
+  });
+});

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
+  describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
   describeManagementClusterCount,
-  describePlanUnderOtherSizingMethod,
-  describeTightestLimit
+  describePlanUnderOtherSizingMethod
 } from "../../../src/lib/plan/summary.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {initialExampleScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
@@ -17,6 +17,10 @@ describe("the plan's headline", () => {
     [{clusters: 1}, "1 cluster needs 1 management cluster"],
     [xl, "1,800 clusters need 6 management clusters in 3 regions"],
     [{...xl, managementClusters: 9}, "1,800 clusters on 9 management clusters in 3 regions"],
+    [
+      {clusters: 60, layout: "regional", regions: xl.regions ?? []},
+      "60 clusters on 3 management clusters in 3 regions"
+    ],
     [{...xl, basis: "guide"}, "The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters"]
   ])("states the workload and management cluster counts (case %#)", (input, headline) => {
     expect(describeManagementClusterCount(plan(input, catalog))).toBe(headline);
@@ -37,19 +41,30 @@ describe("exceeded limit summary", () => {
 
 describe("limiting factor summary", () => {
   test("names the limit that sets the number of management clusters", () => {
-    expect(describeTightestLimit(plan(xl, catalog))).toMatch(/is determined by the limit on VMs per Prism Central/);
+    expect(describeClusterCountReason(plan(xl, catalog), catalog)).toMatch(
+      /determined by a limit.* 7,500 VMs per Prism Central.* 12,500/
+    );
   });
 
   test("names the deciding capacity limit if there are fewer management clusters than regions", () => {
     // 14,000 VMs exceed one Prism Central, and fit two.
     const planned = plan({clusters: 700, regions: xl.regions ?? []}, catalog);
     expect(planned.management.clusters).toBe(2);
-    expect(describeTightestLimit(planned)).toContain("VMs per Prism Central");
+    expect(describeClusterCountReason(planned, catalog)).toContain("VMs per Prism Central");
+  });
+
+  test("compares a larger count that the user chose with the minimum", () => {
+    // One management cluster would have 6,000 of the 12,500 VMs allowed.
+    expect(describeClusterCountReason(plan({clusters: 300, managementClusters: 2}, catalog), catalog)).toContain(
+      "minimum of 1 management cluster would run at 48%"
+    );
   });
 
   test("names the most utilized capacity limit if one management cluster is enough", () => {
     // The fleet has 1,200 of the 12,500 VMs allowed.
-    expect(describeTightestLimit(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/);
+    expect(describeClusterCountReason(plan({clusters: 60}, catalog), catalog)).toMatch(
+      /fits on one .*Closest limit: 1,200 VMs per Prism Central.* 12,500/
+    );
   });
 });
 

@@ -20,7 +20,7 @@ import {findLargestManagementClusterDemand, type Plan, plan} from "../../plan/pl
 import {createSizingContext, getCapacityLimitRow} from "../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../sizing/base/environments.js";
 import {computeHostedControlPlaneResourceTotals} from "../../sizing/demand/hosted-control-planes.js";
-import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
+import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import {formatQuantity, lowerFirst, roundToThreeDigits} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
 import {type BomTierId, getBomTierContainingRole} from "../../tiers/registry.js";
@@ -203,7 +203,9 @@ function createNodeGauge(
 ): ResourceUsageAndCapacity {
   const machines = formatMessage(catalog, `machines/${tier}`);
   const resource = formatMessage(catalog, `own-hosts/${resourceId}`);
-  const params = {machines, resource, percent: tier === "platform" && planned.scenario.headroomPercent};
+  const {headroomPercent, priceBook} = planned.scenario;
+  const isCloud = tier === "platform" && priceBook !== "onprem" && !listExistingNodeGroups(planned.scenario).length;
+  const params = {machines, resource, percent: tier === "platform" && headroomPercent, isCloud};
   const unit = units[resourceId] ?? resourceId; // A counted resource, such as pods, is its own unit.
   return {
     id: `machines/${tier}`,

@@ -1,0 +1,34 @@
+// Renders the row below the Overview's key figures that offers lower-cost designs.
+
+import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
+import type {OverviewPageDeferredData} from "../../lib/queries/overview.js";
+import {listCostSavings} from "../../lib/queries/savings.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {dimElementWhenStale, el} from "../dom.js";
+import type {BackgroundCalculationResult} from "../live-plan.js";
+import {createScenarioChangeButton, isCurrentScenario} from "../scenario.js";
+
+/** Renders a button for each lower-cost design. The row is always present, so that the page does not jump. */
+export function renderCostSavings(
+  details: BackgroundCalculationResult<OverviewPageDeferredData> | undefined,
+  layouts: BackgroundCalculationResult<ClusterLayoutComparison> | undefined
+): HTMLElement {
+  const heading = el("b", "", "Lower-cost options");
+  if (!details || !layouts) return el("p", "savings", heading, "…");
+
+  const savings = listCostSavings(details.plan.cost?.month.plan ?? 0, details.value, layouts.value);
+  const offers = savings.map(({label, price, input}) => {
+    const button = createScenarioChangeButton(label, input, `Switched to: ${label}.`);
+    button.classList.add("text-link");
+    return el("span", "", button, `: ${convertDollarAmountsInText(price, details.currency)}`);
+  });
+  return dimElementWhenStale(
+    el(
+      "p",
+      "savings",
+      heading,
+      offers.length ? offers : "None of the alternatives that Headroom checked saves 5% or more."
+    ),
+    isCurrentScenario(details.input) && isCurrentScenario(layouts.input)
+  );
+}
