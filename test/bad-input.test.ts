@@ -61,7 +61,7 @@ function listInvalidValues(key: FieldKey): readonly unknown[] {
 }
 
 describe("invalid scenario input", () => {
-  test("rejects contradictory settings in flags or a share link, but keeps the link's other settings", async () => {
+  test("reports contradictory settings in flags or a share link", async () => {
     const conflictingLinks = {
       "clusters=5&machines=3": "machines must be at least the number of clusters (5), got 3",
       "clusters=5&classes=edge:10:1:0": "clusters must match the cluster profile total (10) or be omitted, got 5",

@@ -13,7 +13,7 @@ const catalog = await pricedCatalog("onprem");
 const {settingsKey, summaries} = precomputeExampleScaleMap(catalog);
 
 describe("precomputeExampleScaleMap", () => {
-  test("can be reused for a link to the example scenario with a different cluster count", () => {
+  test("can be reused if only the example fleet's cluster count changes", () => {
     const link = formatScenarioQuery({...initialExampleScenario, clusters: 900}, catalog);
     expect(getScenarioKeyIgnoringFleetSize(parseScenarioQuery(link, catalog).input, catalog)).toBe(settingsKey);
   });
@@ -25,7 +25,7 @@ describe("precomputeExampleScaleMap", () => {
     }
   );
 
-  test("includes every fleet size that the low-resolution maps need, even years later", () => {
+  test("covers the coarse grid's fleet sizes even if the site is opened in 2031", () => {
     const scenario = completeScenario(initialExampleScenario, catalog);
     const path = projectMonthlyFleets(scenario, "2031-07-15");
     const needed = [computeFullMapAxes(path), computeZoomedMapAxes(path, scenario)].flatMap(listCoarseGridFleetSizes);

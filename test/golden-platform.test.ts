@@ -153,7 +153,7 @@ describe("platform sizing", () => {
     expect(id({basis: "guide"})).toBeUndefined();
   });
 
-  test("installs as many copies of a platform component as the user sets, such as two of Vault or none of Ceph", () => {
+  test("uses the user's count of each component, such as two Vaults or no Ceph", () => {
     const base = listComponents(planOf({}));
     const changed = listComponents(planOf({components: {harbor: 1, vault: 2, "nkp-ceph": 0}}));
     const [vault] = changed.filter(({id}) => id === "vault");

@@ -88,7 +88,7 @@ describe("plan()", () => {
     expect(largest && limitOf(largest, "etcd-db")?.utilisation).toBeGreaterThan(1);
   });
 
-  test("keeps managing the surviving region in a regional outage only with a management cluster per region", () => {
+  test("keeps surviving clusters managed after a region outage in the Regional layout, but not in Single", () => {
     const compared = (["single", "regional"] as const).map((layout) => {
       const planned = plan({clusters: 140, machines: 3_100, regions: twoRegions, layout}, catalog);
       return {name: layout, plan: planned, catalog};

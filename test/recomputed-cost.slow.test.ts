@@ -253,13 +253,13 @@ function expectNoExtraHosts(found: Costed) {
 }
 
 describe("cloud cost matches an independent calculation", () => {
-  test.each(Object.entries(clouds))("%s", async (_, input) => {
+  test.each(Object.entries(clouds))("for the scenario: %s", async (_, input) => {
     expectSameCost(await planned(input));
   });
 });
 
 describe("new server cost matches an independent calculation", () => {
-  test.each(Object.entries(hosts))("%s", async (_, input) => {
+  test.each(Object.entries(hosts))("for the scenario: %s", async (_, input) => {
     const found = await planned({...input, hosts: "new"});
     expect(found.cost.hosts.length).toBeGreaterThan(0);
     expectSameCost(found);
@@ -269,7 +269,7 @@ describe("new server cost matches an independent calculation", () => {
 });
 
 describe("existing host cost matches an independent calculation", () => {
-  test.each(Object.entries(hosts))("%s", async (_, input) => {
+  test.each(Object.entries(hosts))("for the scenario: %s", async (_, input) => {
     const found = await planned({...input, hosts: "existing"});
     expect(found.cost.hosts).toEqual([]);
     expectSameCost(found);

@@ -64,7 +64,7 @@ describe("the current version, given data from released versions,", () => {
     expect(same.length).toBeGreaterThan(scenarios.length / 2);
   });
 
-  test("considers a scenario to be from version 1 or 2 only if all its fields existed in version 2", () => {
+  test("identifies exactly the scenario fields that existed in version 2", () => {
     const {defaults} = writtenBy(2);
     expect(fieldKeys.filter((key) => usesOnlyVersion2Fields({[key]: scenarioFields[key].default})).sort()).toEqual(
       Object.keys(defaults).sort()
@@ -92,7 +92,7 @@ describe("the current version, given data from released versions,", () => {
     }
   });
 
-  test("keeps a stored plan's Cluster API version, and defaults to a supported one", () => {
+  test("keeps a stored plan's Cluster API version instead of using the default", () => {
     const planned = {schema: "headroom.plan/2", scenario: {provider: "aws", platform: "auto", capiVersion: "v1.11"}};
     const version = (file: object) =>
       completeScenario(parseScenarioFile(JSON.stringify(file), catalog).input, catalog).capiVersion;

@@ -44,7 +44,7 @@ describe("buildScaleTierTable", () => {
     {tier: "extreme", key: "vcpu", low: 4_000, high: 7_500},
     {tier: "extreme", key: "memoryGiB", low: 15_000, high: 30_000}
   ] as const)(
-    "reports $key from $low to $high for the NKP scaling guide's $tier scale tier",
+    "keeps $key between the NKP scaling guide's $low and $high for the $tier scale tier",
     ({tier, key, low, high}) => {
       expect(guideRow(tier)?.[key]).toBeGreaterThanOrEqual(low);
       expect(guideRow(tier)?.[key]).toBeLessThanOrEqual(high);

@@ -351,7 +351,7 @@ describe.skipIf(inject("leftOut"))("end-to-end deployment", {retry: 0, timeout: 
   });
   afterAll(() => kindWorkspace.close().then(workspace.close));
 
-  test("management.sh resumes after any step, moves the Cluster API objects off the bootstrap cluster and matches up.sh", async () => {
+  test("management.sh resumes after any interruption and reaches the same cluster state as up.sh", async () => {
     if (!management) throw new Error("no cluster");
     kind = await startManagementCluster(kindWorkspace);
     const fleet = createFleet("first-management-cluster", {provider: "vsphere"}, ["bootstrap"]);

@@ -85,20 +85,17 @@ describe("the Cluster API measurement command", () => {
     expect(outputLines.join("\n")).toMatch(/12 of 12 machines are available after .* left\./);
   });
 
-  test.skipIf(inject("leftOut"))(
-    "measures controller CPU when taking over cloned clusters, and etcd writes when replacing a Machine",
-    () => {
-      const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
-      expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);
-      expect(figures.get("takeover-6x4/core/cpu")).toBeGreaterThan(0);
-      expect(figures.get("replace-6x4/fleet/objects")).toBe(1);
-      expect(figures.get("replace-6x4/etcd/writes")).toBeGreaterThan(30);
-      expect(table("capi-runs", capiRunRowSchema).at(-1)).toMatchObject({
-        servedVersions: 1,
-        flags: expect.stringContaining("api-server --max-requests-inflight=")
-      });
-    }
-  );
+  test.skipIf(inject("leftOut"))("records controller CPU usage and the etcd writes needed to replace a Machine", () => {
+    const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
+    expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);
+    expect(figures.get("takeover-6x4/core/cpu")).toBeGreaterThan(0);
+    expect(figures.get("replace-6x4/fleet/objects")).toBe(1);
+    expect(figures.get("replace-6x4/etcd/writes")).toBeGreaterThan(30);
+    expect(table("capi-runs", capiRunRowSchema).at(-1)).toMatchObject({
+      servedVersions: 1,
+      flags: expect.stringContaining("api-server --max-requests-inflight=")
+    });
+  });
 
   test.skipIf(inject("leftOut"))("leaves complete rows and no processes or temporary files when interrupted", () => {
     expect(stopped.code).toBe(1);

@@ -268,8 +268,8 @@ describe.skipIf(inject("leftOut"))("templates that build.sh exports", () => {
     });
 });
 
-describe.skipIf(inject("leftOut"))("declarative controller settings", () => {
-  test("a controller that an upgrade recreates gets the same settings as the sizing overlay gives it", async () => {
+describe.skipIf(inject("leftOut"))("the generated admission policy for controllers", () => {
+  test("applies the planned settings to a recreated controller Deployment", async () => {
     const context = pricedContextFor({clusters: 400, provider: "aws", capiVersion: "v1.14", syncPeriodMin: 20});
     const folder = join(workspace.folder, "sizing");
     const kubectl = await buildGoProgram("kubectl");

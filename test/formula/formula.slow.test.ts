@@ -139,7 +139,7 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   });
 
-  test("fail the check if the displayed text gives the wrong value, or is arithmetic but is marked as prose", () => {
+  test("are flagged if their text gives the wrong value or their arithmetic is marked as prose", () => {
     const findMismatches = (rule: Omit<Formula, "names">) => {
       const found = emptyFindings();
       const half = evaluateWithExplanations(() => {

@@ -78,7 +78,7 @@ describe("the model, compared with benchmarks,", () => {
     expect(capi.filter(({errorPercent}) => Math.abs(errorPercent) > 25).map(({id}) => id)).toEqual([]);
   });
 
-  test("is within 25% at 1,000 clusters, and counts the 250-cluster runs as validation rather than calibration data", () => {
+  test("is within 25% of the measurements at 1,000 clusters", () => {
     const [between, largest] = ["250x8", "1000x8"].map((fleet) => capi.filter(({id}) => id.includes(fleet)));
     expect(new Set(between?.map(({checks}) => checks))).toEqual(new Set(["checked"]));
     // The 250-cluster fleet was run two more times.
@@ -112,7 +112,7 @@ describe("the model, compared with benchmarks,", () => {
     expect(findComparison("etcd-load-80000-database").high).toBeCloseTo(1.35 * 2 * 517.58, 9);
   });
 
-  test("is validated against the Prometheus load test, excluding runs with TSDB blocks shorter than two hours", () => {
+  test("predicts Prometheus memory and bytes per sample within the estimated range", () => {
     expect(findComparison("prometheus-load-1000000-memory")).toMatchObject({within: true, checks: "checked"});
     expect(findComparison("prometheus-load-1000000-memory").measured).toBeCloseTo((7_399 * 1.048576) / 1_000, 9);
     expect(findComparison("prometheus-load-100000-bytes-per-sample")).toMatchObject({within: true, checks: "checked"});
@@ -170,7 +170,7 @@ describe("extrapolation detection", () => {
     expect(beyondAt(50_000, "own-series")).toBe(false);
   });
 
-  test("compares each benchmarked range with an explainable value from the largest management cluster", () => {
+  test("compares benchmarked sizes with the plan's largest management cluster", () => {
     const planned = plan(
       {
         clusters: 1_800,

@@ -21,7 +21,7 @@ describe("the Deploy page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("offers sizing overlays first, adds optional files, downloads a ZIP and checks a pasted manifest", async () => {
+  test("lets the user select files, download them as a ZIP and check a pasted manifest", async () => {
     const {page, problems} = await visit("pages/configuration?clusters=8&provider=vsphere&platform=cluster-api");
     await page.locator("#file-values-node-pools-yaml").waitFor();
     expect(await page.locator("#file-up-sh").count()).toBe(0);

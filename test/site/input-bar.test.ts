@@ -138,7 +138,7 @@ describe("the input bar", () => {
     expect(problems).toEqual([]);
   });
 
-  test("restores a plan saved by an older version and offers on-premises prices", async () => {
+  test("offers on-premises prices when restoring an older cloud plan that has a server price", async () => {
     const query = "?name=Fleet&clusters=300&basis=demand&provider=azure&prices=onprem/server-usd:30000";
     const {page, problems} = await visit("");
     await page.evaluate((last) => localStorage.setItem("headroom.last", last), query);

@@ -6,7 +6,7 @@ import {waitUntilStable} from "./rendering.js";
 const twoRegions = "clusters=140&provider=aws&regions=us-east-1,eu-west-1";
 
 describe("the Layouts page", () => {
-  test("shows the layout comparison and failure table in the display currency, and hides questions that do not apply", async () => {
+  test("shows the layouts, failures and relevant questions for a one-region fleet priced in euros", async () => {
     const {page, problems} = await visit("pages/layouts?clusters=90&provider=aws&currency=EUR:0.92");
     await page.getByRole("region", {name: "Layout comparison"}).waitFor();
     await waitUntilStable(page);

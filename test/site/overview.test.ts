@@ -33,7 +33,7 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("switches to bare metal and another server size above the BOM", async () => {
+  test("updates the BOM when the user selects bare metal and 32-core servers", async () => {
     const {page, problems} = await visit("?clusters=15&platform=argo-cd&managementTopology=compact");
     await page.getByRole("button", {name: "Bare metal", exact: true}).click();
     await page.getByRole("group", {name: "Cores per server"}).getByRole("button", {name: "32"}).click();

@@ -38,11 +38,11 @@ const regressions: readonly Fleet[] = [
 
 describe("the plan for a realistic fleet", () => {
   test.each([
-    ["has the fewest management clusters, and offers any count that saves over 5%", findBetterCounts],
-    ["costs at most 1% less after 1% growth, unless it offered a saving before", findCostDrops],
-    ["costs at most 15% and one step more after 1% growth", findCostJumps],
+    ["uses the fewest management clusters, and suggests more if that saves over 5%", findBetterCounts],
+    ["gets at most 1% cheaper after 1% growth, unless it already suggested a saving", findCostDrops],
+    ["costs at most 15% more after 1% growth, plus one hardware increment such as a node", findCostJumps],
     ["costs at most 1% less with a stricter requirement, unless it offers a saving", findCheaperStricterPlans],
-    ["has a price for every line", findUnpricedLines],
+    ["has a price for every BOM line", findUnpricedLines],
     ["has low ≤ plan ≤ high in every range", findUnorderedRanges],
     ["fits the nodes that it buys with one node down", findOverloadedNodes]
   ])("%s", (_, findViolations) => {
@@ -53,7 +53,7 @@ describe("the plan for a realistic fleet", () => {
   });
 
   // Three properties accept an offered saving, so such offers must remain the exception.
-  test("can be over 5% cheaper with more clusters or nodes for at most one fleet in ten", () => {
+  test("misses a saving of over 5% from extra management clusters or nodes for at most 10% of fleets", () => {
     const fleets = fc.sample(realisticFleet, {numRuns: 200, seed: 1});
     const withSavings = fleets.map(planFleet).filter((planned) => {
       const options = listManagementDesignAlternatives(planned, catalogs[planned.scenario.priceBook]);

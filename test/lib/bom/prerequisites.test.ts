@@ -21,7 +21,7 @@ describe("BOM CSV", () => {
     expect(withPrism.map((row) => row["Management cluster"])).toEqual(["mc1", "mc2", "mc3"]);
   });
 
-  test("gives only etcd's disks the targets from etcd's hardware guide", () => {
+  test("lists etcd's IOPS and throughput targets only on the etcd row", () => {
     const withTargets = rows.filter((row) => row["Management cluster"] === "mc1" && row["Min. etcd sequential IOPS"]);
     expect(withTargets).toMatchObject([
       {Tier: "Dedicated etcd", "Min. etcd sequential IOPS": "500", "Min. etcd throughput (MB/s)": "100"}
@@ -29,7 +29,7 @@ describe("BOM CSV", () => {
   });
 });
 
-test("a managed control plane requires only a backup location", () => {
+test("the only prerequisite of a plan with a managed control plane is a backup location", () => {
   const planned = plan({provider: "aws", managedControlPlane: true}, aws);
   expect(listPrerequisites(planned).map(({name}) => name)).toEqual(["Backup location"]);
   expect(describeEtcdDiskTargets(planned)).toBe("");

@@ -14,20 +14,17 @@ describe("hardware reserved for growth", () => {
     ["XL", initialExampleScenario],
     ["fast growth", {clusters: 300, to: 1_500, by: "2029-12-01"}],
     ["Rancher", {clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher", centraliseMetrics: true}]
-  ])(
-    "has a BOM whose vCPU, memory and disk equal the first host capacity reservation in the forecast for %s",
-    (_, input) => {
-      const forecast = forecastScenario(input);
-      const plan = findLargestPlanOnInitialHardware(forecast);
-      const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
+  ])("matches the vCPU, memory and disk of the forecast's first reservation (fleet: %s)", (_, input) => {
+    const forecast = forecastScenario(input);
+    const plan = findLargestPlanOnInitialHardware(forecast);
+    const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
 
-      expect(plan && sumBomLines(buildBom(plan).lines)).toMatchObject({
-        vcpu: reserved?.after.vcpu,
-        memoryGiB: reserved?.after.memoryGiB,
-        diskGiB: reservedDiskGiB
-      });
-    }
-  );
+    expect(plan && sumBomLines(buildBom(plan).lines)).toMatchObject({
+      vcpu: reserved?.after.vcpu,
+      memoryGiB: reserved?.after.memoryGiB,
+      diskGiB: reservedDiskGiB
+    });
+  });
 
   test("has the same upfront cost as the forecast's first purchase of new servers", () => {
     const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 4_000, by: "2030-01-01"});

@@ -14,7 +14,7 @@ const loadEditedBook = (file: string, ...edits: [string, string][]) =>
   });
 
 describe("price book loading", () => {
-  test("loads one provider's prices per price book, plus the other clouds' regions without their prices", () => {
+  test("loads a cloud's own prices, and only the regions of other clouds", () => {
     expect([onprem, ...clouds].map(({id}) => id)).toEqual(priceBookIds);
     expect(aws.instances.length).toBeGreaterThan(900);
     expect(gcp.places).toEqual(clouds.flatMap(({id, regions}) => (id === "gcp" ? [] : regions)));
@@ -134,7 +134,7 @@ describe("built-in cloud prices", () => {
     }
   });
 
-  test("are marked as estimates below high confidence if they come from a third party", async () => {
+  test("from third parties are marked as estimates, never as high confidence", async () => {
     const quoted = [...prices.values()].filter(({source}) => ["infracost", "price-secondary"].includes(source));
     expect(quoted.length).toBeGreaterThan(100);
     expect(quoted.filter(({kind, confidence}) => kind !== "estimate" || confidence === "high")).toEqual([]);

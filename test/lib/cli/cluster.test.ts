@@ -13,7 +13,7 @@ async function collectMessages(rows: readonly string[], ...flags: string[]): Pro
 }
 
 describe("headroom plan --cluster", () => {
-  test("reports flags that override the cluster snapshot, data missing from it, and the cluster's most urgent problem", async () => {
+  test("reports overridden values, missing snapshot data and the most urgent problem", async () => {
     expect(await collectMessages(lines, "--clusters", "200")).toEqual([
       "--cluster mine.txt: Workload clusters: 140 in the snapshot, 200 in this plan",
       "--cluster mine.txt: these sections could not be collected: resource usage from metrics-server",

@@ -61,7 +61,7 @@ describe("files passed to --growth", () => {
     expect(await grow({version: 6})).toEqual({step: 12, start: "2027-01-01"});
   });
 
-  test("do not let their defaults override values from --scenario or other flags", async () => {
+  test("do not reset omitted settings that --scenario or a flag provides", async () => {
     expect((await grow({}, "--scenario fleet.json")).step).toBe(6);
     expect((await grow({}, "--step 9")).step).toBe(9);
   });

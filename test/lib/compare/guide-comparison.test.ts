@@ -38,7 +38,7 @@ describe("comparison with the NKP scaling guide for an XL fleet in three regions
     expect(findRow(comparison, "object-storage")?.guide?.objectTB).toSatisfy((tb: number) => tb >= 50 && tb <= 100);
   });
 
-  test("distinguishes a component that the plan omits from one that it runs without dedicated nodes", () => {
+  test("explains an omitted component differently from one that shares nodes", () => {
     expect(reasonKinds(comparison, "thanos")).toEqual(["scope"]);
     expect(reasonKinds(comparison, "etcd")).toEqual(["placement"]);
     expect(reasonKinds(comparison, "control-plane")).toEqual(["redundancy", "load", "measurement"]);
@@ -57,7 +57,7 @@ describe("comparison with the NKP scaling guide for an XL fleet in three regions
 });
 
 describe("comparison with the NKP scaling guide", () => {
-  test("shows the minimum hardware of the guide's Small size class for a one-cluster fleet", () => {
+  test("shows the guide's minimum of five VMs for a one-cluster fleet", () => {
     // "Tier: Small": 3 control plane nodes with 4 vCPU and 16 GB, and 2 observability workers of the same size.
     const comparison = compare({clusters: 1, machines: 5});
     expect(comparison.scaleTier).toBe("Small");
@@ -74,22 +74,19 @@ describe("comparison with the NKP scaling guide", () => {
     expect(mismatchKinds(compareWithScalingGuide(eks, aws))).toEqual(["platform"]);
   });
 
-  test.each(scaleTierPresets)(
-    "explains every BOM tier's difference, in rows that add up to each method's totals, for $label",
-    ({input}) => {
-      const comparison = compare(input);
-      expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);
-      expect(JSON.stringify([comparison.summary, comparison.rows.map(({reasons}) => reasons)])).not.toMatch(
-        /NaN|∞|undefined/
+  test.each(scaleTierPresets)("gives a reason for each BOM tier's difference for the $label preset", ({input}) => {
+    const comparison = compare(input);
+    expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);
+    expect(JSON.stringify([comparison.summary, comparison.rows.map(({reasons}) => reasons)])).not.toMatch(
+      /NaN|∞|undefined/
+    );
+    for (const method of sizingMethods) {
+      const {plan} = comparison[method];
+      expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.bought?.totals.vcpu.plan);
+      expect(sum(comparison.rows, (row) => row[method]?.monthly)).toBeCloseTo(
+        explain(plan, onprem, "cost.eachMonth.plan").value,
+        0
       );
-      for (const method of sizingMethods) {
-        const {plan} = comparison[method];
-        expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.bought?.totals.vcpu.plan);
-        expect(sum(comparison.rows, (row) => row[method]?.monthly)).toBeCloseTo(
-          explain(plan, onprem, "cost.eachMonth.plan").value,
-          0
-        );
-      }
     }
-  );
+  });
 });

@@ -71,7 +71,7 @@ describe("decision memo summary", () => {
     expect(summarize([{...inCloud, currency: {EUR: 2}}, threeInCloud])).toMatch(/^[^$]*€[^$]*$/);
   });
 
-  test("reports that there are no options to compare", () => {
+  test('says "There are no options to compare yet" for an empty list of plans', () => {
     expect(summarizeSelectedPlan([], "", priced)).toBe("There are no options to compare yet.");
   });
 });

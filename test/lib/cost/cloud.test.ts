@@ -58,7 +58,7 @@ const summarizeLines = ({lines}: {lines: readonly CostLineItem[]}) =>
   ]);
 
 describe("cloud cost", () => {
-  test("uses the high estimate's instance type for all estimates if no type like the planned one is large enough", () => {
+  test("uses network volumes for all estimates if the high estimate outgrows the local disk", () => {
     const local = withInstances(aws, "m6i.xlarge", "m6id.xlarge");
     const {lines} = costOfLine(
       {vcpu: exactRange(4), memoryGiB: exactRange(16), storageGB: {low: 100, plan: 230, high: 900}},

@@ -82,7 +82,7 @@ describe("price book CSV import", () => {
     expect(book.traffic[0]).toMatchObject({low: 0.05, likely: 0.1, high: 0.3, date: null});
   });
 
-  test("adds a new instance type or region even if only one of its rows gives details such as vCPU or continent", () => {
+  test("adds a new instance type and region whose details appear in only one row", () => {
     const book = parseCustomPriceBook(
       `${HEADER}${NEW_ROW}aws/lab-1/x9.large/3yr,lab-1,x9.large,3yr,0.2,USD/h,,,,,\naws/lab-1/gp3/capacity,lab-1,gp3/capacity,,0.09,USD/GiB-month,,,,,\n`,
       aws

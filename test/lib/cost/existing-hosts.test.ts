@@ -143,7 +143,7 @@ describe("the N+1 check on existing hosts of mixed sizes", () => {
     // The 8 GiB left on a small host cannot hold a control plane VM. An added host has the large size.
     ["2 x 64 cores, 512 GiB; 9 x 64 cores, 48 GiB", {fits: false, more: 1, lack: "separate hosts for 3 etcd members"}],
     ["2 x 64 cores, 512 GiB; 1 x 64 cores, 64 GiB", {fitsWithOneLost: true, hosts: 3}]
-  ])("assumes that the host whose loss hurts most is down: %s", (hosts, expected) => {
+  ])("calculates capacity after the worst single host failure (hosts: %s)", (hosts, expected) => {
     expect(checkFit(parseHosts(hosts))).toMatchObject(expected);
   });
 });
@@ -151,7 +151,7 @@ describe("the N+1 check on existing hosts of mixed sizes", () => {
 describe("the forecast summary for existing hosts", () => {
   // In https://github.com/openshift/release/issues/71507, a host with 96 CPUs and 512 GB holds five clusters of six
   // machines.
-  test("warns that the workload clusters' machines need host capacity beyond the plan", () => {
+  test("warns that new workload machines need extra capacity if the hosts are full", () => {
     const fleet = {clusters: 15, machines: 90, provider: "openstack", platform: "cluster-api"} as const;
     const ownHosts = parseHosts("3 x 96 cores, 512 GiB, 94 % used");
     const {heading, lead} = buildForecastHeadingAndLeadText(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));

@@ -246,7 +246,7 @@ describe("host packing", () => {
     });
   });
 
-  test("spreads VMs across hosts when anti-affinity would otherwise add a host", () => {
+  test("spreads workers across hosts to leave room for a control plane VM on each", () => {
     const workers = (cores: number, memoryGiB: number) => [
       machine({id: "platform", count: 3, cores, memoryGiB}),
       machine({id: "cp", group: "cp", count: 3, cores: 20, memoryGiB: 80})

@@ -71,7 +71,7 @@ describe("price region lookup", () => {
 });
 
 describe("plan() with a region missing from the price book", () => {
-  test("warns and uses the nearest region's prices, whether the missing region is given as name or as priceRegion", async () => {
+  test("warns and uses the nearest region's prices", async () => {
     const catalog = await pricedCatalog("aws");
     const planInRegions = (...regions: ScenarioInput["regions"] & object) =>
       plan({clusters: 700, machines: 14_000, provider: "aws", priceBook: "aws", regions}, catalog);

@@ -43,7 +43,7 @@ describe("the server model chosen for a plan", () => {
     ["32-cores", true],
     ["128-cores", false]
   ] as const)(
-    "with size %s is too small for a Red Hat ACM fleet that grows to 600 clusters: %s",
+    "is reported as outgrown only if future nodes do not fit (size: %s, outgrown: %s)",
     (serverSize, isOutgrown) => {
       const input = {provider: "metal3", platform: "acm", clusters: 50, to: 600, horizon: 6, serverSize} as const;
       expect(forecastGrowth(input, onprem, "2026-12-21").money?.serversOutgrownOn !== undefined).toBe(isOutgrown);

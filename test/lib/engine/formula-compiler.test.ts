@@ -59,7 +59,7 @@ describe("formula evaluation", () => {
     );
   });
 
-  test("evaluates only the selected Monte Carlo samples, with the same results as one at a time", () => {
+  test("evaluates a batch of samples only at the given indexes", () => {
     const a = Float64Array.of(1, 2, 3, 4);
     const terms = [{values: a}, 10];
     for (const text of ["t0 × t1 + 2 × (3 + t1)", "t0", "t1", "max(2, t0) / t1", "t0 > 2 ? t1 : t0"]) {

@@ -24,7 +24,7 @@ describe("formula evaluators", () => {
     );
   });
 
-  test("label an operand with its placeholder name, or with the value's label if the formula has no named placeholders", () => {
+  test("name each operand after its placeholder, or else after its own label", () => {
     const [named, unnamed] = evaluateWithExplanations(() => {
       const a = createValueCitingScenarioField("clusters", "Here", "", 3);
       const b = createValueCitingScenarioField("clusters", "There", "", 4);

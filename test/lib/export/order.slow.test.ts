@@ -194,7 +194,7 @@ describe("the purchase order export", () => {
     expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
   });
 
-  test("lists future purchases whose costs add up to the forecast's total of later payments", () => {
+  test("lists future purchases that add up to the forecast's future one-time costs", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
     const statedCosts = buildPurchaseOrderRows(...order).map(
       ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]

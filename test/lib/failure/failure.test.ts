@@ -81,7 +81,7 @@ describe("failure analysis", () => {
     expect((east?.missing.month ?? 0) / (west?.missing.month ?? 0)).toBeCloseTo(usd("eu-west-1") / usd("us-east-1"), 2);
   });
 
-  test("sizes failover from three regions to two as a two-region plan minus the surviving hardware", () => {
+  test("counts only the hardware that the two surviving regions lack for failover", () => {
     const fleet = {clusters: 1_500, layout: "regional", fleetController: true} as const;
     const {rows, planned} = analyzeFailures({...fleet, regions: numberedRegions(3)});
     const regions = ["r1", "r3"].map((name) => ({name, share: 0.5}));
@@ -123,7 +123,7 @@ describe("failure analysis", () => {
     expect((withTakeover - withoutTakeover) / (591 / 60)).toSatisfy((ratio: number) => ratio > 0.85 && ratio < 1.15);
   });
 
-  test("reports that losing one site takes down a third of the clusters that have a single control plane machine", () => {
+  test("counts a third of the clusters with one control plane machine as down in a zone outage", () => {
     const site = (input: ScenarioInput) => findWorstFailure(analyzeFailures(input), "site");
     expect(site({clusters: 300, controlPlaneMachines: 1}).down).toEqual({clusters: 100, machines: 2_000});
     expect(site({clusters: 300}).down).toEqual({clusters: 0, machines: 2_000});
@@ -190,7 +190,7 @@ describe("failure analysis", () => {
     );
   });
 
-  test("charges nothing for failover onto spare server capacity, but the full cost if the servers' region is lost", async () => {
+  test("adds no recovery cost on servers with spare capacity, unless their region is lost", async () => {
     const {rows, planned} = analyzeFailures(
       {clusters: 60, machines: 1_200, platform: "cluster-api", hosts: "new"},
       await pricedCatalog("onprem")

@@ -106,7 +106,7 @@ describe("the schedule of actions that fleet growth requires", () => {
     expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
   });
 
-  test("schedules as many management clusters as the fleet will need by the time newly ordered servers arrive", () => {
+  test("includes management clusters for growth during the servers' delivery time", () => {
     // Three management clusters hold 48,000 machines with 20% headroom.
     const fleet = {clusters: 1_900, machines: 47_500, provider: "metal3", basis: "demand", hosts: "new"} as const;
     const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);

@@ -139,7 +139,7 @@ describe("capacity check of a running cluster's nodes", () => {
     ]);
   });
 
-  test("reports the cluster count that the nodes support, and that the etcd quota is reached before that count", () => {
+  test("warns if the etcd quota runs out before node capacity does", () => {
     // The 1.5 GB database uses 70% of the quota.
     const planned = planFromSnapshot("", "");
     const {clusters, sentence} = computeExistingNodeFleetCapacity(planned, catalog);
@@ -165,7 +165,7 @@ describe("capacity check of a running cluster's nodes", () => {
     ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
     ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
   ])(
-    "recommends larger nodes with spare capacity when measured API server usage rises (sample %s becomes %s)",
+    "recommends larger nodes when measured API server memory or CPU is near capacity (case %#)",
     (from, to, id, what) => {
       const snapshot = parseClusterSnapshot(formatSnapshot(lines).replaceAll(from, to));
       const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);

@@ -76,7 +76,7 @@ describe("growth forecast", () => {
     }
   });
 
-  test("says when the fleet reaches the Prism Central limit or the next size class, and when to order hardware", () => {
+  test("dates the Prism Central limit, the next scale tier and its hardware order", () => {
     // A Prism Central's 12,500 VMs are 625 clusters of 20. From 300 clusters at 10 per month, the fleet reaches 80%
     // (500) in month 20, XL (510) in month 21 and the limit (630) in month 33.
     const input = {
@@ -101,7 +101,7 @@ describe("growth forecast", () => {
     expect(limits[0]?.id).toBe("clusters-per-management-cluster");
   });
 
-  test("links each change of size class or new management cluster to the purchase that supplies its hardware", () => {
+  test("links each new scale tier or management cluster to its hardware purchase", () => {
     const input = {
       mode: "linear",
       per: "month",

@@ -23,7 +23,7 @@ describe("monthly fleet projection", () => {
 });
 
 describe("the growth timeline", () => {
-  test("lists the first month, the last month and each month that changes the size class or management cluster count", () => {
+  test("lists the first and last months and each change of scale tier or management cluster count", () => {
     const grown = {tier: "extreme", managementClusters: 9} as const;
     const events = buildGrowthTimeline(buildMonths({}, {}, {tier: "extreme"}, grown, grown, grown));
     expect(events.map(({date}) => date)).toEqual(["2027-01-01", "2027-03-01", "2027-04-01", "2027-06-01"]);

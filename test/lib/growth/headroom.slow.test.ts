@@ -37,7 +37,7 @@ describe("the forecast of remaining capacity", () => {
     expect(headroomRows({free: {vcpu: 64}}).filter(({id}) => id.startsWith("hosts/"))).toHaveLength(1);
   });
 
-  test("reports too few hosts in the heading, the actions and the upfront cost", () => {
+  test("tells the user to order another host if the existing hosts lack CPU", () => {
     const forecast = forecastFleet({free: {vcpu: 30, memoryGiB: 256}});
     expect(buildForecastHeadingAndLeadText(forecast)).toMatchObject({
       heading:
@@ -127,7 +127,7 @@ describe("the forecast of remaining capacity", () => {
     ).toEqual([false, false]);
   });
 
-  test('is exported in the "room" field of the plan JSON, alongside freePercent, clusters and next', () => {
+  test('is exported in the "room" field of the plan JSON', () => {
     const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
     const {room} = buildPlanFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
     expect(room).toEqual({
@@ -277,7 +277,7 @@ describe("remaining capacity and scheduled purchases", () => {
     expect(shortages).toBeGreaterThan(tries(300, 12) / 2);
   });
 
-  test("starts the forecast when new servers arrive and orders none for growth if no growth target is set", () => {
+  test("starts the forecast after server delivery if no growth target is set", () => {
     const input = {clusters: 1_800, machines: 45_000, provider: "metal3", centraliseMetrics: true} as const;
     const {growth, money, months} = forecastFleet(input);
     // Three months after December 25 is March 25.
@@ -304,7 +304,7 @@ describe("remaining capacity and scheduled purchases", () => {
     );
   }, 600_000);
 
-  test("counts servers ordered for growth as capacity, and lists the earliest capacity limit first", () => {
+  test("counts servers ordered for growth as capacity", () => {
     const forecast = forecastFleet({
       clusters: 1_800,
       machines: 45_000,

@@ -44,7 +44,7 @@ describe("cost of prepaid capacity", () => {
     ]);
   });
 
-  test("charges a purchase only for the additional instances that the months it covers require", () => {
+  test("charges only for added instances, including those bought ahead of need", () => {
     const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
     const bought = (monthsAhead: number) =>
       computeServerAndCommitmentCosts(

@@ -192,7 +192,7 @@ describe("purchase schedule", () => {
     }
   });
 
-  test("reserves capacity on existing hosts one year at a time, consistent with the action plan and monthly forecast", () => {
+  test("reserves capacity on existing hosts one year at a time", () => {
     const fleet = fc.record({
       clusters: fc.integer({min: 1, max: 2_000}),
       density: fc.integer({min: 3, max: 30}),

@@ -14,7 +14,7 @@ const fleets: Readonly<Record<string, ScenarioInput>> = {
 
 describe("causesShortageIn", () => {
   test.each(Object.entries(fleets))(
-    "identifies the same exhausted capacity limits as shortagesIn() in every month for %s",
+    "identifies the limits that cause each forecast month's capacity shortages (fleet: %s)",
     (_name, fleet) => {
       const forecast = forecastGrowth({...fleet, clustersPercent: 80, horizon: 12}, onprem, "2026-12-25");
       const {causesShortageIn, initialCapacity, shortagesIn} = getFleetCapacityCalculator(forecast);

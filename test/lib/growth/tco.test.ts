@@ -125,7 +125,7 @@ describe("cost reports", () => {
     expect(totals.map((row) => row.Total)).toEqual([large.payments, large.depreciation, large.tco]);
   });
 
-  test("show the TCO in plan comparisons, and still report total payments as usdInAll", () => {
+  test("show both the TCO and the total payments in plan comparisons", () => {
     const compared = [toCompared(largeFleet), toCompared(steadyFleet)];
     const exact = new Map(comparePlansOnAllMetrics(compared).map(({figure, values}) => [figure, values[0]?.plan]));
     expect(exact.get("usdInAll")).toBe(compared[0]?.money?.total);

@@ -158,7 +158,7 @@ describe("layout advice", () => {
     );
   });
 
-  test("estimates a Rancher restore time whose range includes the reported five hours", () => {
+  test("allows over five hours for a Rancher restore in the high estimate (rancher#40681)", () => {
     const [rancher, bare] = (["rancher", "cluster-api"] as const).map((platform) =>
       analyzeZoneClusterAndRegionOutages(
         plan({clusters: 60, machines: 360, provider: "vsphere", platform}, catalog),
@@ -224,7 +224,7 @@ describe("layout advice", () => {
     }
   });
 
-  test("explains why the amortized cost differs from the monthly OpEx in the recommendation", async () => {
+  test("states how much of the amortized on-premises cost is OpEx", async () => {
     const onHosts = await pricedCatalog("onprem");
     const input = fleet("clusters=400");
     const cloudPlan = plan(fleet("clusters=400&provider=aws"), onAws);

@@ -84,7 +84,7 @@ describe("list import in headroom plan", () => {
     ["nodes=cores", "no imported list has"],
     ["nodes=wrokers", 'unknown field "wrokers"'],
     ["nodes", "must be HEADING=FIELD pairs"]
-  ])("rejects --columns %s", async (columns, cause) => {
+  ])("rejects the invalid column mapping --columns %s", async (columns, cause) => {
     await expect(importList("classes", "name,nodes\na,4\n", "--columns", columns)).rejects.toThrow(cause);
   });
 

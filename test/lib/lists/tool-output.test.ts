@@ -46,7 +46,7 @@ describe("cluster lists from CLIs", () => {
       "NAME  PHASE\ncluster.cluster.x-k8s.io/a  Provisioned\n\nNAME  CLUSTER  REPLICAS\nkubeadmcontrolplane.controlplane.cluster.x-k8s.io/c  a  1\n\nNAME  CLUSTER  REPLICAS\nmachinedeployment.cluster.x-k8s.io/m  a  7",
       "1+7"
     ]
-  ])("reads %s", (_, text, sizes) => {
+  ])("reads cluster sizes from the output of %s", (_, text, sizes) => {
     for (const variant of [text, text.toUpperCase(), `Our fleet\n\n${text}\n`.replaceAll("\n", "\r\n")])
       expect(readSizes(variant), variant).toBe(sizes);
   });
@@ -68,7 +68,7 @@ describe("cluster lists from CLIs", () => {
     expect(readSizes("name,workers 2026,workers 2027\na,4,40", {columns: {"workers 2027": "workers"}})).toBe("3+40");
   });
 
-  test("gives hosted clusters no control plane machines unless the list has masters or describes a mixed fleet", () => {
+  test("imports no control plane machines for hosted control planes unless the list shows that they exist", () => {
     const options = {scenario: {hostedControlPlanes: "kamaji"}} as const;
     expect(readSizes("NAME,CP DESIRED,W DESIRED\na,2,4", options)).toBe("0+4");
     expect(readSizes("name,nodes\na,4", options)).toBe("0+4");
@@ -99,7 +99,7 @@ describe("Kubernetes objects", () => {
     ["JSON", JSON.stringify({kind: "List", items})],
     ["a YAML List", stringify({kind: "List", items})],
     ["YAML documents", items.map((item) => stringify(item)).join("---\n")]
-  ])("combines objects of several kinds in %s into one size per namespace and cluster", (_, text) => {
+  ])("derives each cluster's size from its objects in %s", (_, text) => {
     expect(readSizes(text)).toBe("3+6 0+6 5+9 1+2");
   });
 });
@@ -123,7 +123,7 @@ esx3 NotResponding       32                   80000                     256.000`
     "host,cores,memory,used %,maintenance\na,32,256,75,nein\nb,32,256,0,x",
     "host,sockets,cores per socket,memory,free memory GB\na,2,16,0.25 TB,64",
     '[{"node":"a","status":"online","maxcpu":64,"maxmem":274877906944,"mem":206158430208},{"node":"b","status":"offline"}]'
-  ])("finds one usable host in %j", (text) => {
+  ])("reads each available host's size and usage once from %j", (text) => {
     expect(readHosts(text)).toEqual(host);
   });
 
@@ -131,7 +131,7 @@ esx3 NotResponding       32                   80000                     256.000`
     ["host,cores,memory\na,32/64,256", 'column cores: "32/64" is ambiguous'],
     ["host,cores,memory,memory used\na,32,256,80", '"80" is ambiguous'],
     ["host,cores,memory,maintenance\na,32,256,soon", 'row 2, column maintenance: unknown value "soon"']
-  ])("rejects %j", (text, cause) => {
+  ])("rejects the ambiguous or unknown value in %j", (text, cause) => {
     expect(() => readHosts(text)).toThrow(cause);
   });
 });

@@ -141,7 +141,7 @@ describe("remediation steps for a running cluster", () => {
     );
   });
 
-  test("address undersized nodes in order of urgency, and then the provider's VM limit", () => {
+  test("list node resizes by urgency, ahead of the fix for Prism Central's VM limit", () => {
     const snapshot = parseClusterSnapshot(formatSnapshot(lines));
     const scenario = {
       ...inferScenarioFromSnapshot(snapshot, verify().queries, catalog),

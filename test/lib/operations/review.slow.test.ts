@@ -38,7 +38,7 @@ const computeGrowthRate = (snapshots: readonly string[]) =>
   fitMetricTrendsToSnapshots(snapshots.map(parseClusterSnapshot), verify());
 
 describe("the growth rate estimated from cluster snapshots", () => {
-  test("is not distorted by jumps, gaps, migrations or duplicate snapshots, and reports each of them", async () => {
+  test("is not distorted by one-time jumps, gaps or duplicate snapshots", async () => {
     const year = monthlySnapshots(100, 105, 110, 115, 170, 175, 0, 0, 0, 195, 97, 102);
     const {output, said: messages} = await headroom("verify --format json", [...year, year[2] ?? ""]);
     const {pace, heading}: ClusterReview = JSON.parse(output).cluster;
@@ -172,7 +172,7 @@ describe("changes between snapshots", () => {
       "control-plane 8 ",
       /to 3 control plane nodes \(8 vCPU, 16 GiB\)[.] Its capacity is now \d+ clusters, up from/
     ]
-  ])("are reported when %s becomes %s", (from, to, expected) => {
+  ])('are summarized in one message when "%s" changes to "%s"', (from, to, expected) => {
     const before = parseClusterSnapshot(snapshotOn(day(11), 140));
     const now = parseClusterSnapshot(snapshotOn(day(12), 140, [from, to]));
     expect(describeChangesBetweenSnapshots(before, now, catalog, verify())).toEqual([expect.stringMatching(expected)]);

@@ -10,7 +10,7 @@ import {aws} from "../../priced.js";
 const complete = (input: ScenarioInput) => completeScenario(input, catalog);
 
 describe("plan() messages about capacity limits", () => {
-  test("suggest a longer --sync-period or more management clusters only for limits that the change would relieve", () => {
+  test("suggest a fix, such as more management clusters, only if it would help", () => {
     const wave = {id: "client-wave", of: "core", needs: 3};
     expect(describeLimitRemedy(wave, complete({}), catalog)).toBe(
       "Increase --sync-period for the core CAPI controller, or use 3 management clusters."
@@ -75,7 +75,7 @@ describe("plan() messages about capacity limits", () => {
   });
 
   // The 17,000 machines exceed 80% of the 20,000 benchmarked, but are far below every other limit.
-  test("show the cost of a management cluster that is added only to stay within the largest benchmarked size", () => {
+  test("show the cost of a management cluster added only to stay within benchmarked sizes", () => {
     const fleet = {clusters: 400, machines: 17_000, provider: "aws", priceBook: "aws"} as const;
     const findMessages = ({notices}: Plan) =>
       notices.flatMap(({code, message}) => (code === "not-measured-further" ? message : []));

@@ -68,7 +68,7 @@ describe("design options for management clusters without worker nodes", () => {
     expect(findOption("compact", {...startup, ...input})).toBeUndefined();
   });
 
-  test("no topology is offered for a plan without prices", () => {
+  test("no alternatives are offered for a plan without prices", () => {
     expect(listManagementDesignAlternatives(plan(startup, catalog), catalog)).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@ const xl = {...initialExampleScenario, clusters: 1_800, machines: 45_000};
 
 // With 20% headroom a Prism Central holds 10,000 VMs, so every 30,000 machines add a management cluster to each region.
 describe("finding where the management cluster count changes on a fleet size slider", () => {
-  test("marks the first slider step past each multiple of 30,000 machines", () => {
+  test("returns the first slider step for each management cluster count", () => {
     expect(
       findManagementClusterCountBreakpoints(xl, "machines", {min: 22_000, max: 90_000, step: 1_000}, catalog)
     ).toEqual([

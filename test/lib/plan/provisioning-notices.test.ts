@@ -26,9 +26,12 @@ describe("the plan() message about how many machines a provider can create at on
 });
 
 describe("infrastructure providers' API rate limits", () => {
-  test.each(providers.filter((id) => id !== "in-memory" && id !== "other"))("are listed for %s", (provider) => {
-    expect(catalog.providerLimits.some(({id}) => id.startsWith(`${provider}/api`))).toBe(true);
-  });
+  test.each(providers.filter((id) => id !== "in-memory" && id !== "other"))(
+    "are listed in the catalog for provider %s",
+    (provider) => {
+      expect(catalog.providerLimits.some(({id}) => id.startsWith(`${provider}/api`))).toBe(true);
+    }
+  );
 
   test("are reported as unchecked for AKS", () => {
     const {uncheckedQuotas} = plan({provider: "azure", controlPlaneMachines: 0, workersIn: "managed-pools"}, catalog);

@@ -86,7 +86,7 @@ function growsSlowly({density, ...input}: Fleet, priceBook: PriceBookId): boolea
 const evenly = (names: readonly string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
 describe("plan() when the fleet grows slightly", () => {
-  test("adds at most 5% plus one node per management cluster for 1% more clusters", () => {
+  test("raises cost and vCPU by at most about 5% plus a node or two for 1% more clusters", () => {
     let compared = 0;
     fc.assert(
       fc.property(fleets, ({regions, priceBook, ...fleet}) => {

@@ -34,18 +34,21 @@ describe("the table of BOM tiers", () => {
     ]);
   });
 
-  test("gives isolation as the reason for dedicated etcd, instead of an unreachable threshold", () => {
+  test("gives disk I/O isolation, not fleet size, as the reason for dedicated etcd", () => {
     expect(etcd).toMatchObject({thresholdClusters: null, why: expect.stringContaining("other disk I/O")});
   });
 
-  test.each(["argo-cd", "rancher", "acm"] as const)("states only thresholds that %s reaches", (platform) => {
-    const input = {clusters: 20, platform, centraliseMetrics: true};
-    const small = plan(input, onprem);
-    const full = plan({...input, clusters: small.room.clusters}, onprem);
-    const announced = summarizeBomTiers(small, onprem).filter(({thresholdClusters}) => thresholdClusters !== null);
-    const dedicated = full.bill.filter(({role}) => ["etcd", "observability", "controllers"].includes(role));
-    expect(announced.map(({id}) => id)).toEqual(dedicated.map(({role}) => role));
-  });
+  test.each(["argo-cd", "rancher", "acm"] as const)(
+    "shows a cluster count for moving to dedicated nodes only if it is reachable on %s",
+    (platform) => {
+      const input = {clusters: 20, platform, centraliseMetrics: true};
+      const small = plan(input, onprem);
+      const full = plan({...input, clusters: small.room.clusters}, onprem);
+      const announced = summarizeBomTiers(small, onprem).filter(({thresholdClusters}) => thresholdClusters !== null);
+      const dedicated = full.bill.filter(({role}) => ["etcd", "observability", "controllers"].includes(role));
+      expect(announced.map(({id}) => id)).toEqual(dedicated.map(({role}) => role));
+    }
+  );
 
   test("shows the added cost of enabling a disabled BOM tier", () => {
     const enabled = plan({clusters: 60, ...etcd?.input}, onprem);
@@ -57,20 +60,20 @@ describe("the table of BOM tiers", () => {
     expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
   });
 
-  test("shows the capacity that a tier uses on the planned servers", () => {
+  test("shows the vCPU and memory that enabling a tier would use on the planned servers", () => {
     const added = {nodes: 3, vcpu: 6, memoryGiB: 24, objectTB: 0, month: 0, price: ""};
     expect(describeCostOfEnablingBomTier(added, plan({clusters: 60, hosts: "new"}, onprem), onprem)).toBe(
       "fits on the 4 planned servers, using 6 vCPU and 24 GiB RAM"
     );
   });
 
-  test("calls a lower cost a saving", () => {
+  test('says "saves $39/month" if enabling a tier lowers the cost by $39', () => {
     const added = {nodes: 2, vcpu: 0, memoryGiB: -32, objectTB: 0, month: -39.2, price: ""};
     expect(describeCostOfEnablingBomTier(added, planned, onprem)).toBe("saves $39/month");
     expect(describeHardwareChange(added, onprem)).toBe("2 nodes (frees 32 GiB RAM)");
   });
 
-  test("shows the largest management cluster's workload cluster count next to a threshold", () => {
+  test("shows the current clusters per management cluster beside the threshold for dedicated nodes", () => {
     const input = {clusters: 60, managementClusters: 2, layout: "multi", centraliseMetrics: true} as const;
     const row = summarizeBomTiers(plan(input, onprem), onprem).find(({id}) => id === "observability");
     expect(row?.why).toMatch(/per management cluster \(yours have up to 30\)[.]$/);

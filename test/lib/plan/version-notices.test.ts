@@ -10,7 +10,7 @@ const listNotices = (input: ScenarioInput) =>
   buildVersionNotices(completeScenario(input, catalog), catalog).map(({code, message}) => `${code}: ${message}`);
 
 describe("plan() messages about component versions", () => {
-  test("state a provider's prerequisites and which Cluster API release will drop the contract version that it uses", () => {
+  test("list CAPX's prerequisites and the Cluster API release that ends its compatibility", () => {
     expect(listNotices({provider: "nutanix"})).toMatchInlineSnapshot(`
     [
       "provider-needs: CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.",
@@ -30,7 +30,7 @@ describe("plan() messages about component versions", () => {
   `);
   });
 
-  test("call the default versions untested only if the provider was built against an unmaintained Cluster API release", () => {
+  test("warn by default only if the provider was built for an unmaintained Cluster API release", () => {
     const untested = providersWithOwnController.filter((provider) =>
       listNotices({provider}).some((text) => text.startsWith("untested"))
     );

@@ -51,7 +51,7 @@ describe("the Web Worker's query service", () => {
     expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
   });
 
-  test("centers the sensitivity chart on the user's most likely values, leaving the planned value unchanged", async () => {
+  test("centers the sensitivity chart on the user's most likely values", async () => {
     const input = {...setting.input, policyCap: 500};
     const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
     const {plan: planned, base} = await createService().answer(marked, {
@@ -61,7 +61,7 @@ describe("the Web Worker's query service", () => {
     expect([planned, base]).toEqual([0.6, 0.8]);
   });
 
-  test("answers a query about one plan output with its planned value, tornado bars and correlations", async () => {
+  test("returns the planned value and sensitivity analysis of an output such as monthly cost", async () => {
     const {risk, plans, sample} = simulatePlanRisk(
       {clusters: 300},
       priced,

@@ -32,7 +32,7 @@ async function budgetWith(input: ScenarioInput, marked: DistributionOverridesByP
 const spread = (p10: number, p50: number, p90: number) => ({kind: "quantiles", p10, p50, p90}) as const;
 
 describe("P90 budget", () => {
-  test("exceeds the planned cost only for server purchases if the server price is the only uncertain parameter", async () => {
+  test("adds a margin only to server purchases if only the server price is uncertain", async () => {
     // This server's price includes support, so no monthly payment depends on it.
     const input = {clusters: 300, provider: "metal3", hosts: "new"} as const;
     const marks = {"price/onprem/one-socket/server-usd": spread(14_000, 14_700, 15_435)};

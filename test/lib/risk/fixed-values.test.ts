@@ -11,13 +11,13 @@ const fix = (id: string, value: number) => ({
   seed: 1
 });
 
-describe("a parameter that is fixed at a single value", () => {
-  test("doubles the P90 budget if it doubles all prices", () => {
+describe("fixing a simulation parameter at a single value", () => {
+  test("doubles the P90 budget if the price level is doubled", () => {
     const budget = (level: number) => simulateP90Budget(forecast, fix("price/price-level", level)) ?? Number.NaN;
     expect(budget(4) / budget(2)).toBeCloseTo(2, 1);
   });
 
-  test("sets the fleet size of a simulated forecast", () => {
+  test("doubles namespace utilization if the cluster count is doubled", () => {
     const utilization = (clusters: number) =>
       simulateGrowthRisk(forecast.growth, aws, fix("input/clusters", clusters)).bands.limits?.namespaces?.[0]?.p50 ??
       Number.NaN;

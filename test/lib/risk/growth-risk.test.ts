@@ -48,7 +48,7 @@ describe("growth simulation", () => {
     expect((last?.p90 ?? 0) - (last?.p10 ?? 0)).toBeGreaterThan((first?.p90 ?? 0) - (first?.p10 ?? 0));
   });
 
-  test("accumulates spending at the monthly cost for a constant fleet, even over interpolated months", () => {
+  test("accumulates the same cost every month without growth or uncertainty", () => {
     const uncertainty = {...defaultSimulationSettings, draws: 100};
     const all = listUncertainModelParameters(plan({clusters: 300}, priced), priced, {});
     const marks = Object.fromEntries(

@@ -17,7 +17,7 @@ describe("the estimate of fleet creation time", () => {
     expect(slowest({clusters: 2, machines: 16})).toBe("cluster");
   });
 
-  test("equals the longest of the times that the possible bottlenecks require", () => {
+  test("equals the time that the slowest bottleneck requires", () => {
     const {time} = planRollout({clusters: 300});
     expect(time.minutes).toBe(Math.max(...time.waits.map(({minutes}) => minutes)));
   });

@@ -42,7 +42,7 @@ describe("the scale-out batch schedule", () => {
     ]);
   });
 
-  test("lasts as long as the slower of the controllers and the infrastructure provider, plus pauses between batches", () => {
+  test("takes the longer of controller time and provisioning time, plus pauses", () => {
     const {phases, hours} = planRollout({clusters: 100}).batches;
     // The 2,000 machines take 200 minutes at 10 per minute, and there are 10 pauses of 300 s.
     expect(phases[0]?.providerMinutes).toBeCloseTo(200, 9);
@@ -111,7 +111,7 @@ describe("scale-out time", () => {
       expect(Math.abs(estimateScaleOut(Number(clusters)).minutes - minutes)).toBeLessThan(5);
   });
 
-  test("is fitted to Metal3 benchmark steps that run from zero without gaps at the same QPS, burst and concurrency", () => {
+  test("is fitted to consecutive Metal3 benchmark steps with identical controller settings", () => {
     const steps = getTunedMetal3ScaleOutTimings(catalog);
     expect(steps.map(({from}) => from)).toEqual([0, ...steps.slice(0, -1).map(({to}) => to)]);
     expect(new Set(steps.map(({qps, burst, concurrency}) => `${qps} ${burst} ${concurrency}`)).size).toBe(1);

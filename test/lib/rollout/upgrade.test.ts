@@ -43,7 +43,7 @@ describe("a fleet upgrade", () => {
     expect(classifyUpgradeWindowFit(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold");
   });
 
-  test("has a separate concurrency for each cluster profile", () => {
+  test("calculates how many clusters to upgrade at once for each cluster profile", () => {
     const classes = [
       {name: "big", clusters: 2, controlPlaneMachines: 3, workers: 60, machineDeployments: 3},
       {name: "tiny", clusters: 30, controlPlaneMachines: 1, workers: 0, machineDeployments: 0}

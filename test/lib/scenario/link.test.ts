@@ -12,7 +12,7 @@ import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 
 describe("page-specific URL parameter extraction", () => {
-  test("returns every parameter with a page prefix, such as w.nodes, unchanged, even if no page uses the prefix", () => {
+  test("returns only parameters with a dotted prefix, such as w.nodes", () => {
     expect(extractPageSpecificQueryParams("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe(
       "c.etcd=v3.5&w.nodes=5&w.pods=a%20b"
     );
@@ -104,7 +104,7 @@ describe("scenario share links", () => {
     expect(stored(formatScenarioQuery({}, catalog))).toEqual({basis: "demand"});
   });
 
-  test("offer a switch to older defaults, with the date of the change, if a stored link could be version 2 or 3", () => {
+  test("offer the older defaults if a stored link's version is ambiguous", () => {
     const query = "?name=Fleet+today&clusters=300&basis=demand";
     expect(parseSavedScenarioQuery(query, catalog)).toEqual(read(query));
     expect(read(query).readings).toMatchObject([

@@ -49,7 +49,7 @@ describe("an override", () => {
     expect(overridden).not.toBe(summarize(plan(fleet, onprem)));
   });
 
-  test("selects a size between the NKP scaling guide's low and high values", () => {
+  test("of 0.75 selects 22 GiB from the NKP scaling guide's range of 16 to 24 GiB", () => {
     // The guide gives a small control plane 16 to 24 GiB.
     const {bill} = plan({clusters: 5, basis: "guide", overrides: {"guide/small/control-plane": 0.75}}, catalog);
     expect(bill.find(({role}) => role === "control-plane")?.memoryGiB).toEqual({low: 22, plan: 22, high: 22});
@@ -157,7 +157,7 @@ describe("--set", () => {
     ["constant/crds=1~2~3", /use --uncertain/],
     ["price/nothing=1", /price IDs .*"nothing"/],
     ["limit/etcd-db=4 --set limit/etcd-db=6", /specified twice/]
-  ])("rejects %s", async (text, message) => {
+  ])("rejects the invalid override %s and explains why", async (text, message) => {
     await expect(commandLine(`plan --set ${text}`)).rejects.toThrow(message);
   });
 });

@@ -194,7 +194,7 @@ describe("region list parsing", () => {
       expect(parse(text), text).toEqual(twoRegions);
   });
 
-  test('rejects "Berlin & Paris" as ambiguous unless a fleet share follows the name', () => {
+  test('rejects "Berlin & Paris" as ambiguous but reads "Berlin & Paris:1" as one region', () => {
     expect(problem("Berlin & Paris")).toContain("use Berlin,Paris, or Berlin & Paris:1 for a single region");
     expect(parse("Berlin & Paris:1")).toEqual({value: [{name: "Berlin & Paris", share: 1}]});
   });

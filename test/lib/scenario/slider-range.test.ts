@@ -12,7 +12,7 @@ describe("slider range", () => {
     expect(computeSliderRange(value, 1, 50_000)).toEqual(range);
   });
 
-  test("has endpoints that are multiples of the step, within the allowed bounds, and at most one step from covering the value", () => {
+  test("starts and ends at multiples of the step within the allowed bounds", () => {
     fc.assert(
       fc.property(fc.integer({min: 1, max: 50_000}), fc.integer({min: 1, max: 40}), (clusters, size) => {
         const machines = clusters * size;

@@ -7,7 +7,7 @@ import {catalog} from "../../library.js";
 
 const small = {clusters: 5, machines: 15, platform: "cluster-api"} as const;
 
-describe("additional controllers", () => {
+describe("auxiliary controllers, such as IPAM", () => {
   test.each<[ScenarioInput, string[]]>([
     [{provider: "aws"}, []],
     [{provider: "azure"}, ["aso"]],
@@ -18,7 +18,7 @@ describe("additional controllers", () => {
     [{hostedControlPlanes: "hypershift"}, ["hypershift-operator"]],
     [{hostedControlPlanes: "kkp"}, ["kkp-seed"]],
     [{hostedControlPlanes: "kkp", controlPlaneMachines: 3}, []]
-  ])("for the scenario %j are %j", (input, ids) => {
+  ])("depend on the provider and hosted control planes: %j requires %j", (input, ids) => {
     expect(plan({...small, ...input}, catalog).demand.managementClusters[0]?.operators.map(({id}) => id)).toEqual(ids);
   });
 
@@ -26,7 +26,7 @@ describe("additional controllers", () => {
   test.each<[string, number, ScenarioInput, string]>([
     ["control-plane-kamaji", 128, {hostedControlPlanes: "kamaji"}, "kamaji"],
     ["azure-service-operator", 512, {provider: "azure"}, "aso"]
-  ])("%s gets more than its default %i MiB, even in a small fleet", (label, defaultMiB, input, source) => {
+  ])("get a higher memory limit if the default is too low (%s, %i MiB)", (label, defaultMiB, input, source) => {
     const config = fleetContextFor({...small, ...input});
     const command = generatePlatformPodMemoryLimitScript(config)[0]
       ?.text.split("\n")

@@ -65,7 +65,7 @@ describe("planning with environments", () => {
     expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
   });
 
-  test("assigns a cluster profile to the environment that lists it, and splits unlisted profiles among the other environments", () => {
+  test("splits unassigned cluster profiles among the environments that list none", () => {
     expect(sizes("classes=shop:100:1:0:0,big:20:3:17:1&environments=production:3,test:1,edge:1/shop")).toEqual([
       ["production", 15, 300],
       ["test", 5, 100],

@@ -98,7 +98,7 @@ describe("the volume attachment check for hosted control planes", () => {
     [{provider: "metal3", hostedFigures: {nodeVolumes: 10}}, 300 / 10 + 1],
     [{provider: "aws", hostedFigures: {volumes: 0}}, Math.ceil(630 / 250) + 1],
     [{provider: "aws", hostedControlPlanes: "kamaji"}, Math.ceil(44 / 16 / 0.8) + 1]
-  ] as const)("with %j, requires %i nodes after checking volume attachments", (input, nodes) => {
+  ] as const)("with the settings %j, plans %i nodes for 100 control planes", (input, nodes) => {
     expect(planHostedNodes({...kubermatic, ...input})?.nodes.plan).toBe(nodes);
     expect(findMessage(input, "control-planes-hosted")).not.toContain("not counted");
   });
@@ -161,7 +161,7 @@ describe("nodes that run hosted etcd members", () => {
     expect(line?.iops).toBeGreaterThanOrEqual(500); // etcd's recommendation for heavily loaded clusters
   });
 
-  test("do not share cores", () => {
+  test("get one physical core per vCPU", () => {
     expect(convertVcpuToCores({role: "hosted-control-planes"}, 16, {critical: 1, other: 2})).toBe(16);
   });
 

@@ -69,7 +69,7 @@ describe("the capacity limit check", () => {
     expect(planned.limits.every(({utilisation}) => utilisation <= 0.8)).toBe(true);
   });
 
-  test("picks enough management clusters to leave the configured headroom below each limit that more of them can relieve", () => {
+  test("adds management clusters until each has the configured headroom", () => {
     let raised = 0;
     fc.assert(
       fc.property(scenario, (input) => {

@@ -21,7 +21,7 @@ describe("the number of management clusters", () => {
   test.each([
     [352, 1],
     [353, 2]
-  ])("for %i HyperShift control planes is %i", (clusters, expected) => {
+  ])("rises when HyperShift is at capacity (%i control planes require %i)", (clusters, expected) => {
     const fleet = {clusters, machines: 6 * clusters, provider: "aws", hostedControlPlanes: "hypershift"} as const;
     expect(countManagementClusters(fleet)).toBe(expected);
   });

@@ -11,11 +11,14 @@ describe("a Red Hat ACM hub", () => {
   const sumHubMemoryGiB = (input: ScenarioInput) =>
     sum(plan(input, aws).bill, ({managementCluster, total}) => (managementCluster ? total.memoryGiB.plan : 0));
 
-  test.each(["filtered", "all"] as const)("gets memory for two replicas of %s centralized metrics", (metricsFilter) => {
-    const input = {...hub, centraliseMetrics: true, metricsFilter};
-    const replicaGiB = (plan(input, aws).demand.fleet.prometheusMemoryGB.likely * 1e9) / 2 ** 30;
-    expect(sumHubMemoryGiB(input) - sumHubMemoryGiB(hub)).toBeGreaterThanOrEqual(2 * replicaGiB);
-  });
+  test.each(["filtered", "all"] as const)(
+    "gets memory for two Prometheus replicas with centralized metrics (filter: %s)",
+    (metricsFilter) => {
+      const input = {...hub, centraliseMetrics: true, metricsFilter};
+      const replicaGiB = (plan(input, aws).demand.fleet.prometheusMemoryGB.likely * 1e9) / 2 ** 30;
+      expect(sumHubMemoryGiB(input) - sumHubMemoryGiB(hub)).toBeGreaterThanOrEqual(2 * replicaGiB);
+    }
+  );
 
   test("has no less memory with five etcd members than with three", () => {
     expect(sumHubMemoryGiB({...hub, etcdMembers: 5})).toBeGreaterThanOrEqual(sumHubMemoryGiB(hub));
@@ -26,7 +29,7 @@ describe("a Red Hat ACM hub", () => {
   test.each([
     [3_500, true],
     [500, false]
-  ])("with %i clusters and 40%% headroom warns about the node size: %s", (clusters, warns) => {
+  ])("warns only if it reaches the largest node size (%i clusters, warning: %s)", (clusters, warns) => {
     const fleet = {clusters, machines: clusters, controlPlaneMachines: 1, headroomPercent: 40};
     const {notices} = plan({...fleet, provider: "vsphere", platform: "acm", layout: "single"}, onprem);
     expect(notices.some(({code}) => code === "largest-node-reached")).toBe(warns);
@@ -49,11 +52,14 @@ describe("a management cluster with hosted control planes", () => {
 });
 
 describe("two management clusters in four regions", () => {
-  test.each([[[0.25, 0.25, 0.25, 0.25]], [[0.4, 0.3, 0.2, 0.1]]])("each manage half of a fleet split %j", (shares) => {
-    const regions = shares.map((share, index) => ({name: `region-${index + 1}`, share}));
-    const {demand} = plan({clusters: 800, regions, managementClusters: 2}, onprem);
-    expect(demand.managementClusters.map(({clusters}) => clusters)).toEqual([400, 400]);
-  });
+  test.each([[[0.25, 0.25, 0.25, 0.25]], [[0.4, 0.3, 0.2, 0.1]]])(
+    "each manage half of the clusters if the regions' shares are %j",
+    (shares) => {
+      const regions = shares.map((share, index) => ({name: `region-${index + 1}`, share}));
+      const {demand} = plan({clusters: 800, regions, managementClusters: 2}, onprem);
+      expect(demand.managementClusters.map(({clusters}) => clusters)).toEqual([400, 400]);
+    }
+  );
 });
 
 describe("API server CPU", () => {

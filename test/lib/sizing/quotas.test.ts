@@ -194,7 +194,7 @@ const smallAzureFleet = {provider: "azure", clusters: 3, machines: 18, platform:
 describe("the check of vCPU quotas and user-entered quotas", () => {
   // In MicrosoftDocs/azure-docs issue 64126, a new subscription allows 20 vCPU and the first cluster requires 36. In
   // openshift/release issues 18219, 33366 and 33708, fewer than ten clusters of 44 vCPU exhaust a region's 350.
-  test("finds that Azure's default vCPU quota runs out at the first cluster, and 350 vCPU at the eighth", () => {
+  test("finds the cluster count that exceeds a default or user-entered Azure vCPU quota", () => {
     // Neither report had a management cluster on Azure.
     const elsewhere = {provider: "azure", priceBook: "onprem"} as const;
     const first = {...elsewhere, clusters: 1, machines: 6};

@@ -34,7 +34,7 @@ describe("fleet sizing", () => {
       .bill.filter((line) => line.role === role)
       .map(({hostsEtcd, iops, latencyMs}) => ({hostsEtcd, iops, latencyMs}));
 
-  test("requires only a small cluster's disk IOPS and latency for etcd in the cluster that runs fleet-wide services", () => {
+  test("gives the fleet controller's etcd the disk targets of a small cluster", () => {
     for (const [role, layout] of [
       ["fleet-control-plane", "regional"],
       ["federation-controller", "hierarchical"]

@@ -35,7 +35,7 @@ describe("management cluster sizing", () => {
     );
   });
 
-  test("gives the same BOM if the user enters the calculated management cluster count, and smaller nodes for twice as many", () => {
+  test("uses smaller nodes if the user doubles the calculated management cluster count", () => {
     const fleet: ScenarioInput = {clusters: 9_000, machines: 27_000, crsPayloadKB: 1_000};
     const automatic = plan(fleet, catalog);
     const {clusters} = automatic.management;

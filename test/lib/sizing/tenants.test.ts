@@ -80,7 +80,7 @@ describe("the load model for operators that run alongside Cluster API", () => {
   test.each([
     {meanKB: 1, isOver: false},
     {meanKB: 50, isOver: true}
-  ])("checks 100,000 custom resources of $meanKB kB against KEP-95's storage bound", ({meanKB, isOver}) => {
+  ])("checks 100,000 custom resources of $meanKB kB against the 4,000 MB storage limit", ({meanKB, isOver}) => {
     const {limits} = buildPlan({clusters: 100, layout: "single", tenants: {own: 1_000}, ownTenant: {meanKB}});
     const storage = limits.find(({id}) => id === "custom-resource-bytes");
     expect(storage?.capacity).toBe(4_000);

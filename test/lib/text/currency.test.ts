@@ -35,7 +35,7 @@ describe("formatting whole currency amounts", () => {
     expect(formatCurrencyAmount(-0.4, EUR)).toBe("€0");
   });
 
-  test('accepts "constructor" as a currency name', () => {
+  test('accepts a currency named after an Object property, such as "constructor"', () => {
     expect(formatCurrencyAmount(5, {code: "constructor", rate: 1})).toBe("constructor\u00a05");
   });
 });

@@ -41,7 +41,7 @@ describe("number parsing", () => {
     expect(parseValue("43.1250")).toBe(43.125);
   });
 
-  test('interprets "1,500" from format hints, never from the allowed range', () => {
+  test('uses the known number format, not the allowed range, to read "1,500" as 1500 or 1.5', () => {
     expect(parseValue("43,750", {decimal: ","})).toBe(43.75);
     expect(parseValue("43,750", {decimal: "."})).toBe(43_750);
     expect(parseValue("43.750", {decimal: ","})).toBe(43_750);

@@ -19,7 +19,7 @@ const totalOf = (wanted: string, {bill}: Plan) =>
 describe("Thanos sizing", () => {
   const comparisons = compare(catalog, reference);
 
-  test("is within 30% of each predicted measurement that was not used for calibration", () => {
+  test("is within 30% of the benchmark results that were not used for calibration", () => {
     const heldOut = new Set(reference.thanosLoad.flatMap(({id, use}) => (use === "held-out" ? `thanos-${id}` : [])));
     const rows = comparisons.filter(({id}) => heldOut.has(id));
     expect(new Set(rows.map(({what}) => what)).size).toBe(14);
@@ -41,7 +41,7 @@ describe("Thanos sizing", () => {
   test.each([
     ["thanos-store", {objectRetentionDays: 3_650}],
     ["thanos-query", {concurrentQueries: 40}]
-  ])("gives %s more memory with %o", (role, change) => {
+  ])("more than triples the memory of %s with the setting %o", (role, change) => {
     expect(totalOf(role, planMetrics(change)).memoryGiB.plan).toBeGreaterThan(
       3 * totalOf(role, planMetrics({})).memoryGiB.plan
     );
@@ -77,14 +77,17 @@ describe("Thanos sizing", () => {
       }
   });
 
-  test.each([30, 15, 5])("prices every line of a large Hetzner fleet that is scraped every %i s", (scrapeSeconds) => {
-    const fleet = {clusters: 11_619, machines: 92_952, provider: "hetzner", centraliseMetrics: true} as const;
-    expect(plan({...fleet, scrapeSeconds}, catalogs.hetzner).cost?.unpriced).toEqual([]);
-  });
+  test.each([30, 15, 5])(
+    "finds a Hetzner price for every BOM line of a large fleet scraped every %i s",
+    (scrapeSeconds) => {
+      const fleet = {clusters: 11_619, machines: 92_952, provider: "hetzner", centraliseMetrics: true} as const;
+      expect(plan({...fleet, scrapeSeconds}, catalogs.hetzner).cost?.unpriced).toEqual([]);
+    }
+  );
 });
 
-describe("retention per resolution", () => {
-  test("reduces object storage by the amount that the plan predicts", () => {
+describe("retention of raw metrics", () => {
+  test("saves 59% of object storage when cut from a year to 30 days", () => {
     // Blocks outlive their retention by 15 days. At 30 s, downsampling adds 4.5 / 10 + 4.5 / 120 of the raw size.
     const saved = (365 - 30) / (380 * 1.4875);
     const before = planMetrics({});
@@ -104,7 +107,7 @@ describe("retention per resolution", () => {
     expect(parseFieldText(scenarioFields.rawRetentionDays, text)).toEqual({value});
   });
 
-  test.each(["30m", "1d", "11 years"])("rejects %s", (text) => {
+  test.each(["30m", "1d", "11 years"])("rejects the invalid or out-of-range duration %s", (text) => {
     expect(parseFieldText(scenarioFields.rawRetentionDays, text)).toHaveProperty("problem");
   });
 });

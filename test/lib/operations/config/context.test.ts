@@ -20,7 +20,7 @@ describe("workload cluster namespaces", () => {
     expect(listNamespaces({clusters: 300, layout: "sharded"})).toEqual(["capi-shard-1", "capi-shard-2"]);
   });
 
-  test("are only kommander-default-workspace on NKP, and the backup script covers that namespace", () => {
+  test("are limited to kommander-default-workspace on NKP", () => {
     const context = fleetContextFor({clusters: 900, machines: 18_000});
     expect(listWorkloadClusterNamespaces(context)).toEqual(["kommander-default-workspace"]);
     const backup = generateConfigFiles(context).find(({path}) => path === "backup/clusters.sh");

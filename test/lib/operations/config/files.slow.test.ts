@@ -39,7 +39,7 @@ describe("generated configuration files", () => {
       }
   });
 
-  test("keep all default files when an optional file group is added, and reveal that group by their paths", () => {
+  test("still include all default files when an optional file group is added", () => {
     const context = fleetContextFor({clusters: 60, provider: "aws"});
     const planned = listPaths(context);
     expect(detectExistingOptionalFileGroups(new Set(planned), context)).toEqual([]);
@@ -125,7 +125,7 @@ describe("generated configuration files", () => {
       }
   });
 
-  test("give every setting a reason and a known source, and link it only to plan values that exist", () => {
+  test("give every setting a reason and a known source", () => {
     const sources = new Set(catalog.sources.map(({id}) => id));
     for (const scenario of [
       {clusters: 300},

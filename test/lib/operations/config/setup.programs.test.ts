@@ -69,7 +69,7 @@ describe("up.sh", () => {
     expect(fleet.run("./up.sh && ./cluster.sh first")).toMatchObject(success);
   });
 
-  test("tests for LoadBalancer support only if the plan needs it and no Service has a load balancer", () => {
+  test("probes for LoadBalancer support only if it is required and not already in use", () => {
     const fleet = createReadyFleet({clusters: 300, provider: "vsphere", centraliseMetrics: true});
     fleet.setClusterState("no-load-balancer");
     fleet.addCloudState("no-image");
@@ -81,7 +81,7 @@ describe("up.sh", () => {
     expect(generateText({clusters: 8, provider: "vsphere"}, "up.sh")).not.toContain("headroom-probe");
   });
 
-  test("lets only CAPG impersonate the Google service account, and skips the IAM binding if given a key", () => {
+  test("lets only the GCP provider's controller impersonate the Google service account", () => {
     const fleet = createReadyFleet({provider: "gcp"});
     const none = {GCP_SERVICE_ACCOUNT: ""};
     expect(fleet.run("./up.sh", none).stderr).toMatch(/^Missing: GCP_SERVICE_ACCOUNT, or a key/);
@@ -128,7 +128,7 @@ describe("up.sh", () => {
     ]);
   });
 
-  test("configures the management cluster named in its argument, and installs the planned Argo CD on each", () => {
+  test("configures the management cluster named in its argument", () => {
     const fleet = createReadyFleet({provider: "vsphere", clusters: 60, managementClusters: 2});
     expect(fleet.run("./up.sh mc2")).toMatchObject(success);
     expect(fleet.calls(/regions\/|upgrade .*argo/)).toEqual([
@@ -185,7 +185,7 @@ describe("cluster.sh", () => {
     expect(fleet.run("./cluster.sh c cor").stderr).toBe("The size must be one of: edge core hosted\n");
   });
 
-  test("applies each workload cluster size on NKP and keeps the kubeconfig private and out of Git", () => {
+  test("passes the selected cluster profile's machine counts to nkp create", () => {
     const fleet = createFleetFolder(parent, {classes});
     const addresses = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10", LOAD_BALANCER_RANGE: "10.0.0.20-10.0.0.29"};
     expect(fleet.run("./up.sh && ./up.sh && ./cluster.sh a && ./cluster.sh b core", addresses)).toMatchObject(success);
@@ -271,7 +271,7 @@ describe("up.sh with optional features", () => {
     ]);
   });
 
-  test("creates two CAs for per-cluster metrics certificates once, and keeps their keys private", () => {
+  test("creates private CA keys for metrics once and reuses them on later runs", () => {
     const fleet = createReadyFleet({clusters: 300, provider: "vsphere", centraliseMetrics: true});
     const keys = ["secrets/authority.key", "secrets/writers.key"];
     const read = () => keys.map((key) => readFileSync(join(fleet.folder, key), "utf8"));
@@ -307,7 +307,7 @@ describe("up.sh preflight checks", () => {
     });
   });
 
-  test("require healthy external etcd members, which the backup job then uses", () => {
+  test("report an external etcd member that is unhealthy or has no address", () => {
     const fleet = createReadyFleet({provider: "vsphere", clusters: 900, basis: "guide", managementClusters: 1});
     const fill = (members: string) =>
       `sed -i -E 's/etcd-([${members}])\\.example\\.com/10.0.0.1\\1/' regions/*/mc1/etcd-*`;

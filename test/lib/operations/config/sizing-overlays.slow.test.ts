@@ -119,7 +119,7 @@ describe("sizing overlays", () => {
     expect(values.controller.env).toContainEqual({name: "ARGOCD_K8S_CLIENT_QPS", value: "200"});
   });
 
-  test("have a pool for the scaling guide's Prometheus instances, but none for their sidecars", () => {
+  test("have a node pool for Prometheus, but none for its Thanos sidecars", () => {
     const roles = Object.keys(readOverlays({clusters: 900, provider: "aws", basis: "guide"}).pools);
     expect(roles).toContain("prometheus");
     expect(roles).not.toContain("thanos-sidecar");
@@ -137,7 +137,7 @@ describe("sizing overlays", () => {
   });
 
   test.each([true, false])(
-    "alert on the API server's database size only if managedControlPlane is true (%s)",
+    "alert on apiserver_storage_size_bytes only for a managed control plane (managed: %s)",
     (managedControlPlane) => {
       const alerts = JSON.stringify(
         readOverlays({clusters: 48, provider: "aws", managedControlPlane}).read("alerts.yaml")

@@ -44,18 +44,15 @@ describe("headroom-cluster.sh", () => {
     [["production"], "production"],
     [["--context", "production"], "production"],
     [["--context=production"], "production"]
-  ])(
-    "given the arguments %j, reads only the kubeconfig context %s and lists the data it could not read",
-    (args, context) => {
-      const {status, stdout, file, calls} = run(version + metrics("clusters.cluster.x-k8s.io"), ...args);
-      expect(status).toBe(0);
-      expect(stdout).toMatch(new RegExp(`^Reading the cluster [(]context: ${context}[)][.]`));
-      expect(stdout).toContain("Skipped (could not be read): node sizes");
-      expect(calls.filter((call) => call !== `--context ${context} get`)).toHaveLength(args.length ? 0 : 1);
-      expect(parseClusterSnapshot(file).kubernetes).toBe("v1.35.2");
-      expect(file).not.toContain(context);
-    }
-  );
+  ])("given the arguments %j, reads only the kubeconfig context %s", (args, context) => {
+    const {status, stdout, file, calls} = run(version + metrics("clusters.cluster.x-k8s.io"), ...args);
+    expect(status).toBe(0);
+    expect(stdout).toMatch(new RegExp(`^Reading the cluster [(]context: ${context}[)][.]`));
+    expect(stdout).toContain("Skipped (could not be read): node sizes");
+    expect(calls.filter((call) => call !== `--context ${context} get`)).toHaveLength(args.length ? 0 : 1);
+    expect(parseClusterSnapshot(file).kubernetes).toBe("v1.35.2");
+    expect(file).not.toContain(context);
+  });
 
   test.each([
     [["--print", "all"], '--print must be role or cronjob, got "all"\n'],

@@ -73,7 +73,7 @@ describe("the MachinePools in a cluster snapshot", () => {
     expect(detect(snapshot(...pools, controlPlanes, core("machines", 120)))).not.toHaveProperty("machines");
   });
 
-  test("never cause an assumed machine count to be reported as measured", async () => {
+  test("leave the machine count labeled as assumed if their sizes are unknown", async () => {
     const {assumptions, cluster, prometheus, scenario} = await report(fixture("eks-managed-pools"));
     expect(assumptions).toEqual([expect.stringMatching(/800 is assumed/)]);
     expect(cluster.room.map(({used}: {used: number}) => used)).not.toContain(800);

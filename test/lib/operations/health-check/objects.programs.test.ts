@@ -170,7 +170,7 @@ describe("headroom-objects.sh output", () => {
 });
 
 describe("object lists in a health check", () => {
-  test("supply the results of the object count queries", () => {
+  test("provide cluster and machine counts in the form of Prometheus results", () => {
     const byQuery = convertObjectTotalsToPrometheusResults(readList(toKubectlList(sampleObjects)));
     const values = [...byQuery].map(([id, answer]) => [id, "samples" in answer && answer.samples[0]?.value]);
     expect(Object.fromEntries(values)).toEqual({

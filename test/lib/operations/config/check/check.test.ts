@@ -366,7 +366,7 @@ describe("flag check: findings", () => {
     ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.12"}, ["deprecated"], 0],
     ["cabpk:\n- --cluster-concurrency=5", {capi: "v1.13"}, ["wrong"], 1]
   ])(
-    "reports an error only if a flag would stop the component from starting (text %j, versions %j)",
+    "counts only flags that prevent startup as errors (text %j, versions %j)",
     (text, versions, problems, errorCount) => {
       expect([listFindings(text, versions).map((finding) => finding[3]), check(text, versions).wrong]).toEqual([
         problems,
@@ -425,18 +425,18 @@ describe("flag check: findings", () => {
   });
 });
 
-describe("Cluster API Operator chart values", () => {
+describe("flag check: Cluster API Operator Helm values", () => {
   test.each([
     ["core: cluster-api\nmanager:\n  featureGates:\n    core:\n      Nonsense: true", "core"],
     ["infrastructure: docker;capa-system:aws:v2.9.0\nmanager:\n  featureGates:\n    aws: {Nonsense: true}", "capa"],
     ["core:\n  cluster-api:\n    manager:\n      featureGates:\n        Nonsense: true", "core"],
     ["infrastructure:\n  aws:\n    manager:\n      featureGates:\n        Nonsense: true\n    version: v2.9.0", "capa"]
-  ])("checks the feature gates in %j", (text, component) => {
+  ])("reports the unknown feature gate in %j", (text, component) => {
     expect(listFindings(text)).toEqual([[4, component, "--feature-gates", "unknown-gate"]]);
   });
 });
 
-describe("commands in folded strings", () => {
+describe("flag check: commands in multiline YAML strings", () => {
   test.each([
     "args:\n  - >-\n    exec etcd\n    --name=a\n    --nonsense=1",
     "command: >\n  etcdctl\n  --endpoints=a &&\n  etcd --name\n  a --nonsense=1",
@@ -444,7 +444,7 @@ describe("commands in folded strings", () => {
     'command:\n  - sh\n  - -c\n  - "etcd --name\n    a --nonsense=1"',
     "services:\n  db:\n    command: etcd\n      --name=a\n      --nonsense=1",
     'command: >\n  sh -c "\n  etcd --name=a\n  --data-dir=/b\n  --nonsense=1"'
-  ])("attributes continuation lines to the program in %j", (text) => {
+  ])("finds the unknown etcd flag on a continuation line of %j", (text) => {
     expect(listFindings(text)).toEqual([[5, "etcd", "--nonsense", "unknown"]]);
   });
 });

@@ -38,7 +38,7 @@ describe("cluster add-ons", () => {
       ]);
   });
 
-  test("list a chart only if Helm installs them, and a label and version only if Headroom installs them", () => {
+  test("have only the chart, label and version fields that their install method needs", () => {
     for (const {id, by, label, repo, chart, release, namespace, versionVariable} of tables.addons) {
       const hasChartColumns = [repo, chart, release, namespace].map((cell) => cell !== "");
       expect([id, ...hasChartColumns]).toEqual([id, ...hasChartColumns.map(() => by === "HelmChartProxy")]);

@@ -72,7 +72,7 @@ describe("provider requirements", () => {
     expect(Math.min(...files.flatMap(({text}) => findNumbers(text, /bootVolumeSizeInGBs: "(\d+)/g)))).toBe(50);
   });
 
-  test("CAPMOX is discovered by the only port that its pod declares, and scraped on port 8443", () => {
+  test("the Proxmox controller's PodMonitor selects the webhook port but scrapes port 8443", () => {
     const [monitor] = parseAllDocuments(readFile("proxmox", "management/capmox-pod-monitor.yaml"));
     expect(monitor?.toJS().spec.podMetricsEndpoints).toMatchObject([
       {port: "webhook-server", scheme: "https", relabelings: [{replacement: "$1:8443"}]}

@@ -121,7 +121,7 @@ describe("controller tuning", () => {
     expect(amounts(contextFor(fleets[0]), "limits.cpu")).toEqual([]); // A throttled controller loses its lease.
   });
 
-  test("cites only plan values that explain() can trace as the reasons for flags", () => {
+  test("justifies flags only with plan values that explain() can resolve", () => {
     for (const scenario of [
       {clusters: 60},
       {...large, rttMs: 80},

@@ -168,7 +168,7 @@ describe("alert rules", () => {
     expect(Object.keys(alertCases).sort()).toEqual(operations.alerts.map(({id}) => id).sort());
   });
 
-  test("are each tested both firing and silent, and all apply to the newest Cluster API version", () => {
+  test("each have a test case that fires and one that stays silent", () => {
     const byId = new Map(operations.alerts.map(({id, alert}) => [id, alert]));
     const tested = Object.entries(alertCases)
       .filter(([, {fires, silent}]) => fires(1).length > 0 && silent(1).length > 0)

@@ -49,7 +49,7 @@ async function prepareDeployment(workspace: LabWorkspace, scenario: ScenarioInpu
 }
 
 describe.skipIf(await checkGoToolchain())("real Thanos with the generated flags", () => {
-  test("compacts each management cluster's blocks on exactly one compactor shard, and reads a sample back", () =>
+  test("compacts each block on only one compactor shard and keeps the data queryable", () =>
     runInWorkspace(14, async (workspace) => {
       const fleet = {clusters: 4, seriesPerCluster: 1_000_000, scrapeSeconds: 5, rawRetentionDays: 60};
       const {bucket, start} = await prepareDeployment(workspace, fleet);

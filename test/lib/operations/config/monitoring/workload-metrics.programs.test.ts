@@ -40,11 +40,11 @@ describe("workload cluster metrics", () => {
       .remoteWrite;
   };
 
-  test("are forwarded without relabeling when the filter is off", () => {
+  test('are forwarded without relabeling if metricsFilter is "all"', () => {
     expect(parseRemoteWrites("all").map(Object.keys)).toEqual(Array(2).fill(["url", "tlsConfig", "queueConfig"]));
   });
 
-  test("are limited to an allowlist when the filter is on, and are resent after rate limiting", () => {
+  test('are limited to an allowlist if metricsFilter is "filtered"', () => {
     for (const {queueConfig, writeRelabelConfigs} of parseRemoteWrites("filtered")) {
       expect(queueConfig).toEqual({retryOnRateLimit: true});
       const isKept = (metric: string) => new RegExp(`^(?:${writeRelabelConfigs[0].regex})$`).test(metric);

@@ -209,7 +209,7 @@ describe("edits to generated files", () => {
     expect(fleet.read("argo-cd.yaml")).toContain(REPOSITORY);
   });
 
-  test("are distinguished from an outdated default Calico version, which --force updates", async () => {
+  test("do not stop --force from updating an outdated Calico version", async () => {
     const fleet = await createFolder(SMALL);
     const [current = ""] = fleet.load(["CALICO_VERSION"]);
     fleet.edit("variables.sh", current, "v3.0.0");
