@@ -11,8 +11,8 @@ import {
 import type {ParsedInventoryRow, ParsedInventoryTable} from "./list.js";
 
 /**
- * A group of same-size clusters (a profile) from an imported list, with the message ID of any assumption that was made
- * about its control plane machines.
+ * A group of same-size clusters from an imported cluster list. If the list's control plane machine count is missing or
+ * inconsistent, `assumption` selects the note that tells the user how the count was chosen.
  */
 export interface ImportedClusterProfile {
   readonly profile: ClusterProfile;

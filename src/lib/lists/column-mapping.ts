@@ -20,8 +20,8 @@ export interface ColumnToFieldMapping {
   /** The ID of the field that the column supplies, such as "workers", or "ignore" if the column is unused. */
   readonly field: string;
   /**
-   * The column that is used instead of this one, if both match the same field. `isTie` is true if neither heading is a
-   * better match.
+   * The winning column, if this column is ignored because both map to the same field. `isTie` is true if the two
+   * headings match the field equally well.
    */
   readonly supersededBy?: {readonly heading: string; readonly index: number; readonly isTie: boolean};
 }
@@ -37,7 +37,10 @@ export const normalizeColumnHeading = (heading: string): string => heading.toLow
 
 const toLooseKey = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 
-/** Returns the field that a column fills after unit conversion, such as memoryGiB for memoryMiB. */
+/**
+ * Returns the ID of the field that holds the same quantity in Headroom's standard unit: "memoryMiB" gives "memoryGiB".
+ * A field that needs no conversion keeps its ID.
+ */
 export const getUnitConversionTargetFieldId = (list: InventoryFileKind, field: string): string =>
   importFieldsByFileKind[list][field]?.convertsTo ?? field;
 

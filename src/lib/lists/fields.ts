@@ -13,8 +13,8 @@ export const IGNORE_COLUMN = "ignore";
 export interface InventoryColumnDefinition {
   readonly label: string;
   /**
-   * The kind of value in the field's cells. It is absent for numbers. A "filter" field decides whether a row is
-   * imported, and several columns can map to it.
+   * How the column's cells are read: as numbers (the default), as "text", or as a "filter" that decides whether a row
+   * is imported, such as a cluster's role. Several columns can map to one filter.
    */
   readonly type?: "text" | "filter";
   /** For a memory field, the size of its unit in GiB. */

@@ -9,12 +9,10 @@ type Group = ClusterProfile & {readonly rows: readonly ClusterProfile[]};
 
 const perClusterCounts = ["controlPlaneMachines", "workers", "machineDeployments"] as const;
 
-/**
- * The cluster profiles (groups of same-size clusters) that remain after merging similar sizes, and their source rows.
- */
+/** The result of shortening an imported cluster list by merging clusters of similar size into groups. */
 export interface MergedClusterProfiles {
   readonly classes: ClusterProfile[];
-  /** The original rows of each merged group. */
+  /** For each merged group, the rows of the imported cluster list that went into it. */
   readonly members: (readonly ClusterProfile[])[];
 }
 
@@ -54,8 +52,8 @@ function distance(a: Group, b: Group): number {
 }
 
 /**
- * Rounds each group's mean workers or MachineDeployments to an integer without changing the fleet's total, by the
- * largest remainder method. At most one group is split in two.
+ * Rounds each group's mean worker count or MachineDeployment count to a whole number, and preserves the fleet's total
+ * (largest remainder method). At most one group is split: 4 clusters with 2.5 workers become 2 with 2 and 2 with 3.
  */
 function roundMeans(key: "workers" | "machineDeployments", groups: readonly Group[]): Group[] {
   let remaining = Math.round(sum(groups, (group) => group.clusters * (group[key] % 1)));

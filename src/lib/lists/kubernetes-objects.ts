@@ -24,7 +24,7 @@ export interface KubernetesObjectMachineCounts {
   readonly controlPlaneReplicas?: number | undefined;
   readonly workers?: number | undefined;
   readonly pools?: number | undefined;
-  /** Whether the object has no replica count, so that its autoscaler's minimum size is used instead. */
+  /** Whether the machine count is the autoscaler's minimum size, because the object sets no replica count. */
   readonly usesMinimumSize?: boolean;
 }
 
@@ -51,7 +51,10 @@ export function parseReplicas(value: unknown, objectName: string): number | unde
 export const isKubernetesObject = (record: ParsedJsonOrYamlObject): boolean =>
   typeof record.kind === "string" && isObject(record.metadata);
 
-/** Extracts the size-related properties from a Kubernetes object. */
+/**
+ * Reads the replica counts, name and owning cluster from a Kubernetes object such as a Cluster, KubeadmControlPlane or
+ * MachineDeployment.
+ */
 export function extractKubernetesObjectMachineCounts({
   kind,
   metadata,
@@ -106,9 +109,10 @@ function countNodeRoles(nodes: readonly unknown[]): Partial<KubernetesObjectMach
 }
 
 /**
- * Joins Kubernetes objects into one record per cluster, with notes on the objects that were skipped.
+ * Groups Kubernetes objects, such as Clusters and MachineDeployments, by cluster. Returns one table row of machine
+ * counts per cluster, and notes for the user on what was skipped or assumed.
  *
- * @throws Error that recommends another command, if no cluster has machine counts
+ * @throws Error if no cluster has machine counts. The message suggests a command that lists them.
  */
 export function countMachinesPerImportedCluster(listed: readonly KubernetesObjectMachineCounts[]): {
   records: ParsedJsonOrYamlObject[];
@@ -158,8 +162,8 @@ export function countMachinesPerImportedCluster(listed: readonly KubernetesObjec
 }
 
 /**
- * The machine and node pool counts of one cluster, keyed by column heading, and the assumptions made to get them.
- * Unknown counts are omitted.
+ * One imported cluster's machine and node pool counts, as a table row that omits unknown counts. The Boolean fields
+ * record guesses to report to the user, such as identifying workers by their Machine names.
  */
 interface MachineCounts {
   readonly counts?: ParsedJsonOrYamlObject;

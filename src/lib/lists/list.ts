@@ -86,7 +86,10 @@ export const formatInventoryImportMessage = (
   params?: MessageParams
 ): string => formatMessage({sentences: listSentences}, id, params);
 
-/** Builds the rules that recognize the header row of a cluster list, host list or vendor quote. */
+/**
+ * Returns the options for parsing a cluster list, host list or vendor quote: the row limit, and a test that recognizes
+ * the header row by its required columns.
+ */
 export function buildHeaderRowDetectionRules(
   list: InventoryFileKind,
   tables: InventoryImportLookupTables,
@@ -106,8 +109,8 @@ export interface RawTableWithColumnMapping extends HeaderRowFieldMapping {
 }
 
 /**
- * Detects the format of an imported table and maps its columns to fields. Unlike `parseInventoryTable()`, it accepts a
- * table that lacks required columns. Throws if the text is malformed.
+ * Reads an imported table, detects its format (such as CSV or kubectl output), and maps its columns to fields. Required
+ * columns may be missing, so that the user can still map them. Throws if the text is malformed.
  */
 export function detectInventoryFormatAndColumns(
   text: string,
@@ -205,7 +208,10 @@ function checkCompetingColumns(
 
 const MEMORY_UNIT = /(?<=[\d\s])([KMGT])i?B?$/i;
 
-/** Creates a function that parses a cell in the list's number format. It converts memory to GiB. */
+/**
+ * Creates a parser for the numeric cells of an imported table. It infers the decimal separator from the columns at
+ * `numberIndexes`, and converts memory sizes to GiB.
+ */
 function createNumberParser(
   {source, tool}: RawTableWithColumnMapping,
   list: InventoryFileKind,

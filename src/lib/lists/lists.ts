@@ -21,12 +21,17 @@ export type ImportableScenarioFieldKey = keyof typeof readers;
 
 const readers = {classes: parseClusterList, ownHosts: parseHostList, milestones: parseMilestoneList};
 
-/** The scenario change that an imported file makes, with notes that tell the user how the file was interpreted. */
+/**
+ * The scenario settings that were read from an imported file, with notes for the user on how the file was interpreted.
+ */
 export interface ScenarioFieldImportResult extends Omit<InventoryImportResult<unknown>, "value"> {
   readonly input: ScenarioInput;
 }
 
-/** Returns the rules that identify which sheet of an imported workbook holds the table for a scenario field. */
+/**
+ * Returns the options that recognize a table of clusters, hosts or growth milestones by its header row. They are used
+ * to pick the right sheet of an Excel workbook.
+ */
 export function getSheetDetectionRulesForField(
   key: ImportableScenarioFieldKey,
   tables: InventoryImportLookupTables,

@@ -28,12 +28,17 @@ const MAX_LINES = 20;
 
 /** The price overrides that a hardware vendor's quote implies, for the user to accept. */
 export interface PriceOverridesFromVendorQuote {
-  /** Messages that tell the user which price book entries each row of the vendor quote matches. */
+  /**
+   * The CLI report on the quote: an introduction, the `notes`, and the heading for the suggested per-server prices.
+   */
   readonly lines: string[];
-  /** The suggested per-server values that would override the price book, by price ID. */
+  /** The suggested price and specifications of one server, keyed by price book ID, such as "onprem/server-usd". */
   readonly prices: Record<string, number>;
   readonly layout: DetectedFormatAndColumnMapping;
-  /** The subset of `lines` about skipped rows, currency conversion and the price book entries that each row matches. */
+  /**
+   * Messages for the user about the price book entries that each quote row matches, skipped rows and currency
+   * conversion.
+   */
   readonly notes: string[];
 }
 
@@ -42,11 +47,14 @@ interface QuoteItem {
   readonly name: string;
   readonly count: number;
   readonly usd: number;
-  /** The quantities that the item's description mentions, such as its cores, by cost parameter ID. */
+  /** The hardware quantities in the item's description, such as CPU cores, keyed by price book ID ("onprem/cores"). */
   readonly amounts: ReadonlyMap<string, number>;
 }
 
-/** Builds the rules that find either a price book or a vendor's quote among the sheets of a workbook. */
+/**
+ * Returns the options that recognize a price book or a vendor quote by its header row. They are used to pick the right
+ * sheet of an Excel workbook.
+ */
 export function buildPriceSheetDetectionRules(
   tables: InventoryImportLookupTables,
   options?: InventoryImportOptions
@@ -143,8 +151,8 @@ export function parseVendorQuote(
 }
 
 /**
- * Finds the currencies that a vendor quote mentions in its rows, its headings or a title such as "Prices in EUR". They
- * apply to prices that state no currency.
+ * Returns the possible ISO codes of each currency named in a vendor quote's price columns or in a title such as "Prices
+ * in EUR". These currencies apply to prices that state none.
  */
 function findDocumentCurrency({source, layout}: ParsedInventoryTable): string[][] {
   const moneyColumns = layout.columns.filter(({field, heading}) =>
@@ -187,8 +195,8 @@ function parseQuoteItem(
 }
 
 /**
- * Returns whether an item in a vendor's quote is a part of a server, such as memory. An item whose name mentions a
- * server is a part if it lists memory or disks but no cores.
+ * Returns whether an item in a vendor quote is a server part (CPU, memory or disk) rather than a whole server. "64 GB
+ * server memory" is a part: it mentions a server, but no cores.
  */
 function isServerComponent({amounts}: QuoteItem): boolean {
   return amounts.has(SERVER_PRICE_ID) ? amounts.size > 1 && !amounts.has(CORES_ID) : amounts.size > 0;

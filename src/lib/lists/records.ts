@@ -45,7 +45,10 @@ function parseJsonDocuments(text: string): unknown[] {
   return single === undefined ? text.split(/(?<=[\]}])\s*\n(?=[[{])/).map(parseJson) : [single];
 }
 
-/** Returns the records of an array, of a wrapper such as a Kubernetes List, or of a single object. */
+/**
+ * Returns the objects in a parsed JSON or YAML document: the elements of an array, the items of a wrapper such as a
+ * Kubernetes List, or else the document itself.
+ */
 function unwrapRecords(document: unknown): ParsedJsonOrYamlObject[] {
   if (Array.isArray(document)) return document.filter(isObject);
   if (!isObject(document)) return [];

@@ -43,8 +43,8 @@ import type {HealthCheckMessages} from "./health-check/tables.js";
 /** A change that a running management cluster needs, with the setting to change and the command that does it. */
 export interface ClusterRemediation {
   /**
-   * What the remediation changes: the etcd quota, the nodes or the controller flags. If `kind` is set, the growth
-   * forecast can give the remediation a later due date. Otherwise, the remediation is due immediately.
+   * What the remediation changes: the etcd quota, the nodes or the controller flags. It is absent for other changes.
+   * These three kinds can be deferred until the growth forecast requires them.
    */
   readonly kind?: "quota" | "nodes" | "flags";
   readonly problem: string;
@@ -70,8 +70,8 @@ const raiseQuota = (quota: number) =>
   `cd /etc/kubernetes && sudo cp manifests/etcd.yaml . && sudo sed -i -e '/${QUOTA_FLAG}=/d' -e 's/^\\( *\\)- etcd$/&\\n\\1- ${QUOTA_FLAG}=${quota}/' etcd.yaml && sudo mv etcd.yaml manifests/`;
 
 /**
- * Returns no remediations if the etcd database fills less than half of its quota, and otherwise recommends
- * defragmentation. If the quota is below the planned quota, also recommends raising it and keeping it across upgrades.
+ * Returns the fixes for an etcd database that fills at least half of its quota: defragment it and, if the quota is
+ * lower than planned, raise the quota permanently. Returns an empty list for a smaller database.
  */
 function remediateEtcd(
   snapshot: ManagementClusterSnapshot,
@@ -126,8 +126,8 @@ const toNodeRemediation = ({
 });
 
 /**
- * Returns remediations for capacity limits that are nearly reached or exceeded. It skips the limits that larger nodes,
- * controller flags or a higher etcd quota would fix.
+ * Recommends reducing the cluster count or the Prometheus series count if a capacity limit is nearly reached or
+ * exceeded. Limits that larger nodes, controller flags or a higher etcd quota would fix are skipped.
  */
 function remediateLimits(
   limits: readonly EvaluatedCapacityLimit[],
@@ -174,8 +174,8 @@ function providerLabel(component: CapiControllerId, {scenario}: Pick<Plan, "scen
 }
 
 /**
- * Builds the inputs for generating configuration for the versions that the cluster runs. If the catalog does not list a
- * running version, the planned version is used instead.
+ * Returns the inputs for generating configuration, using the Cluster API and provider versions found in a cluster
+ * snapshot. A version that Headroom does not know is replaced by the planned version.
  */
 function buildRunningContext(
   {controllers}: ManagementClusterSnapshot,
@@ -209,8 +209,8 @@ interface RunningController {
 }
 
 /**
- * Pairs each running controller with its planned settings. Skips a controller whose minor version is not the one that
- * the settings were generated for, because flags for another version can prevent it from starting.
+ * Pairs each running controller with its planned settings. A controller is skipped unless it runs the minor version in
+ * `context`, because flags for another version can prevent it from starting.
  */
 function runningManagers(
   managers: readonly ObservedControllerDeployment[],

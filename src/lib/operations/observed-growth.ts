@@ -15,8 +15,8 @@ const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
 
 /**
- * Returns a numeric parameter for reviewing a running cluster, such as how many months of cluster snapshots to analyze,
- * from data/verify/rules.csv.
+ * Returns a number from data/verify/rules.csv, which configures the growth analysis of cluster snapshots. For example,
+ * "least-span" is the minimum number of days that the snapshots must cover.
  */
 export const getClusterReviewParameter = ({reviewRules}: HealthCheckQueriesAndScripts, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;

@@ -59,13 +59,13 @@ interface ReviewStep {
 export interface ClusterReview extends ClusterCapacityAssessment {
   /** The most important finding: a current capacity shortage if there is one, and otherwise the growth outlook. */
   heading: string;
-  /** The sentences that follow the heading. */
+  /** The review's opening paragraph, shown below the heading, on the cluster's capacity and growth outlook. */
   lead: string;
   /** The ISO date of the last month in the forecast. */
   end: string | undefined;
   /**
-   * The heading for the list of changes since the previous cluster snapshot, including that snapshot's date. It is
-   * `undefined` if there is only one snapshot.
+   * The heading of the list of recent changes: "Changes since" and the previous snapshot's date. It is `undefined` if
+   * there is only one snapshot.
    */
   since: string | undefined;
   /** Sentences that describe the changes since the previous snapshot. */
@@ -195,7 +195,7 @@ interface GrowthOutlier {
   readonly date: string;
   /** A description of how fast the resource grows. */
   readonly description: string;
-  /** A description of what runs out when the resource reaches its limit. */
+  /** What happens when the resource reaches its limit, such as "control plane memory runs out". */
   readonly shortage: string;
   /** A sentence that gives the earliest and latest dates on which the resource could reach its limit. */
   readonly range: string;
@@ -244,8 +244,8 @@ function findGrowthOutliers(
 }
 
 /**
- * Updates the capacity table with the observed growth of resources that outgrow the fleet, and sorts its rows by the
- * date on which each resource runs out.
+ * Moves up the date on which etcd storage or control plane memory runs out, if its measured growth is faster than
+ * forecast. If there are `outliers`, the rows are also sorted by that date.
  */
 function applyObservedGrowth(
   rows: readonly ResourceHeadroomRow[],
@@ -285,11 +285,11 @@ export function formatGrowthTrendTableRow({
 }
 
 /**
- * Merges a running cluster's remediations with the actions in its growth forecast, ordered by due date.
+ * Builds a running cluster's to-do list, ordered by due date, from the fixes for its current problems, the actions in
+ * its growth forecast, and a step to investigate each abnormally growing resource.
  *
- * A change in both lists gets the forecast's date, and also the forecast's wording unless the remediation has a shell
- * command. Commands that change controller flags are omitted until they are due, because they are valid only for
- * today's fleet and versions.
+ * A fix that is also in the forecast appears once, on the forecast's date. Commands that change controller flags are
+ * omitted until they are due, because they are valid only for today's fleet and versions.
  */
 function scheduleSteps(
   remediations: readonly ClusterRemediation[],

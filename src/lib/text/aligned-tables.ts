@@ -48,7 +48,10 @@ export function findSpaceAlignedHeadings(
   );
 }
 
-/** Converts a space-aligned table to tab-separated text of at most `maxRows + 1` rows, keeping its line numbers. */
+/**
+ * Converts a space-aligned table, such as kubectl output, to tab-separated text with the same line numbers. It stops
+ * after `maxRows + 1` rows, so that callers can detect too many.
+ */
 export function convertSpaceAlignedTableToTsv(table: string, header: readonly Span[], maxRows = Infinity): string {
   const headerText = header.map(({text}) => text.replace(/\s/g, "")).join("");
   const chunks: string[] = [];

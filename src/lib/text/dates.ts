@@ -7,7 +7,7 @@ import {normalizePastedText} from "./parse.js";
 export type DateParseResult = {readonly date: string} | {readonly problem: string};
 
 interface DateOptions {
-  /** The requirement to state in error messages, such as "must be a date". */
+  /** The start of the error message for an invalid date, such as "must be a date". */
   readonly requirement?: string;
   /** Whether "Aug 26" means August 2026, which is how a spreadsheet displays 2026-08. */
   readonly months?: boolean;
@@ -59,7 +59,10 @@ export function parseDate(text: string, requirement = `must be ${DATE_FORMAT_DES
   return expandToFullDate(parsePartialDate(text, {requirement}), text, requirement);
 }
 
-/** Expands a parsed month to its first day. It rejects a bare year and any date outside the supported years. */
+/**
+ * Turns a parsed month into its first day: 2027-03 becomes 2027-03-01. A full date is unchanged. Returns an error for a
+ * bare year or a date outside the supported years.
+ */
 export function expandToFullDate(
   parsed: DateParseResult,
   text: string,
@@ -85,8 +88,8 @@ interface DateInterpretations {
   /** The order of day and month to assume unless another cell in the column contradicts it. */
   readonly defaultOrder?: "dayFirst";
   /**
-   * The meaning of a month name followed by one or two digits. "either" is ambiguous: "Jan 27" could be January 2027 or
-   * January 27. "month" is a month and year, such as German Excel's "Okt 27", and implies a whole column of months.
+   * How to read a month name followed by one or two digits. "either" means ambiguous: "Jan 27" could be January 2027 or
+   * January 27. "month" means month and year, as in German Excel's "Okt 27", and makes the whole column read that way.
    */
   readonly short?: "month" | "either";
 }

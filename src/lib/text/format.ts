@@ -83,8 +83,8 @@ export function formatQuantity(value: number, unit: string, formatValue = format
 const SMALL_VALUE_THRESHOLD = 0.1;
 
 /**
- * Formats a number and its unit for an explanation of a result. Inputs keep all their digits, and small calculated
- * values keep three significant digits so that they never appear as 0.
+ * Formats an operand or result of a formula with its unit. An input (a value without `terms`) keeps up to ten decimals.
+ * A calculated value keeps two, or three significant digits if it is small, so that it does not appear as 0.
  */
 export function formatFormulaValueWithUnit({
   value,

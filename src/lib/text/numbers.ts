@@ -11,13 +11,19 @@ export interface NumberParseOptions {
   readonly max?: number;
   /** The decimal separator that the surrounding table or file is known to use. */
   readonly decimal?: DecimalMark | undefined;
-  /** Who wrote the text. If it is "program", the period in 43.125 is a decimal point, not a thousands separator. */
+  /**
+   * Whether a person typed the number or a program wrote it. From a program, 43.125 is a decimal. From a person, it
+   * could also mean 43,125.
+   */
   readonly written?: "typed" | "program";
   /** The unit that may accompany the number, such as GiB. For USD, a dollar sign is also accepted. */
   readonly unit?: string;
   /** Whether the number is a fraction that may be written as a percentage, so that "10%" means 0.1. */
   readonly percent?: boolean;
-  /** Whether the number is in percent. If so, a bare value below 1 is ambiguous: "0.2" could mean 0.2% or 20%. */
+  /**
+   * Whether the expected number is a percentage, where 20 means 20%. If so, "0.2" without a percent sign is ambiguous:
+   * it could mean 0.2% or 20%.
+   */
   readonly percents?: boolean;
   /** The error text for an invalid number, such as "must be auto or a number". The default gives the allowed range. */
   readonly requirement?: string;
@@ -89,7 +95,7 @@ function tokenizeNumber(text: string): NumberTokens | undefined {
   return digits === undefined ? undefined : {prefix: prefix.trim(), sign, digits: digits.trim(), exponent, suffix};
 }
 
-/** Returns every number that a text could mean. The interpretation with thousands separators comes first. */
+/** Returns every number that a text could mean: "1.500" gives [1500, 1.5] unless `options` settles the ambiguity. */
 function listPossibleValues(text: string, options: NumberParseOptions): number[] {
   const tokens = tokenizeNumber(text);
   if (!tokens || (tokens.prefix && !isUnit(tokens.prefix, options))) return [];
@@ -110,7 +116,10 @@ function findDecimalMark(digits: string): DecimalMark | undefined {
   return digits.includes(",") ? "," : digits.includes(".") ? "." : undefined;
 }
 
-/** Returns each possible interpretation of the digits in JavaScript number syntax. */
+/**
+ * Rewrites localized digits in JavaScript number syntax, once per possible meaning: "1,500" can give "1500" and
+ * "1.500".
+ */
 function normalizeDigits(digits: string, {integer, decimal, written: origin}: NumberParseOptions): string[] {
   const groupSeparator = GROUPED_DIGITS.exec(digits)?.[1];
   const asDecimal = DECIMAL_DIGITS.test(digits) ? [digits.replace(",", ".")] : [];

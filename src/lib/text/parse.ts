@@ -109,8 +109,8 @@ export function splitCommaSeparatedList(text: string): string[] {
 }
 
 /**
- * Joins items with commas. If an item contains a semicolon, it appends a comma so `splitCommaSeparatedList()` won't
- * split there.
+ * Joins items with commas. If an item contains a semicolon, a trailing comma is added ("a;b,"), so that the semicolon
+ * is not mistaken for the separator when the list is parsed again.
  */
 export function joinCommaSeparatedList(items: readonly string[]): string {
   return items.join(",") + (items.some((item) => item.includes(";")) ? "," : "");

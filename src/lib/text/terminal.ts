@@ -45,7 +45,9 @@ export function formatBulletList(items: readonly string[]): string {
   return items.map((item) => wrapText(item, "- ")).join("\n");
 }
 
-/** Returns a title followed by the parts that are not empty, or "" if all parts are empty. */
+/**
+ * Formats a section of a terminal report: "Title:", then each nonempty part on a new line. Returns "" if all are empty.
+ */
 export function formatTitledSection(title: string, ...parts: readonly (string | false | undefined)[]): string {
   const lines = parts.filter(Boolean);
   return lines.length ? [wrapText(`${title}:`), ...lines].join("\n") : "";

@@ -52,7 +52,10 @@ export function comparePriceBooks(
   });
 }
 
-/** Returns the scenario with another price book, and with each region priced as that book's nearest region. */
+/**
+ * Returns the scenario repriced with `book`, the price list of another cloud or of on-premises hardware. Each cloud
+ * region in the scenario is mapped to the nearest region in that price list.
+ */
 export function switchScenarioPriceBook(
   input: ScenarioInput,
   book: PriceBook,

@@ -14,7 +14,10 @@ export interface CostOfAddingClusters {
   readonly monthly: number;
   readonly amortized: number;
   readonly addedManagementClusters: number;
-  /** The smallest workload cluster count that needs another management cluster, or `undefined` if none is added. */
+  /**
+   * The workload cluster count at which the fleet first needs another management cluster, or `undefined` if the added
+   * clusters fit in the existing ones.
+   */
   readonly threshold: number | undefined;
   /** The label of a capacity limit that the fleet exceeds only after the clusters are added. */
   readonly exceededLimit: string | undefined;

@@ -16,8 +16,8 @@ const replicas = defineIntegerConstraints(1, 100_000, "replicas");
 const percent = defineDecimalConstraints(0, 100, "%");
 
 /**
- * The definition of every input for sizing a single workload cluster. These inputs are not part of the scenario, and
- * their URL parameters start with "w.". An "auto" value is derived from the plan or from the other inputs.
+ * The label, range, default and help text of each input for sizing one workload cluster, such as its pod count. These
+ * inputs are separate from the fleet's scenario, and their URL parameters start with "w.".
  */
 export const workloadClusterFieldDefinitions = {
   nodes: defineField("cluster", "Nodes", defineIntegerConstraints(1, 100_000, "nodes"), "auto")`
@@ -127,7 +127,10 @@ export function applyWorkloadClusterDefaults(input: PartialWorkloadClusterSettin
   return {...defaults, ...input} as WorkloadClusterSettings;
 }
 
-/** Parses the "w." parameters of a query string. It reports invalid parameters instead of throwing. */
+/**
+ * Parses the workload cluster settings in a URL query string, such as "w.nodes=500&w.pods=15000". Invalid parameters
+ * are reported in the result, not thrown.
+ */
 export function parseWorkloadClusterQuery(query: string): QueryParameterParseResult<PartialWorkloadClusterSettings> {
   const parse = (key: WorkloadClusterFieldKey, text: string) =>
     parseFieldText(workloadClusterFieldDefinitions[key], text);

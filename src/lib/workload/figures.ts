@@ -41,7 +41,8 @@ export interface WorkloadClusterFormulaEvaluator {
   /** Calculates the quantity with the given ID in data/workload/figures.yaml, such as "cluster.nodes". */
   readonly evaluateFigure: (id: string) => LabeledWorkloadClusterEstimate;
   /**
-   * Returns the value of a formula operand: a quantity's ID, or a prefixed reference such as "set:cores" for an input.
+   * Returns the value of an operand in a formula: a calculated quantity such as "cluster.nodes", or a prefixed
+   * reference such as "set:cores" (the user's cores-per-node setting).
    */
   readonly resolveOperand: (text: string) => Operand;
 }
@@ -125,7 +126,10 @@ const getWorkloadField = (key: string) => getRequiredEntry(workloadClusterFieldD
 
 const swapBounds = ({low, likely, high}: LowLikelyHigh<ModelValue>) => ({low: high, likely, high: low});
 
-/** Returns the smallest etcd hardware class whose example cluster has enough nodes, or else the largest class. */
+/**
+ * Returns the smallest of etcd's recommended hardware configurations that covers a cluster's node count, or else the
+ * largest.
+ */
 function selectEtcdClass(nodes: LabeledWorkloadClusterEstimate, {etcdClasses}: Catalog) {
   const found =
     etcdClasses.find(({exampleNodes}) => exampleNodes >= toNumberBranchingOnSamples(nodes.likely)) ??

@@ -26,7 +26,7 @@ import {
   type WorkloadClusterDataTables
 } from "./figures.js";
 
-/** A row of data/workload/limits.csv, with the cluster's demand and utilization for that limit. */
+/** One capacity limit from data/workload/limits.csv, and how much of it a workload cluster uses. */
 interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], "demand" | "capacity"> {
   readonly demand: LabeledWorkloadClusterEstimate;
   readonly capacity: ModelValue;
@@ -35,7 +35,9 @@ interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], 
   readonly status: UtilizationStatus;
 }
 
-/** The calculated quantities and capacity limits of one workload cluster, as `ModelValue`s that can be explained. */
+/**
+ * The resource estimates and capacity limits of one workload cluster. Each number can carry its formula and sources.
+ */
 export interface TraceableWorkloadClusterSizing {
   readonly figures: Readonly<Record<string, LabeledWorkloadClusterEstimate>>;
   /** The capacity limits, highest utilization first. In a tie, hard limits come before soft limits. */
@@ -55,8 +57,8 @@ export function sizeWorkloadCluster(
 }
 
 /**
- * Sizes one workload cluster. Unlike `sizeWorkloadCluster()`, it returns `ModelValue`s, which can record the formula
- * and sources behind each number.
+ * Computes one workload cluster's resource estimates and its utilization of each capacity limit. Each number in the
+ * result can carry its formula and sources.
  */
 export function computeTraceableWorkloadClusterSizing(
   plan: Plan,
@@ -161,7 +163,10 @@ export interface BeyondTestedScaleWarning {
   readonly source: string;
 }
 
-/** Returns a warning for each tested range that the cluster's node count or pod count exceeds. */
+/**
+ * Returns a warning for each published benchmark or guideline (Kubernetes, CoreDNS, etcd, Cluster Autoscaler) that
+ * covers fewer nodes or pods than the workload cluster has.
+ */
 export function findBeyondTestedScaleWarnings(
   workload: WorkloadClusterSizing,
   {catalog}: WorkloadClusterDataTables

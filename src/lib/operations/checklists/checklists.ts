@@ -17,8 +17,8 @@ interface ChecklistStep {
   /** The shell command or PromQL query for the task, or `undefined` if it has neither. */
   command: string | undefined;
   /**
-   * The step's instructions, split into text segments. If a segment shows a number from the plan, `path` locates that
-   * number in the plan, as in `scenario.clusters`, so that the page can show how it was calculated.
+   * The step's instructions, in segments. A segment that shows a planned number has that number's `path` in the plan,
+   * such as `scenario.clusters`, so that it can link to the formula.
    */
   text: {text: string; path: string | undefined}[];
 }
@@ -36,8 +36,8 @@ interface Checklist {
 }
 
 /**
- * Returns a plan's three checklists: the actions for its scale tier, the tests to run, and the phases of scaling up.
- * Source: "Cluster API Scaling: Known Solutions, Fixes & Best Practices".
+ * Returns three checklists for a plan: the tasks for a fleet of its size, the tests to run, and the steps for scaling
+ * up. Source: "Cluster API Scaling: Known Solutions, Fixes & Best Practices".
  */
 export function buildScalingChecklists(plan: Plan, tables: OperationsTables, catalog: Catalog): Checklist[] {
   const resolveValue = createChecklistPlaceholderResolver(plan, tables, catalog);

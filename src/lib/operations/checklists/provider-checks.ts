@@ -13,7 +13,10 @@ import {classifyUtilization, getNearLimitUtilizationThreshold} from "../../sizin
 import {formatQuantity} from "../../text/format.js";
 import {createPlanValueByPathGetter, type PlanValueByPathGetter} from "./values.js";
 
-/** The statuses of a provider check, from most to least urgent. `look` means that the user must check manually. */
+/**
+ * The sort order of provider limit checks: exceeded ("over"), nearly reached ("tight"), within the limit ("ok"), and to
+ * be checked manually ("look").
+ */
 const statusOrder = ["over", "tight", "ok", "look"] as const;
 
 /** The result of comparing a plan's demand with one limit of its infrastructure provider. */
@@ -85,8 +88,8 @@ function isUsed({managed}: ProviderQuotaOrLimitRow, {scenario}: Plan, valueAt: P
 const unitFactor = ({against}: ProviderQuotaOrLimitRow) => (against === "database" ? 1_000 : 1);
 
 /**
- * Returns a check that names the Nutanix Prism Central deployment size that the plan requires. The size is chosen by VM
- * count, because Prism Central sizes do not line up with scale tiers. Source: the NKP scaling guide.
+ * Returns a checklist row with the smallest Nutanix Prism Central size that supports the plan's VM count. The fleet's
+ * scale tier cannot decide this, because the two use different size ranges. Source: the NKP scaling guide.
  */
 function checkPrismSize(
   plan: Plan,

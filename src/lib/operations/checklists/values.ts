@@ -20,10 +20,8 @@ interface StepValue {
 }
 
 /**
- * Returns a function that gives the value of a named placeholder in a checklist step.
- *
- * A numeric placeholder such as "500" is a cluster count to pass while scaling up. It resolves to 500 if the fleet has
- * more than 500 clusters, and otherwise to `false`.
+ * Returns a function that looks up the plan's value for a placeholder in a checklist step's text. A numeric placeholder
+ * is a scale-up milestone: `{500}` gives 500 if more than 500 clusters are planned, and otherwise `false`.
  */
 export function createChecklistPlaceholderResolver(
   plan: Plan,

@@ -44,8 +44,8 @@ const restoreProgram = ({versions}: ConfigAndAlertGenerationInputs) =>
   compareVersions(versions.etcd, "v3.5") < 0 ? "etcdctl" : "etcdutl";
 
 /**
- * Generates the snapshot and restore scripts for self-managed etcd. The restore script rebuilds the etcd cluster on all
- * members, and raises the etcd revision above any that a client has seen.
+ * Generates the etcd restore script, plus a snapshot script unless etcd is stacked on the control plane nodes. The
+ * restore script rebuilds all members, and raises the etcd revision above any that a client has seen.
  */
 function generateEtcdBackup(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const {value, why, source} = getDeploymentConfigParameterRow(context, "restore-revisions");
@@ -62,11 +62,11 @@ function generateEtcdBackup(context: ConfigAndAlertGenerationInputs): ConfigFile
 const CHARTS_LEASE = "caaph-system/controller-leader-election-caaph";
 
 /**
- * Returns the controllers' leader election Leases as NAMESPACE/NAME. Taking over a Lease pauses its controller but
- * keeps the webhooks running, which every change to a Cluster API object requires.
+ * Returns the controllers' leader election Leases as NAMESPACE/NAME. Taking over a Lease pauses its controller but not
+ * its webhooks, which are needed to change any Cluster API object.
  *
- * With sharded controllers, the instance that only serves webhooks is omitted, because it reconciles nothing. Source:
- * client-go, tools/leaderelection.
+ * A sharded installation's webhook-only instance is omitted, because it reconciles nothing. Source: client-go,
+ * tools/leaderelection.
  */
 function listLeases(context: ConfigAndAlertGenerationInputs): string[] {
   const shardNamespaces = listShardNumbers(context).map(formatShardControllerNamespace);

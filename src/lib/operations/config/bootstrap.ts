@@ -31,7 +31,7 @@ import {doesPriceBookMatchProvider, isWorkerPool, listNodePools, type NodePool} 
 import {needsClusterTemplates} from "./providers.js";
 import {renderScriptFile} from "./template-renderer.js";
 
-/** The template parameters for the node counts and node sizes of a management cluster. */
+/** The node count, vCPU per node and GiB of memory per node of a management cluster's control plane and workers. */
 type ManagementMachineParams = Record<`${"control" | "worker"}${"Count" | "Vcpu" | "GiB"}`, number>;
 
 /**
@@ -114,8 +114,8 @@ export function generateBootstrapFiles(context: ConfigAndAlertGenerationInputs):
 }
 
 /**
- * Returns the replica counts of each management cluster template that the generated management.sh asks cluster.sh to
- * create.
+ * Returns the node counts of each kind of management cluster that the bootstrap script creates: the standard kind and,
+ * if needed, one with extra workers for Thanos. The list is empty if the script does not support the plan.
  */
 export function listManagementClusterSizes(context: ConfigGenerationInputs): ClusterReplicaCounts[] {
   const size = findManagementClusterReplicaCounts(context);

@@ -53,7 +53,7 @@ export interface ConfigSettingWithRationale {
   /** The flag or field path, such as --kube-api-qps or spec.limited.nominalConcurrencyShares. */
   readonly name: string;
   readonly component: ConfigurableComponentId;
-  /** The Deployment or object that the setting belongs to, if several have a setting with this name. */
+  /** The Deployment or other object that has this setting. It tells apart settings with the same name. */
   readonly of?: string;
   readonly value: string | number | boolean;
   readonly default: string | number | boolean | null;

@@ -35,8 +35,8 @@ export interface TargetComponentVersions {
   readonly etcd: string;
   readonly kubernetes: string;
   /**
-   * The infrastructure controller, such as CAPX, that the `provider` version belongs to. If this field is omitted, that
-   * version is assumed for every infrastructure controller.
+   * The plan's infrastructure controller, such as CAPX (Nutanix). If set, the `provider` version applies only to this
+   * controller. Otherwise it applies to any infrastructure controller.
    */
   readonly infrastructure?: CapiControllerId;
   /** The version of the Bare Metal Operator, which runs alongside CAPM3. */
@@ -46,7 +46,10 @@ export interface TargetComponentVersions {
   readonly stateMetrics?: string;
 }
 
-/** The inputs for generating the complete set of files: `ConfigGenerationInputs` plus the alert and query tables. */
+/**
+ * Everything needed to generate the deployment files, including monitoring: the plan, data tables, component versions,
+ * alert definitions and PromQL queries.
+ */
 export interface ConfigAndAlertGenerationInputs extends ConfigGenerationInputs {
   readonly operations: Pick<OperationsTables, "alerts" | "queries">;
   /** Sentences for the generated README that say what to do, and by when, as the fleet grows. */
@@ -97,10 +100,9 @@ export const isFleetTooSmallToNeedTuning = (context: Pick<ConfigGenerationInputs
 const DEFAULT_NAMESPACE = "fleet-clusters";
 
 /**
- * Returns the namespaces that hold the Cluster API objects of workload clusters.
- *
- * A platform such as NKP has its own namespace, and each controller shard adds one. Without such a platform or shards,
- * the clusters are spread over enough namespaces to stay within the Kubernetes scalability thresholds.
+ * Returns the management cluster namespaces that hold the workload clusters' Cluster API objects: one per controller
+ * shard, plus the platform's own if it has an installer, as NKP does. With neither, returns enough namespaces to stay
+ * within the Kubernetes scalability thresholds.
  */
 export function listWorkloadClusterNamespaces(
   context: Pick<ConfigGenerationInputs, "plan" | "catalog" | "tables">

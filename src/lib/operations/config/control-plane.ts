@@ -113,8 +113,8 @@ function compactionSetting(
 }
 
 /**
- * Returns the flags for stacked etcd. They account for kubeadm, which sets its own snapshot count and serves etcd
- * metrics only on localhost.
+ * Returns the planned flags for etcd on kubeadm control plane nodes. They expose etcd's metrics, which kubeadm serves
+ * only on localhost. --snapshot-count is marked as a default if kubeadm already sets the planned value.
  */
 function stackedEtcdSettings(context: ConfigGenerationInputs): ConfigSettingWithRationale[] {
   const etcdValues = computeEtcdFlags(context).map((value) => {
@@ -317,8 +317,12 @@ export function computeNominalApfSeats(total: number, shares: number, sumOfShare
 }
 
 /**
- * Returns the fewest concurrency shares that give a new API Priority and Fairness level more seats than an existing
- * level has before the new one is added. The `shares` parameter is the existing level's concurrency shares.
+ * Returns the fewest concurrency shares that a new API Priority and Fairness level needs to get more seats (concurrent
+ * requests) than an existing level has today.
+ *
+ * @param total the API server's total seats
+ * @param shares the existing level's shares
+ * @param sumOfShares the shares of all existing levels
  */
 export function findMinApfSharesToExceedExistingSeats(total: number, shares: number, sumOfShares: number): number {
   const goal = computeNominalApfSeats(total, shares, sumOfShares);
@@ -339,15 +343,24 @@ type ApfSeatAllocation = {
   /** The nominal concurrency shares of the new priority level. */
   shares: number;
   sharesReason: string;
-  /** The seats of the Cluster API priority level if the API server's in-flight request limits are raised to `total`. */
+  /** The seats (concurrent requests) of the Cluster API priority level, with the planned in-flight request limits. */
   capi: number;
   /** The seats of the Cluster API priority level if the in-flight request limits keep their defaults. */
   capiAtDefaults: number;
-  /** The seats of workload-low if the in-flight request limits are raised to `total`. */
+  /**
+   * The seats (concurrent requests) of the built-in workload-low priority level, with the planned in-flight request
+   * limits.
+   */
   shared: number;
-  /** The seats of workload-low if the in-flight request limits keep their defaults. */
+  /**
+   * The seats left to the built-in workload-low priority level if the Cluster API level is added without raising the
+   * in-flight request limits.
+   */
   sharedAtDefaults: number;
-  /** The sum of --max-requests-inflight and --max-mutating-requests-inflight at which no existing level loses seats. */
+  /**
+   * The planned sum of --max-requests-inflight and --max-mutating-requests-inflight. It is high enough that adding the
+   * Cluster API priority level takes no seats from other levels.
+   */
   total: number;
   mutating: number;
   totalReason: string;

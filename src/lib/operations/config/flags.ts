@@ -125,9 +125,8 @@ function parseFlagValue({type}: ComponentFlagRow, text: string): FlagValue | nul
 const SCALE_TESTED_COMPONENTS: readonly ConfigurableComponentId[] = ["core", "kcp", "cabpk", "capd"];
 
 /**
- * Returns a controller flag's default in the newest Cluster API version, for use on older versions, because upstream
- * raised those defaults after scale tests. Returns `undefined` for a fleet in the Small scale tier, and for controllers
- * that upstream did not test.
+ * Returns a numeric flag's default in the newest Cluster API version. Upstream raised these defaults after scale tests,
+ * so they are also applied to older versions. Returns `undefined` for small fleets and for untested controllers.
  */
 export function findFlagDefaultToBackport(
   {component}: {readonly component: ConfigurableComponentId},
@@ -169,9 +168,7 @@ export const omitDefaultSettings = (values: readonly ConfigSettingWithRationale[
 export const formatFlagArgument = ({name, value}: Pick<ConfigSettingWithRationale, "name" | "value">): string =>
   `${name}=${value}`;
 
-/**
- * The newest Thanos version in the flag catalog. A test keeps it and `LATEST_KUBE_STATE_METRICS_VERSION` up to date.
- */
+/** The newest Thanos version whose flags Headroom knows. A test checks that it is up to date. */
 export const LATEST_THANOS_VERSION = "v0.42";
 export const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
 
@@ -190,8 +187,8 @@ export function getComponentVersion(
 }
 
 /**
- * Returns the key of `TargetComponentVersions` that holds a component's version. Returns `undefined` for the controller
- * of an infrastructure provider that the plan does not use.
+ * Returns the name of the version setting that applies to a component, such as "kubernetes" for kube-apiserver. Returns
+ * `undefined` for the controller of an infrastructure provider that the plan does not use.
  */
 export function getComponentVersionKey(
   component: ConfigurableComponentId,

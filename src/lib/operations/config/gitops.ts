@@ -16,8 +16,10 @@ import {createKustomizationFile, renderManifestFile} from "./template-renderer.j
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
 
 /**
- * Generates the Argo CD AppProject and ApplicationSet. `hasTree` is whether a GitOps directory tree is generated too.
- * Without one, Argo CD runs in a management cluster, and targets "in-cluster" if there is no other management cluster.
+ * Generates the Argo CD AppProject and ApplicationSet that sync each management cluster from Git.
+ *
+ * @param hasTree whether the full GitOps repository layout is generated too. If not, Argo CD runs in a management
+ *   cluster, so a lone management cluster is addressed as "in-cluster".
  */
 function argoFiles(context: ConfigAndAlertGenerationInputs, hasTree: boolean): ConfigFile[] {
   const allSites = listManagementClusterLocations(context.plan);

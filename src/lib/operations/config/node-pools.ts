@@ -115,8 +115,8 @@ export const doesPriceBookMatchProvider = ({plan}: ConfigGenerationInputs): bool
   plan.cost?.priceBook === plan.scenario.provider;
 
 /**
- * Returns the fields of the provider's machine template for a pool, or `undefined` if the provider cannot size
- * machines. `instanceType` is written as given, so it can be a variable reference.
+ * Returns the fields that set a node pool's machine size and disks in the provider's machine template, or `undefined`
+ * if Headroom has none for the provider. `instanceType` can be a literal or a `${VARIABLE}` reference.
  */
 export function buildPoolMachineTemplateFields(
   pool: NodePool,

@@ -70,8 +70,8 @@ export const listSizingOnlyConfigNotices = (context: ConfigGenerationInputs): Co
   listConfigNotices(context).filter(({code}) => !FULL_STACK_NOTICE.test(code));
 
 /**
- * Returns the message parameters for the compact management cluster topology: whether the plan uses it, whether the
- * generated files or the user must set it up, and whether it was requested but is unavailable.
+ * Returns the conditions that select the notices about a compact management cluster (one without worker nodes): whether
+ * it is planned, is created by the scripts, needs manual setup, or was requested but is unavailable.
  */
 function buildTopologyParams(context: ConfigGenerationInputs): ManifestTemplateParams {
   const {scenario, notices} = context.plan;
@@ -119,8 +119,8 @@ function buildVersionParams({plan, tables, versions}: ConfigGenerationInputs): M
 }
 
 /**
- * Formats the summary above the generated files: why the plan is infeasible, if it is, then where to start and how many
- * settings the files override.
+ * Returns the introduction to a set of generated files. It points to their README and says how many defaults they
+ * override. If the plan is infeasible, the reason comes first.
  */
 export function formatGeneratedConfigSummary(
   files: readonly ConfigFile[],

@@ -59,8 +59,8 @@ export function countControllerInstances(
 }
 
 /**
- * Returns whether the plan's tuning values apply unchanged to a controller, which requires that it is not sharded and
- * runs the version that the plan assumed.
+ * Returns whether a controller is unsharded and runs the version in the scenario. Only then do the plan's tuning values
+ * apply without recalculation. It is always false for the Bare Metal Operator.
  */
 export function isUnshardedAtPlannedVersion(
   deployment: CapiControllerDeployment,

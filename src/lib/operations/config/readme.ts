@@ -63,7 +63,9 @@ export function generateConfigReadme(paths: ReadonlySet<string>, context: Config
   return createConfigFile({path: "README.md", text, about: "Prerequisites and the three deployment steps."});
 }
 
-/** Says how far Headroom's tests cover the files for the plan's provider. */
+/**
+ * Returns text for the generated README on how Headroom tests the deployment steps for the plan's provider, if it does.
+ */
 function describeVerification(context: ConfigAndAlertGenerationInputs): string {
   const infrastructure = resolveInfrastructureProviderTemplates(context);
   if (findPlatformInstaller(context))

@@ -63,8 +63,8 @@ export interface UserSuppliedShellVariable {
 }
 
 /**
- * Generates the deployment scripts variables.sh and up.sh, plus cluster.sh if it can create any of the workload
- * clusters.
+ * Generates variables.sh (the settings) and up.sh (management cluster setup). Also generates cluster.sh, which creates
+ * a workload cluster, if it supports at least one of the planned cluster sizes.
  */
 export function generateDeploymentScripts(
   variables: readonly UserSuppliedShellVariable[],
@@ -236,7 +236,8 @@ function listFeatureGates(groups: readonly OptionalFileGroupName[], context: Con
 }
 
 /**
- * Returns the shell variables that the controllers, templates and files require, in the order of flags/variables.yaml.
+ * Returns the shell variables that the user can set for a deployment: those that the provider and platform need, and
+ * each `${NAME}` in the `planned` YAML files. They follow the order of data/flags/variables.yaml, which must list them.
  */
 export function findShellVariablesInFiles(
   planned: readonly ConfigFile[],

@@ -2,10 +2,16 @@
 
 export const MAX_SHELL_COLUMNS = 120;
 
-/** The shortest line that a break at an operator or flag may leave. Below this length, the line is broken elsewhere. */
+/**
+ * A long shell command is wrapped at a natural point, such as before a flag, only if the resulting line has at least
+ * this many characters. Otherwise it is wrapped as late as possible.
+ */
 const MIN_PREFERRED_COLUMNS = 50;
 
-/** Matches the commands that join their arguments with spaces, so that a long message can become several arguments. */
+/**
+ * Matches `echo` and similar commands that print their arguments joined by spaces. A long quoted message after one of
+ * them can safely be split across lines as several arguments.
+ */
 const MESSAGE_COMMAND = /\b(?:echo|say|lacks|refuse) $/;
 
 type Nesting = "single-quote" | "double-quote" | "message" | "parameter" | "parentheses";
@@ -13,7 +19,9 @@ type Nesting = "single-quote" | "double-quote" | "message" | "parameter" | "pare
 interface ScannedLine {
   /** The positions of the spaces between words. */
   readonly wordBreaks: number[];
-  /** The positions of the spaces inside quoted messages. */
+  /**
+   * The indexes of the spaces inside a quoted message, such as the argument of `echo`, where the line can be wrapped.
+   */
   readonly messageBreaks: number[];
   readonly commentStart?: number;
 }

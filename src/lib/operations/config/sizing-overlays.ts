@@ -107,8 +107,8 @@ function generateControlPlaneSettings(context: ConfigAndAlertGenerationInputs): 
 }
 
 /**
- * Parses the objects in a generated manifest. The overlays copy their sizes from the manifests of the complete
- * configuration, so that the two cannot disagree.
+ * Parses the Kubernetes objects in a generated YAML file. The sizing overlays copy their values from these objects, so
+ * that they always agree with the full configuration.
  */
 const readObjects = (file: ConfigFile | undefined) =>
   parseAllDocuments(file?.text ?? "").map((document) => document.toJS());

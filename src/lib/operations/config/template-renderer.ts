@@ -95,7 +95,7 @@ function yamlText(documents: readonly Document[]): string {
   return documents.map((document) => document.toString({lineWidth: 0})).join("---\n");
 }
 
-/** Maps variable references that clusterctl must not substitute to their replacement text. */
+/** Maps variable references, such as `${CLUSTER_NAME}`, to literal text that replaces them before clusterctl can. */
 type Placeholders = Readonly<Record<string, string>>;
 
 /**
@@ -208,13 +208,16 @@ export function renderKubernetesObjectsByTemplateId(
   return renderParsedYamlTemplate(row.objects, params) as object[];
 }
 
-/** Renders the objects of a template that only some providers define. Returns no objects if there is none. */
+/**
+ * Renders the Kubernetes objects of the template named `id` in data/flags/objects.yaml. Returns an empty list if there
+ * is no such template, since some exist only for certain providers.
+ */
 export const renderObjectsIfTemplateExists: typeof renderKubernetesObjectsByTemplateId = (tables, id, params) =>
   tables.objects.some((row) => row.id === id) ? renderKubernetesObjectsByTemplateId(tables, id, params) : [];
 
 /**
- * Renders settings that have no upstream default to compare with, from the `planned/<id>` entry of
- * data/flags/objects.yaml.
+ * Returns the settings (name, value and reason) listed under `planned/<id>` in data/flags/objects.yaml, with `params`
+ * filled in. These settings have no upstream default.
  */
 export const renderSettingsWithoutDefaults = (
   {tables}: TemplateSource,
@@ -287,8 +290,8 @@ const toListItems = (item: unknown, value: unknown) =>
   value === undefined ? [] : typeof item === "string" && LONE_PARAMETER.test(item) ? value : [value];
 
 /**
- * Evaluates an `if`, `since` or `before` condition. `since` and `before` compare versions, and treat an empty version
- * as the newest.
+ * Evaluates a template condition. `((if name))` tests whether a parameter is truthy. `((since v1.8))` and
+ * `((before v1.8))` test `params.version`, where "" means the newest version.
  */
 function evaluateCondition(keyword: string, condition: string, params: ManifestTemplateParams): boolean {
   if (keyword === "if") return Boolean(getParameter(condition, params));
@@ -296,7 +299,10 @@ function evaluateCondition(keyword: string, condition: string, params: ManifestT
   return (version === "" || isVersionAtLeast(version, condition)) === (keyword === "since");
 }
 
-/** Renders a script or Markdown template line by line. The top of this module describes the syntax. */
+/**
+ * Renders a script or Markdown template. It fills in `((name))` placeholders, and drops lines and Markdown sections
+ * whose `((if name))` condition is false.
+ */
 export function renderTextTemplate(template: string, params: ManifestTemplateParams): string {
   const isIncluded = (text: string) => {
     const [, name] = LINE_CONDITION.exec(text) ?? [];

@@ -101,8 +101,8 @@ export function resolveTargetComponentVersions(
 }
 
 /**
- * Returns the version of the operator that a provider version depends on, such as the Bare Metal Operator, or
- * `undefined`.
+ * Returns the Bare Metal Operator version that goes with a version of the Metal3 provider (CAPM3), or `undefined` if
+ * the table lists no operator for this component and version.
  */
 export const findPrerequisiteOperatorVersion = (
   component: string,
@@ -155,8 +155,9 @@ function newestKubernetes(tables: DeploymentConfigTables, capi: string): string 
 }
 
 /**
- * Returns the newest `apiVersion` of a component's configuration that a Kubernetes version accepts.
+ * Returns the newest configuration `apiVersion` that a release of a component accepts.
  *
+ * @param kubernetes the Kubernetes version, or the Cluster API version if `component` is "cluster"
  * @throws Error if the catalog has none
  */
 export function findNewestComponentConfigApiVersion(
@@ -181,8 +182,8 @@ interface ClusterApiVersion {
 }
 
 /**
- * Returns the `apiVersion` details of the target Cluster API release: v1beta1 or v1beta2, and the status condition of a
- * healthy Cluster.
+ * Returns the API version (v1beta1 or v1beta2) to write Cluster API objects in, and that version's status condition for
+ * a healthy Cluster ("Ready" or "Available").
  */
 export function resolveCapiObjectApiVersion({
   tables,

@@ -24,10 +24,11 @@ const CORE_GROUP = "cluster.x-k8s.io";
 const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
 
 /**
- * Returns [API resource, object count] pairs that reveal a management cluster's infrastructure provider.
+ * Returns the evidence for detecting a management cluster's infrastructure provider, as [resource type, object count]
+ * pairs for types such as awsmachines.
  *
- * Infrastructure machine resources, such as awsmachines, are returned if any has objects. Otherwise, the result is
- * based on the installed infrastructure controller if there is exactly one, or else on the MachinePool resources.
+ * If no machines exist, a sole installed provider's machine type is returned with a count of 0. Failing that, the
+ * providers' machine pool types are used.
  *
  * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
  */
@@ -52,10 +53,9 @@ export function listProviderMachineResourceCounts(
 }
 
 /**
- * Returns `fleet` with its machine count and worker group settings corrected for a management cluster's MachinePools.
- * If there are also MachineDeployments, the more common kind is assumed for all workers.
- *
- * The machine count is omitted if it cannot be determined, because a MachinePool need not have a Machine per worker.
+ * Corrects a detected scenario for MachinePools, whose workers may have no Machine objects and so go uncounted. It
+ * updates the machine count, or removes it if it is unknown, and the worker groups per cluster. A fleet with both
+ * MachinePools and MachineDeployments is modeled as the more common kind.
  */
 export function adjustScenarioForMachinePools(fleet: ScenarioInput, counts: SnapshotCapiResourceCounts): ScenarioInput {
   const {objects, pools} = counts;

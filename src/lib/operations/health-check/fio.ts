@@ -130,8 +130,8 @@ const stripPort = (host: string) => host.replace(/:\d+$/, "");
 const MIN_REPORT_INTERVAL_MS = 100;
 
 /**
- * Returns whether the fio jobs in `next` are a later report of the run that produced `jobs`. That is so if at least one
- * job has progressed and all others are unchanged.
+ * Returns whether `next` is a later progress report of the same fio run as `jobs`: the job options match, at least one
+ * job has written more, and the rest are unchanged.
  */
 function isContinued(jobs: readonly unknown[], next: readonly unknown[] | undefined): boolean {
   if (jobs.length !== next?.length) return false;

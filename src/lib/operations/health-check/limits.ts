@@ -27,15 +27,16 @@ import {formatPercent} from "../../text/format.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
 import type {HealthCheckMessages} from "./tables.js";
 
-/** The ids of the capacity limits whose usage is an object count that a health check query measures directly. */
+/**
+ * The IDs of the capacity limits on object counts, such as the number of namespaces. Their usage is read directly from
+ * a health check query.
+ */
 const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-resources", "namespaces"];
 
 /**
- * Evaluates the plan's capacity limits for a management cluster, with measured instead of estimated usage. Capacity is
- * that of the current nodes, not of the largest nodes that the cluster could grow to.
- *
- * Limits with no measurement are omitted. If a limit covers two values, such as API server and etcd memory on one node,
- * and only one was measured, the other is estimated.
+ * Returns how much of each capacity limit a running management cluster uses, based on measurements and its current node
+ * sizes. Limits with no measurement are omitted. If a limit is only partly measured, such as API server memory without
+ * etcd memory on the same node, the plan's estimate fills the gap.
  */
 export function evaluateLimitsWithMeasuredUsage(
   plan: Plan,
@@ -91,7 +92,7 @@ function measuredUse(use: CapacityLimitUsage, values: readonly HealthCheckQueryR
 interface EtcdQuota {
   readonly quota: number;
   readonly alarm: number;
-  /** A phrase that tells the user where the quota value came from. */
+  /** A phrase that explains the alert threshold to the user, such as "80% of your 8 GiB quota". */
   readonly by: string;
 }
 
@@ -141,7 +142,10 @@ function withMeasured(
   };
 }
 
-/** Returns the controllers that have a measured request rate, with that rate in place of the estimate. */
+/**
+ * Returns the controllers' load estimates with measured API requests per second in place of the estimated rate.
+ * `series` has the measured rates by namespace. Controllers without a measurement are omitted.
+ */
 function withMeasuredRates(
   {controllers}: ManagementClusterDemand,
   series: readonly NamedValue[]
@@ -174,13 +178,10 @@ interface ThresholdChecks {
 }
 
 /**
- * Checks a management cluster's measured values against thresholds, and returns two lists of results.
+ * Checks a management cluster's measurements against two sets of thresholds:
  *
- * `targets` covers the plan's performance targets and the alert thresholds. The etcd size threshold is derived from the
- * cluster's actual quota.
- *
- * `checks` covers the thresholds at which to pause adding clusters. If a metric has both a strict and a lenient
- * threshold, its value must meet the strict threshold.
+ * - `targets`: the plan's performance targets and the alert thresholds. The etcd size alert uses the actual quota.
+ * - `checks`: the thresholds for pausing a rollout. These are informational and never fail the health check.
  */
 export function checkMeasuredThresholds(
   values: readonly HealthCheckQueryReading[],
@@ -236,7 +237,7 @@ export interface HealthCheckQueryReading {
   readonly query: HealthCheckQuery;
   /** The measured number, or `null` if there is none, in which case `problem` gives the reason. */
   readonly value: number | null;
-  /** The name of the Prometheus series that has the query's worst value, such as the API resource with most objects. */
+  /** The name of the Prometheus series that `value` came from, such as the resource type with the most objects. */
   readonly of: string;
   /** The name and value of every Prometheus series that the query returned. */
   readonly series: readonly NamedValue[];
@@ -300,8 +301,8 @@ export function findReadingValueByQueryId(values: readonly HealthCheckQueryReadi
 }
 
 /**
- * Returns the planned node groups of a management cluster. Node counts and sizes are those of the instances chosen for
- * pricing, if there are any, and otherwise those in the BOM.
+ * Returns the count and size of each group of nodes planned for a management cluster. If the plan is priced, these
+ * describe the selected instances rather than the BOM's requirements.
  */
 export function listPlannedNodeGroups(
   {bill, bought}: TraceablePlan,

@@ -39,8 +39,8 @@ export interface ParsedHealthCheckFiles extends Required<HealthCheckMeasurements
 }
 
 /**
- * The format of a health check input file: `looks` is cluster snapshots, `lists` is Kubernetes object lists, `answers`
- * is Prometheus results, and `foreign` is unrecognized.
+ * The format of a health check input file: cluster snapshots ("looks"), a Headroom plan or scenario ("plan"), disk
+ * benchmarks ("fio"), Kubernetes object lists ("lists"), Prometheus results ("answers") or unrecognized ("foreign").
  */
 type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "foreign";
 

@@ -26,7 +26,10 @@ const FIX_HINT = "Create the list with headroom-objects.sh, which you can get fr
 interface ListedObject {
   readonly kind: string;
   readonly group: string;
-  /** An identifier that is unique across all lists, or "" if the list provides none. */
+  /**
+   * The object's UID, or else its namespace, name and creation time. It is used to detect duplicates, and is "" if
+   * unknown.
+   */
   readonly id: string;
   /** The stored size of the object, without the whitespace that kubectl adds. */
   readonly bytes: number;
@@ -148,7 +151,7 @@ interface ListedKind {
 
 /** The totals of one or more lists of Cluster API objects. */
 export interface KubernetesObjectTotalsByKind {
-  /** The number of lists that were read. */
+  /** The number of Kubernetes object lists, such as `kubectl get` outputs, that the totals cover. */
   lists: number;
   /** The number of duplicate entries, which are excluded from the totals. */
   repeated: number;

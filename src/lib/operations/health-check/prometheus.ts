@@ -11,8 +11,9 @@ import {type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckQueriesAndScripts} from "./tables.js";
 
 /**
- * Restricts a PromQL query to the management cluster's own series, excluding those that workload clusters forward. This
- * applies to every plan, because the query script is often generated before the fleet is known.
+ * Restricts a PromQL query to the management cluster's own series, excluding those that workload clusters forward. The
+ * filter is added even without centralized metrics, because users often generate the queries before describing the
+ * fleet.
  */
 const localQuery = (query: string): string => addLabelMatcher(query, MANAGEMENT_CLUSTER_SERIES_MATCHER);
 
@@ -47,8 +48,8 @@ export type PrometheusResult = {readonly samples: readonly PrometheusSample[]} |
 export type PrometheusResultsByQuery = ReadonlyMap<string, PrometheusResult>;
 
 /**
- * Converts values from another source, such as a snapshot, to Prometheus query results. The input maps each query id to
- * one number or to counts by resource type.
+ * Wraps plain numbers, such as those in a cluster snapshot, as Prometheus query results. `figures` maps each query ID
+ * to one number or to [resource type, count] pairs.
  */
 export function convertValuesToPrometheusResults(
   figures: Readonly<Record<string, number | readonly (readonly [type: string, count: number])[] | undefined>>
@@ -91,7 +92,8 @@ export function parsePrometheusResults(
 }
 
 /**
- * Groups the results in a file into sets keyed by query id. A second result for the same query goes into a second set.
+ * Indexes Prometheus results by health check query ID, and drops results of unknown queries. Returns several maps if a
+ * query has several results: the first result goes in the first map, the second in the second, and so on.
  */
 function groupByQuery(
   namedResults: readonly [string, unknown][],

@@ -10,7 +10,10 @@ interface JsonReadOptions {
   readonly maxBytes?: number;
   /** Instructions for producing a valid file, which are appended to error messages. */
   readonly hint: string;
-  /** A JSON key that every result from the tool contains. Invalid JSON without this key is ignored as log output. */
+  /**
+   * A JSON key that identifies the expected output. Malformed JSON is an error if it contains this key, and is
+   * otherwise skipped as log output.
+   */
   readonly key: string;
 }
 

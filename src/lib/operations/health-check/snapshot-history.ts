@@ -55,7 +55,9 @@ function isOtherCluster(a: SnapshotWithFileName, b: SnapshotWithFileName): boole
 }
 
 /**
- * Returns the history of the cluster that the last snapshot in the list belongs to, and reports any ignored snapshots.
+ * Sorts the snapshots of one management cluster by date. The last entry in `snapshots` determines the cluster.
+ * Duplicates, undated snapshots and those of other clusters are dropped and reported. If none is dated, the last is
+ * kept.
  */
 export function buildSnapshotHistory(
   snapshots: readonly SnapshotWithFileName[],

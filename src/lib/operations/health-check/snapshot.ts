@@ -46,10 +46,7 @@ export interface ManagementClusterSnapshot {
   /** The flags of the etcd member with the smallest quota, or `undefined` if etcd is not visible, as on EKS. */
   etcd: ReadonlyMap<string, string> | undefined;
   platform: PlatformId | undefined;
-  /**
-   * The display names of the data missing from the snapshot, because the script could not read it or the API server
-   * could not count it.
-   */
+  /** What the snapshot script could not read or count, as names for display, such as "etcd flags". */
   missingData: string[];
   /** The snapshot's values converted to Prometheus query results, so that the same checks apply to either source. */
   answers: PrometheusResultsByQuery;
@@ -60,8 +57,8 @@ export const BYTES_PER_GIBIBYTE = 2 ** 30;
 const MAX_TIMESTAMP_SECONDS = Date.UTC(2200, 0) / 1000;
 
 /**
- * The line syntax of a file written by headroom-cluster.sh. Maps each line's first word to a pattern for the rest of
- * the line, in which # is a number and w is a word.
+ * The fields on each kind of line in a snapshot file from headroom-cluster.sh, keyed by the line's first word. "w" is a
+ * word and "#" is a number, so `objects: "w#"` describes the line `objects secrets 120`.
  */
 const LINE_FORMATS = new Map(
   Object.entries({
@@ -141,7 +138,10 @@ export function parseClusterSnapshot(text: string): ManagementClusterSnapshot {
   };
 }
 
-/** Maps a snapshot's `unread` entries to display names. headroom-cluster.sh prints the same names. */
+/**
+ * Display names for the data that headroom-cluster.sh can fail to collect, keyed by the word on the snapshot's `unread`
+ * line. The script prints the same names.
+ */
 const unreadNames: ReadonlyMap<string, string> = new Map([
   ["fingerprint", "cluster fingerprint"],
   ["version", "Kubernetes version"],
@@ -157,7 +157,10 @@ const unreadNames: ReadonlyMap<string, string> = new Map([
   ["other", "third-party custom resource counts"]
 ]);
 
-/** Returns the display name of an `unread` entry, which is either a part of the script or a resource type. */
+/**
+ * Returns a display name for data that the snapshot script failed to collect: "etcd" gives "etcd flags", and a resource
+ * type such as "secrets" gives "object count for secrets".
+ */
 function describeUnread(entry: string): string {
   return unreadNames.get(entry) ?? `object count for ${entry}`;
 }
@@ -263,7 +266,7 @@ function toQueryResults(
   });
 }
 
-/** Sums rows of the form "count replicas". Returns `undefined` if there are no rows. */
+/** Returns the total replicas from rows of [object count, replicas per object], or `undefined` if there are no rows. */
 function sumReplicas(rows: readonly (readonly string[])[]): number | undefined {
   return rows.length ? sum(rows, ([count, replicas]) => Number(count) * Number(replicas)) : undefined;
 }
@@ -291,7 +294,10 @@ export function inferScenarioFromPrometheusResults(
   return applyMeasurementsToScenario(computeHealthCheckQueryReadings(queries, answers), plan({}, catalog), {});
 }
 
-/** Returns the scenario inputs adjusted for the MachinePools in a snapshot, or unchanged if there is no snapshot. */
+/**
+ * Corrects a scenario's machine count and worker groups to include the MachinePools in a cluster snapshot. Without a
+ * snapshot, the scenario is unchanged.
+ */
 export function adjustScenarioForObservedMachinePools(
   fleet: ScenarioInput,
   snapshot: ManagementClusterSnapshot | undefined

@@ -96,8 +96,8 @@ export function loadHealthCheckQueriesAndScripts(
 }
 
 /**
- * Fills in a query's `((providers))` placeholder with a pattern for controller names, which start with the provider
- * name.
+ * Replaces `((providers))` in a PromQL query with a regular expression that matches any infrastructure provider's
+ * controller names, which start with the provider's name (`aws.*`).
  */
 function withProviders(row: HealthCheckQuery): HealthCheckQuery {
   return {

@@ -119,8 +119,8 @@ function countDecidingTargets({fio, measured}: HealthCheckResults): readonly [nu
 const isMeasured = ({status}: ThresholdCheckResult) => status !== "not measured";
 
 /**
- * Returns the summary sentence for a health check that measured no pass-or-fail target. The sentence says how many
- * measurements are within the model's estimated range or, if none has a range, how many thresholds were checked.
+ * Returns the health check's verdict for when no pass-or-fail target was measured. It says how many measurements are
+ * within the model's estimated range or, failing that, how many rollout thresholds were checked.
  */
 function describeComparison({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const figures = (measured?.demand ?? []).filter(({place}) => place !== null);
@@ -151,9 +151,8 @@ function describeMiss(
 }
 
 /**
- * Returns `input` with its settings, such as the cluster count, replaced by values measured on a running management
- * cluster. If the cluster count was measured, the result describes only that management cluster. Returns `input`
- * unchanged if the result would be an invalid scenario.
+ * Returns `input` with measured values, such as the cluster count, in place of the user's settings. A measured cluster
+ * count also reduces the scenario to one management cluster. Returns `input` unchanged if the new settings conflict.
  */
 export function applyMeasurementsToScenario(
   values: readonly HealthCheckQueryReading[],

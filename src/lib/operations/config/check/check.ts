@@ -43,7 +43,9 @@ export interface FlagValidationResult {
   readonly wrong: number;
   readonly checked: readonly CheckedComponent[];
   readonly accounts: number;
-  /** The number of flags that were not checked, because the flag catalog covers their component only partly. */
+  /**
+   * The number of flags that were skipped because Headroom knows only some of their component's flags, and not these.
+   */
   readonly unlisted: number;
   readonly unknown: readonly UnrecognizedContainer[];
   readonly isEmpty: boolean;
@@ -73,7 +75,9 @@ export interface FlagValidationIssue extends Pick<FlagOccurrence, "component" | 
   readonly source: string;
 }
 
-/** A summary of the flags that were checked for one component. */
+/**
+ * How many flags of one component, such as etcd, were checked, against which versions, and what could not be checked.
+ */
 interface CheckedComponent {
   component: ConfigurableComponentId;
   /** The versions that the flags were checked against, taken from the text or else from the plan. */
@@ -100,8 +104,8 @@ interface FlagResult extends Pick<FlagOccurrence, "component" | "name" | "versio
 /** The component versions that flags are checked against. */
 export interface VersionsToValidateAgainst extends TargetComponentVersions {
   /**
-   * The names of the version fields, such as "etcd", that the user set explicitly. Those versions override any found in
-   * the checked file, such as image tags.
+   * The components, such as "etcd", whose version the user set explicitly. For these, any version in the checked file,
+   * such as an image tag, is ignored.
    */
   readonly explicitFields?: readonly (keyof TargetComponentVersions)[];
 }
@@ -260,7 +264,10 @@ function resolveVersion(
   );
 }
 
-/** Returns an error if a service account name is a known mistake from published guides, or is a Deployment's name. */
+/**
+ * Returns an error if a reference to a service account uses a wrong name: a known mistake from published guides, or the
+ * name of the controller's Deployment. Otherwise returns an empty list.
+ */
 function checkAccount(
   {namespace, name, line}: ServiceAccountReference,
   {wrongFlags, managers}: DeploymentConfigTables

@@ -17,15 +17,18 @@ export interface FlagOccurrence {
   readonly value: string;
   /** The 1-based line number, or 0 if the flag did not come from a text. */
   readonly line: number;
-  /** Whether the flag's `component` is uncertain, because its line also names another program that could own it. */
+  /**
+   * Whether the flag might not belong to `component`. In `kubectl patch deployment NAME --flag`, for example, it could
+   * belong to kubectl or to the Deployment.
+   */
   readonly isGuess: boolean;
   /** Whether a value follows the flag. If not, the flag is a Boolean switch or its value is on another line. */
   readonly hasValue?: boolean;
   /** The component version in the container's image tag, or `undefined` if there is none. */
   readonly version?: string | undefined;
   /**
-   * The Kubernetes version of the enclosing cluster configuration, or "" if the flag is in a conditional patch
-   * (`enabledIf`), where the version is unknown.
+   * The Kubernetes version of the cluster that the flag configures, if the file states it. It is "" inside a
+   * conditional ClusterClass patch (`enabledIf`), where the version is unknown.
    */
   readonly kubernetes?: string | undefined;
 }
@@ -94,7 +97,7 @@ export const findCommonlyMistakenFlag = (
 
 interface FoundFlags {
   flags: FlagOccurrence[];
-  /** The flags that have no identifiable component, grouped by the list that they appear in. */
+  /** The flags whose program could not be identified. Flags from the same argument list are grouped together. */
   unattributed: LooseFlag[][];
   unknown: UnrecognizedContainer[];
   /** The service accounts that the text refers to but does not define. */
@@ -155,8 +158,8 @@ const FLAG = new RegExp(
 );
 
 /**
- * Returns the command-line flags on a line. A single-dash word such as `-name`, which etcd accepts, is marked `isWeak`,
- * meaning that it counts as a flag only if the flag catalog lists it.
+ * Returns the name and value of each command-line flag on a line. Single-dash flags, which etcd accepts, are marked
+ * `isWeak`: they could be ordinary text, so the caller must confirm that they are known flags.
  */
 function parseFlags(line: ParsedConfigLine) {
   const text = convertCapiOperatorFieldToFlag(line) ?? normalizeFlags(line);
@@ -172,8 +175,8 @@ function parseFlags(line: ParsedConfigLine) {
 }
 
 /**
- * Matches keys whose children are flags without dashes, such as kubeadm's extraArgs and RKE2's kubelet-arg. It excludes
- * Kubespray's keys for kubelet configuration file fields.
+ * Matches YAML keys that hold flags without leading dashes, such as kubeadm's `extraArgs` and RKE2's `kubelet-arg`.
+ * Kubespray's `*_config_extra_args` keys do not match, because they hold kubelet configuration fields.
  */
 const FLAG_MAP = /extraArgs$|(?<!_config_extra)[-_]args?\+?$/i;
 const PAIR = /^["']?(\w[\w.-]*)["']?(?:=|:\s*)/;
@@ -193,7 +196,9 @@ function normalizeFlags({key, value, above, siblings}: ParsedConfigLine): string
   return key === "value" && siblings.has("name") ? "" : `--${key}=${value}`;
 }
 
-/** Matches generic keys that do not identify the component that the nested flags belong to. */
+/**
+ * Matches YAML keys, such as `args` and `spec`, that say nothing about which program the flags below them belong to.
+ */
 const GENERIC_KEY = /^(?:|args|command|containers|spec|template|patch|op|value|extraArgs)$/;
 
 function findOwner(line: ParsedConfigLine, before: string, names: ComponentsByName): Owner | undefined {
@@ -299,8 +304,8 @@ function findTool(
 }
 
 /**
- * Identifies a component by the name of a Deployment or patch target. If the name is just "controller-manager", as in
- * upstream source manifests and charts, the object's labels identify the component.
+ * Identifies the component, such as a Cluster API controller, from the `metadata.name` or Kustomize `target.name` next
+ * to a YAML line. Upstream manifests and charts use the generic name "controller-manager", so their labels decide.
  */
 function workloadOwner({siblings}: ParsedConfigLine, names: ComponentsByName): Owner | undefined {
   const metadata = (siblings.get("metadata") ?? siblings.get("target"))?.children;
@@ -379,7 +384,10 @@ export interface ServiceAccountReference {
   readonly line: number;
 }
 
-/** Returns the service accounts that a line names as a user or subject, and adds those that it defines to `defined`. */
+/**
+ * Returns the service accounts named on a line, in a `system:serviceaccount:` user name, a subject or a ServiceAccount
+ * manifest. An account in a ServiceAccount manifest is also added to `defined`, as NAMESPACE/NAME.
+ */
 function findAccounts(
   {key, value, number: line, above, siblings}: ParsedConfigLine,
   defined: Set<string>

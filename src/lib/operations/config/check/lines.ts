@@ -15,7 +15,10 @@ export interface ParsedConfigLine {
   readonly above?: ParsedConfigLine | undefined;
   /** The lines that share this line's parent, indexed by their YAML key. */
   readonly siblings: ReadonlyMap<string, ParsedConfigLine>;
-  /** The nearest component name, such as "etcd", that is alone on an earlier line of this block, or "" if none is. */
+  /**
+   * The component name that heads this line's list, such as the `- etcd` line above etcd's flags, or "" if there is
+   * none.
+   */
   readonly heading: string;
   children: Map<string, ParsedConfigLine>;
   childHeading: string;
@@ -35,14 +38,16 @@ const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
 const NO_CHILDREN = new Map<string, ParsedConfigLine>();
 
 /**
- * The line count above which a YAML list is assumed to hold whole Kubernetes objects, and is processed item by item.
+ * The line count above which a YAML list is assumed to hold whole Kubernetes objects, as in `kubectl get -o yaml`. Its
+ * remaining items are scanned one at a time to save memory.
  */
 const LONG_LIST_LINES = 2_000;
 
 /**
- * Yields the lines of a text in batches of one document or one item of a long list, to limit memory use.
+ * Parses YAML, JSON or a shell script into lines that are nested by indentation. To limit memory use, it yields one
+ * document, or one item of a very long list, at a time.
  *
- * @param isHeading returns whether a word on a line by itself names the component of the flags that follow
+ * @param isHeading returns whether a line is just a component name, such as "etcd", that heads a list of flags
  */
 export function* scanConfigDocuments(
   text: string,
@@ -98,7 +103,7 @@ function* expandQuotedFiles(fragments: Iterable<Fragment>): Generator<Fragment> 
   }
 }
 
-/** Matches a flow-style map, or a list of them, at the start of a line or of a key's value. */
+/** Matches a line that opens a YAML flow-style map, as in `{a: 1}`, `key: {a: 1}` or `key: [{a: 1}]`. */
 const BRACES = /^(?:["']?[^\s"':{}[\]]+["']?:\s*)?(?:\[\s*)*\{\s*(?:"[^"]*":|'?[\w./-]+'?:\s)/;
 
 /** Matches the start of a YAML string whose line breaks become spaces: a folded block, or an unclosed quote. */

@@ -24,7 +24,10 @@ const PROVIDER_TYPES = new Map([
 const formatLabel = (section: string, name: string) =>
   section === "core" ? "cluster-api" : `${PROVIDER_TYPES.get(section)}-${name}`;
 
-/** Returns the provider whose settings are nested under a line such as `core.cluster-api`, or `undefined`. */
+/**
+ * Returns the provider and version that a key in the Cluster API Operator's Helm values configures, such as
+ * `core.cluster-api`. Returns `undefined` for any other line.
+ */
 export function parseCapiProviderFromHelmKey({
   key,
   above,
@@ -36,8 +39,8 @@ export function parseCapiProviderFromHelmKey({
 }
 
 /**
- * Returns the provider whose feature gates are nested under a Helm values key such as `manager.featureGates.core`, or
- * `undefined`.
+ * Returns the provider and version that a feature gate key in the Cluster API Operator's Helm values applies to, such
+ * as `manager.featureGates.core`. Returns `undefined` for any other line.
  */
 export function findProviderForHelmFeatureGates({
   key,

@@ -28,8 +28,8 @@ const TYPE_FORMATS: Readonly<
 };
 
 /**
- * The value syntax of flags that have a custom parser. `pattern` matches the valid values, and `heeded` matches the
- * valid values that the component does not ignore. Source: apiserver, options/etcd.go.
+ * The value syntax of flags with a format of their own, by flag name. `pattern` matches every valid value, and `heeded`
+ * only those that have an effect. Source: apiserver, options/etcd.go.
  */
 const CUSTOM_FORMATS = new Map([
   [
@@ -43,8 +43,8 @@ const CUSTOM_FORMATS = new Map([
 ]);
 
 /**
- * Returns whether a normally ignored flag is set to one of the few values that still take effect, such as a size of 0
- * for --watch-cache-sizes. Returns false for all other flags.
+ * Returns whether the flag is --watch-cache-sizes with every size set to 0. The API server ignores other sizes, but 0
+ * still takes effect.
  */
 export const isIgnoredFlagValueStillEffective = ({name, value}: FlagOccurrence): boolean =>
   CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;

@@ -113,8 +113,8 @@ function buildClassObjects(name: string, {render, infrastructure}: CapiManifestR
 }
 
 /**
- * Builds the `patches` of a ClusterClass. Each patch takes its value from the ClusterClass variable that shares its
- * name, or from a template that can use Cluster API's built-in variables.
+ * Builds a ClusterClass's `spec.patches`, which write per-cluster values into the provider's templates. Each value
+ * comes from the ClusterClass variable with the patch's name, or from a Go template.
  */
 const buildPatches = ({patches}: InfrastructureProviderTemplates, selectors: ReadonlyMap<string, unknown>) =>
   patches.map(({name, targets}) => ({
@@ -132,8 +132,8 @@ const buildPatches = ({patches}: InfrastructureProviderTemplates, selectors: Rea
   }));
 
 /**
- * Returns the Cluster topology fields for a control plane or MachineDeployment. If the group is too small for the
- * ClusterClass's `maxUnhealthy` percentage, the fields override its health check.
+ * Returns the `spec.topology` fields of a Cluster's control plane or MachineDeployment: `replicas`, plus a health check
+ * override if the group is so small that the ClusterClass's `maxUnhealthy` percentage rounds down to zero.
  */
 function buildMachineGroup(replicas: number, {render}: CapiManifestRenderer): object {
   const [check] = render("class-health-check", {mostUnhealthy: computeMaxUnhealthy(replicas)});

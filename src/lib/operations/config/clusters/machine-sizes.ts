@@ -51,8 +51,8 @@ export function findWorkloadMachineSizes({
 type MachinesByRole = Record<string, Record<string, unknown>>;
 
 /**
- * Applies the scenario's machine sizes to the control plane and worker machines in the cluster templates that Headroom
- * writes itself.
+ * Returns the control plane and worker machine specs of a workload cluster with the scenario's CPU and memory sizes
+ * filled in. They are unchanged if the scenario sets no machine size.
  */
 export function applyWorkloadMachineSizes(machines: MachinesByRole, context: ConfigGenerationInputs): MachinesByRole {
   const sizes = findWorkloadMachineSizes(context);
@@ -63,8 +63,8 @@ export function applyWorkloadMachineSizes(machines: MachinesByRole, context: Con
 }
 
 /**
- * Returns the changes that apply the scenario's machine sizes to the cluster template that the provider publishes. If
- * the control plane and the workers share a machine template, it gets the larger size.
+ * Returns the patches that set the scenario's machine CPU and memory in the provider's published cluster template. If
+ * the control plane and workers use one machine template (`isShared`), it gets the larger of their sizes.
  */
 export function buildMachineSizePatches(
   machineKind: string,

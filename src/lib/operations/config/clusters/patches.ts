@@ -4,8 +4,8 @@ import {group} from "d3-array";
 import {toClusterctlTemplateYaml} from "../template-renderer.js";
 
 /**
- * A change, applied as a Kustomize patch, to the objects in a cluster template that match `kind`, `name` (a regular
- * expression), `version` and `labelSelector`.
+ * A Kustomize patch for a cluster template. `kind`, `name` (a regular expression), `version` and `labelSelector` select
+ * the objects to patch.
  */
 export interface ClusterTemplatePatch {
   readonly kind?: string;
@@ -18,10 +18,7 @@ export interface ClusterTemplatePatch {
   readonly operations?: readonly object[];
 }
 
-/**
- * Matches the name of the workers' machine template in each provider's published cluster template, unless the workers
- * share a machine template with the control plane.
- */
+/** Matches the names that providers' cluster templates give to a worker-only machine template, such as "prod-md-0". */
 export const WORKER_TEMPLATE_NAME_PATTERN = ".*-(md-0|worker)";
 
 /** Builds a Kustomize patch. Kustomize selects objects by `target`, and ignores the kind and name in the patch. */

@@ -16,7 +16,7 @@ type Tables = Pick<ConfigGenerationInputs, "tables">;
 export const listInterNodePorts = ({tables}: Tables): InterNodePort[] =>
   renderKubernetesObjectsByTemplateId(tables, "node-ports", {}) as InterNodePort[];
 
-/** Returns the ports by kind of traffic, as template parameters. */
+/** Returns the TCP ports used between cluster nodes in four groups: all nodes, the API server, etcd and metrics. */
 export function groupPortsByTrafficKind(context: Tables): Record<`${InterNodePort["use"]}Ports`, InterNodePort[]> {
   const ports = listInterNodePorts(context);
   const usedFor = (kind: InterNodePort["use"]) => ports.filter(({use}) => use === kind);

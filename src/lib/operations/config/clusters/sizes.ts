@@ -57,8 +57,8 @@ export const countClusterWorkers = ({workers}: Pick<ClusterReplicaCounts, "worke
   workers.reduce((sum, count) => sum + count, 0);
 
 /**
- * Returns the workload cluster sizes that need a cluster template. Clusters that a hosted control plane provider
- * creates need none.
+ * Returns the replica counts of each workload cluster size that is created from a generated cluster template. It omits
+ * clusters created by a control plane provider such as HyperShift or EKS.
  */
 export function listClusterSizesNeedingTemplates(context: ConfigGenerationInputs): ClusterReplicaCounts[] {
   const controlPlaneProvider = findHostedControlPlaneProvider(context);

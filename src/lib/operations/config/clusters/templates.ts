@@ -80,10 +80,7 @@ export function resolveInfrastructureProviderTemplates(
   return {row, ...rendered, machines: applyWorkloadMachineSizes(rendered.machines, context)};
 }
 
-/**
- * Returns whether a table row of a provider's API kinds applies to a provider version. If `version` is "", only the row
- * for the newest versions applies.
- */
+/** Returns whether an infrastructure provider version is in the row's version range. "" means the newest version. */
 const appliesToVersion = (row: ProviderCrdKindsByVersionRow, version: string) =>
   version === "" ? row.until === null : isVersionInRowRange(row, version);
 
@@ -204,11 +201,17 @@ export interface CapiManifestRenderer {
   /** The API version of Cluster API objects, such as "v1beta2". */
   api: string;
   infrastructure: InfrastructureProviderTemplates;
-  /** Renders an entry of data/flags/objects.yaml with the common cluster parameters and any overrides. */
+  /**
+   * Renders the Kubernetes objects of a template in data/flags/objects.yaml, such as "machine-deployment". `overrides`
+   * adds to or replaces the default template parameters.
+   */
   render: (id: string, overrides?: ManifestTemplateParams) => object[];
   /** Renders a MachineHealthCheck. Cluster API applies the label selector only within the same cluster. */
   healthCheck: (name: string, selector: object, replicas: number) => object[];
-  /** The configuration settings, each with the reason for its value, that apply to every cluster that is rendered. */
+  /**
+   * The settings that all rendered clusters share, such as the node startup timeout, each with the reason for its
+   * value.
+   */
   values: ConfigSettingWithRationale[];
 }
 
@@ -262,7 +265,10 @@ function deletionSeconds(context: Pick<ConfigAndAlertGenerationInputs, "tables">
   };
 }
 
-/** Returns the kubeadm template parameters. `extraArgs` is a list in v1beta2 and a map in earlier API versions. */
+/**
+ * Returns the provider's kubeadm settings, such as kubelet flags and the etcd data directory, as template parameters.
+ * `extraArgs` is a list in v1beta2 and a map in earlier API versions.
+ */
 function kubeadmValues(
   {kubeletArgs, controllerManagerArgs, etcdDataDir, setup, nodeName}: InfrastructureProviderTemplates,
   isV1beta2: boolean
@@ -292,7 +298,8 @@ function diskValue(
 }
 
 /**
- * Generates a kustomization that patches the provider's template for each cluster size, and the files that apply it.
+ * Generates one Kustomize overlay per cluster size on top of the provider's published cluster template, plus the
+ * scripts that download and build the template. Sizes that the template cannot create are skipped.
  */
 export function generateUpstreamTemplateOverlays(
   context: ConfigAndAlertGenerationInputs,
@@ -343,7 +350,10 @@ export function listUpstreamTemplateApiVersions(
     : ["v1beta1", api];
 }
 
-/** Returns the changes to the provider's published template that both workload and management clusters need. */
+/**
+ * Returns the patches that every cluster applies to the provider's published template. They set replica counts and
+ * deletion timeouts, apply provider-specific changes, and remove Secrets and other unwanted objects.
+ */
 export function buildUpstreamTemplatePatches(
   {controlPlaneMachines, workers}: ClusterReplicaCounts,
   builder: CapiManifestRenderer,

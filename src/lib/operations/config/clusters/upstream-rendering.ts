@@ -17,9 +17,10 @@ type UpstreamTemplate = NonNullable<DeploymentConfigTables["providerTemplates"][
 const SECRETS_FOLDER = "clusters/upstream/provider-secrets";
 
 /**
- * Generates render.sh and build.sh, which download the provider's cluster template and run Kustomize on it, and an
- * overlay that keeps the template's Secrets out of the committed objects. `credentials` is the Secret to add if the
- * template has none for the provider's credentials.
+ * Generates render.sh and build.sh, which download the provider's cluster template and run Kustomize on it. Also
+ * generates an overlay that separates the template's Secrets, so that they stay out of Git.
+ *
+ * @param credentials the provider's credentials Secret, which is added if the template lacks one
  */
 export function generateUpstreamTemplateBuildFiles(
   upstream: UpstreamTemplate,
@@ -45,13 +46,15 @@ export function generateUpstreamTemplateBuildFiles(
   ];
 }
 
-/** Formats the shell commands that map the user's values to the variables of the provider's template. */
+/**
+ * Returns an `export NAME="value"` shell line for each variable that Headroom sets in the provider's cluster template.
+ */
 export const formatTemplateVariableExports = ({variables}: UpstreamTemplate): string[] =>
   Object.entries(variables).map(([name, value]) => `export ${name}="${value.replaceAll('"', '\\"')}"`);
 
 /**
- * Returns the Kustomize replacements that add the cluster name as a prefix to object names that would otherwise be the
- * same for every cluster. Returns `undefined` if the provider's template has no such names.
+ * Returns the Kustomize `replacements` that prefix the cluster name to hard-coded object names in the provider's
+ * template, so that two clusters do not collide. Returns `undefined` if the template has no such names.
  */
 export function buildClusterNamePrefixReplacements(upstream: UpstreamTemplate | undefined): object[] | undefined {
   if (!upstream?.sharedNames.length) return undefined;

@@ -31,7 +31,10 @@ import {
   toContainerResources
 } from "./settings.js";
 
-/** Returns a controller's directory under controllers/, which separates shardable controllers from the others. */
+/**
+ * Returns the subdirectory of controllers/ for a controller's files: "cluster-api" if the controller can be sharded,
+ * and otherwise "infrastructure".
+ */
 const getDirectory = ({row}: Pick<ControllerWithPlannedSettings, "row">) =>
   row.shardable ? "cluster-api" : "infrastructure";
 
@@ -163,8 +166,8 @@ function folderKustomization(
 }
 
 /**
- * Generates the kustomization for unpatched providers. It removes any Namespace that a tuned controller also defines,
- * because Kustomize rejects duplicates.
+ * Generates the kustomization for providers that are installed with default settings, such as IPAM. It deletes any
+ * Namespace that one of the `managers` also defines, because Kustomize rejects duplicates.
  */
 function auxiliaryKustomization(
   auxiliary: readonly ProviderToInstall[],
@@ -210,8 +213,8 @@ export function generateShardOverlays(
 }
 
 /**
- * The kinds that shard overlays delete. Each either exists once per management cluster or is replaced by the shard's
- * own namespace.
+ * The Kubernetes kinds to delete from each shard's copy of the controller manifests. CRDs and webhook configurations
+ * exist once per management cluster, and each shard has its own Namespace.
  */
 const CLUSTER_WIDE_KINDS = [
   "Namespace",

@@ -7,8 +7,8 @@ import {toYaml} from "../template-renderer.js";
 import {resolveControllerRelease} from "./installed.js";
 
 /**
- * Generates replacement clusterctl metadata for a provider release whose own metadata might not list that release.
- * Returns no file for other providers.
+ * Generates a corrected metadata.yaml if the plan installs a provider release that is known to be missing from its own
+ * metadata, which clusterctl rejects. Returns no file for other releases.
  */
 export function generateClusterctlMetadataOverride(context: ConfigGenerationInputs): ConfigFile[] {
   const {provider} = context.plan.scenario;

@@ -117,8 +117,8 @@ interface SyncPeriodCap {
 }
 
 /**
- * Returns the longest --sync-period that a controller accepts if the planned period is longer, and otherwise
- * `undefined`.
+ * Returns a controller's maximum --sync-period, in minutes and with the reason for it, if the planned period exceeds
+ * it. Otherwise returns `undefined`.
  */
 export function findExceededSyncPeriodLimit(
   {component, version}: CapiControllerDeployment,
@@ -229,8 +229,8 @@ function computeWorkers(
 }
 
 /**
- * Returns the setting for a controller's only concurrency flag, high enough for all the machines that the provider can
- * create at once.
+ * Returns the concurrency setting of a controller that has just one concurrency flag. Its value is the number of
+ * machines that the provider creates at once, and at least `defaultValue`.
  */
 function soleConcurrency(
   component: CapiControllerId,
@@ -299,7 +299,9 @@ function computeQpsLimit(deployment: CapiControllerDeployment, context: ConfigGe
   };
 }
 
-/** Returns the explanation for using a newer Cluster API version's default, which upstream raised after scale tests. */
+/**
+ * Returns the text that tells the user why a flag is set to `scaled`: newer Cluster API versions made that the default.
+ */
 const explainScaledDefault = (scaled: number) =>
   `Newer versions raised the default to ${scaled} after scale testing. The plan uses that value in the Medium scale tier and above`;
 
@@ -384,8 +386,8 @@ function countConcurrentCreates({plan, catalog}: Pick<ConfigGenerationInputs, "p
 }
 
 /**
- * Returns a controller's environment variables. Only the Bare Metal Operator needs any, for a scaling setting that has
- * no flag.
+ * Returns the environment variables to set on a controller: PROVISIONING_LIMIT, which has no equivalent flag, for the
+ * Bare Metal Operator, and none for other controllers.
  */
 function environmentSettings(
   {component}: CapiControllerDeployment,
@@ -472,7 +474,7 @@ const resourceKinds = [
     times: 1_000,
     floor: "manager-cpu-floor",
     step: "manager-cpu-step",
-    /** The id of the maximum CPU utilization in the catalog. The high estimate of CPU usage must stay within it. */
+    /** The ID of the catalog entry that says what percentage of its CPU limit a controller may use. */
     share: "controller-cpu"
   },
   {
@@ -549,8 +551,8 @@ function computeResourceSettings(
 type Level = "likely" | "high";
 
 /**
- * Returns the CPU or memory estimate that a controller's request or limit is based on. For the infrastructure
- * controller's request, returns the core Cluster API controller's estimate instead if that is lower.
+ * Returns the controller load estimate from which to size a container's CPU or memory. This is the controller's own
+ * estimate, except that the infrastructure controller's likely usage is capped at the core controller's.
  */
 function selectDemand(
   manager: CapiControllerManagerId,
@@ -567,7 +569,10 @@ function selectDemand(
   return manager === "infrastructure" && level === "likely" && exceedsCore ? core : controller;
 }
 
-/** Returns a sentence to append if a controller's estimate is borrowed from another controller, and otherwise "". */
+/**
+ * Returns a sentence that tells the user that a controller's CPU or memory estimate is derived from another
+ * controller's. Returns "" if the estimate comes from the controller's own benchmark.
+ */
 function explainBorrowedEstimate(from: CapiControllerManagerId | undefined, component: CapiControllerId): string {
   if (from === "core" && component !== "core")
     return ". Capped at the value for the core controller, which used more in a test with 1,000 clusters";

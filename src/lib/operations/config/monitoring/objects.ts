@@ -19,8 +19,8 @@ import {generateControllerMonitors, generateControlPlaneMonitors, generatePromet
 import {generateThanosMonitorAndAlerts, generateThanosSidecarServices} from "./thanos.js";
 
 /**
- * The label on the objects that belong to the Prometheus that Headroom deploys. Setup skips these objects if the
- * cluster already has a Prometheus.
+ * The label key that marks Kubernetes objects needed only by Headroom's own Prometheus. The setup script skips these
+ * objects if the cluster already has a Prometheus.
  */
 export const HEADROOM_MANAGED_PROMETHEUS_LABEL = "headroom/own-prometheus";
 
@@ -49,8 +49,10 @@ const isBusy = ({plan}: ConfigAndAlertGenerationInputs) =>
 const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).replaceAll('{"id":', '\n{"id":')}\n`;
 
 /**
- * Generates one manifest for each of the monitors, alerts and related objects that every management cluster applies. If
- * the platform's installer provides Prometheus, alerts and panels whose metrics it lacks are omitted.
+ * Generates the manifests in management/, which every management cluster applies: Prometheus monitors, alerts, the
+ * Grafana dashboard and, if needed, etcd snapshots and API Priority and Fairness settings.
+ *
+ * If a platform such as NKP supplies Prometheus, alerts and panels are limited to the metrics that it collects.
  */
 export function generateManagementMonitoringManifests(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const installer = findPlatformInstaller(context);
@@ -85,8 +87,8 @@ export function generateManagementMonitoringManifests(context: ConfigAndAlertGen
 }
 
 /**
- * The file names of the manifests that are renamed when written to management/. Earlier Headroom versions put all
- * manifests in objects.yaml, so that name stays in use to overwrite the outdated file.
+ * Maps a manifest's original path to its file name in management/, where the names differ. One manifest is named
+ * objects.yaml so that it overwrites the all-in-one file of earlier Headroom versions.
  */
 const MANAGEMENT_FILE_NAMES: Readonly<Record<string, string>> = {
   "monitoring/namespace.yaml": "objects.yaml",
@@ -95,8 +97,8 @@ const MANAGEMENT_FILE_NAMES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Generates the monitoring Helm values, the alert routing, and each management cluster's Prometheus with its Thanos
- * Services.
+ * Generates the files that deploy Prometheus: Helm values, alert routing, and one Prometheus manifest per management
+ * cluster. If the plan uses Thanos, each manifest includes the sidecar's Services.
  */
 export function generatePrometheusStackFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const sidecars = usesThanos(context.plan)

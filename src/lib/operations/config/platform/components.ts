@@ -59,7 +59,7 @@ export const findPlannedPlatformComponent = (
   listPlannedPlatformComponents(config).find((component) => component.id === id);
 
 /**
- * Returns the name of a chart's values file and Helm release. This is the component's ID, except for the ingress
- * controller, which uses the name of the installed chart.
+ * Returns the Helm release name of a platform component, which also names its values file. This is the component's ID,
+ * except that "ingress-nginx" is named after the chart installed in its place (Traefik).
  */
 export const getHelmReleaseName = ({id, chart}: PlatformHelmChart): string => (id === "ingress-nginx" ? chart : id);

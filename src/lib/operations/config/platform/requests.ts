@@ -12,16 +12,16 @@ export interface IdleAndLoadedResourceRequests {
 }
 
 /**
- * A container's replica count and the relative weights that set its share of a platform component's base CPU and memory
- * requests.
+ * One container of a platform component such as Flux: its replica count, and its weights for dividing the component's
+ * CPU and memory requests among containers.
  */
 export interface ContainerResourceShareWeights {
   readonly replicas: number;
   readonly cpu: number;
   readonly memory: number;
   /**
-   * Whether the container receives the part of the component's requests that grows with the fleet. If no container sets
-   * this, all containers share that part by weight.
+   * Whether this container gets the extra CPU and memory that its component needs as the fleet grows. If no container
+   * sets this, the extra is divided among all of them by weight.
    */
   readonly grows?: boolean | undefined;
 }

@@ -44,7 +44,10 @@ const PLACEHOLDER =
 
 export const isPlaceholderAddress = (address: string): boolean => PLACEHOLDER.test(address);
 
-/** Returns the endpoint and URL variables in values.sh that the generated files at `paths` use. */
+/**
+ * Returns the values.sh variables for the addresses that the given generated files need, such as the Git repository URL
+ * and the etcd endpoints.
+ */
 export function listUserAddressShellVariables(
   paths: readonly string[],
   context: ConfigAndAlertGenerationInputs

@@ -153,7 +153,10 @@ function findEditedAddresses({paths, extract}: UserAddressShellVariable, read: O
   return lists.find((list) => !list.every(isPlaceholderAddress));
 }
 
-/** Returns whether the user has filled in a generated file that is meant to be edited, so that it must be kept. */
+/**
+ * Returns whether the user has customized the on-disk copy of a file that is meant to be edited, such as
+ * alerting/routing.yaml. Such a file must not be overwritten.
+ */
 function isFilledIn({path, text}: ConfigFile, read: OutputFileReader): boolean {
   const hasReplaced = (variable: string) => read(path)?.includes(variable) === false;
   const hasChangedContent = () => normalize(read(path) ?? text) !== normalize(text);
