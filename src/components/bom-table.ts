@@ -43,15 +43,13 @@ export interface CurrentAndBaselinePlans {
   readonly baseline: PlanRenderContext;
   readonly forecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
   readonly baselineForecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
-  /**
-   * A note for the total row, such as "Reserve now". Set it if the table is not showing the hardware required today.
-   */
+  /** The text beside the BOM's total, such as "Reserve now". Defaults to "Required today" or "First order". */
   readonly totalNote?: string;
 }
 
 /**
- * Returns whether the first purchase might include hardware for growth, beyond what today's fleet requires. This is a
- * quick check; only the growth forecast gives the definite answer.
+ * Returns whether the plan buys servers or has an inventory of existing hosts. Only such plans can buy hardware ahead
+ * of growth, so other plans' BOMs need not wait for the growth forecast.
  */
 export function mayPrepurchaseHardwareForGrowth({plan}: PlanRenderContext): boolean {
   return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
@@ -140,8 +138,8 @@ interface NumberColumn {
   /** Whether the column is hidden on phones. */
   readonly isOptional?: boolean;
   /**
-   * Returns the dotted path to this column's value in the plan, such as "bought.totals.vcpu.plan". `condition` selects
-   * the BOM lines to sum, and "" selects all of them.
+   * Locates a cell's value in the plan, so that a click can show its formula. For the vCPU column, the BOM line filter
+   * "role=etcd" gives "bought.role=etcd.vcpu.plan", and "" gives the path of the total.
    */
   readonly path: (condition: string) => string;
 }
@@ -187,8 +185,9 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
   const awaitsForecast = "forecast" in view && mayPrepurchaseHardwareForGrowth(live);
 
   /**
-   * Renders a row's numeric table cells. `condition` selects the BOM lines to show when the user clicks a number for
-   * its explanation. Pass `undefined` if the numbers have no explanation.
+   * Renders a row's hardware, disk target and cost cells. Clicking a number shows its formula.
+   * @param condition a filter for the row's BOM lines, such as "role=etcd". Pass "" for the total row, or `undefined`
+   *   for numbers that are not clickable.
    */
   const renderFigures = (
     values: BomTotals,

@@ -14,12 +14,12 @@ import {getSiteRootUrl} from "./explain.js";
 import {collapseWithShowAllButton} from "./table.js";
 import {getTodayIsoDate} from "./today.js";
 
-/** The fields of the growth forecast that the capacity chart needs. */
+/** The fleet size and capacity by month, with the shortages and required actions to mark on the chart. */
 export type CapacityChartForecastData = Pick<OverviewPageGrowthForecast, "enough" | "months" | "shortages" | "actions">;
 
 type Month = OverviewPageGrowthForecast["months"][number];
 
-/** The number of action plan items that are numbered on the chart and listed before the "Show all" button. */
+/** How many growth actions, such as server orders, are marked on the chart and listed above "Show all". */
 const FIRST_ACTIONS = 5;
 /**
  * The highest capacity that the chart plots, as a multiple of the fleet size. A higher capacity appears only as a

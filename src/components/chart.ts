@@ -58,7 +58,7 @@ export function renderChart(
   return root;
 }
 
-/** The average character width in pixels for short labels, which is higher because they contain fewer spaces. */
+/** A generous estimate of a character's width in pixels. It suits short axis labels, which have few spaces. */
 const WIDE_CHARACTER_PX = 7;
 const AVERAGE_CHARACTER_PX = 6;
 const LINE_HEIGHT_PX = 12;

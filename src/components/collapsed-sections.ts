@@ -6,8 +6,8 @@ import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "./liv
 import {isCurrentScenario} from "./scenario.js";
 
 /**
- * Yields the result of `compute` after each scenario change, but postpones the work while the `<details>` element with
- * this ID is collapsed. If `compute` is omitted, it yields only the updated plan.
+ * Yields the plan and the result of `compute` after each scenario change. While the `<details>` element with this ID is
+ * collapsed, the work is postponed. Omit `compute` if the section needs only the plan.
  */
 export function recomputeWhileSectionExpanded<Value>(
   id: string,

@@ -62,8 +62,8 @@ export function createSegmentedControl<Id extends string>(
 }
 
 /**
- * Marks an element as the output of a slow calculation, and returns it. The element is dimmed when the scenario next
- * changes, until its Observable cell replaces it. If `isCurrent` is false, it is dimmed immediately.
+ * Marks an element to be dimmed on the next scenario change, and returns it. Use it for slow results, so that users can
+ * tell outdated numbers from current ones. If `isCurrent` is false, the element is dimmed immediately.
  */
 export function dimElementWhenStale<Marked extends Element>(element: Marked, isCurrent = true): Marked {
   element.setAttribute("data-deferred", "");

@@ -16,12 +16,17 @@ import {downloadFile, formatDownloadFileName} from "./files.js";
 import {createOverrideEditor} from "./override-editor.js";
 import type {ScenarioStore} from "./scenario/store.js";
 
-/** Holds the page's plans by name, each with the function that explains its numbers. The main plan's name is "". */
+/**
+ * The plans on this page, for looking up the formula of a clicked number. The key is the `data-plan` attribute around
+ * the number, or "" for the page's main plan.
+ */
 const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
 
 /**
- * Registers a plan as the source of the page's downloads and of the formulas shown for clicked numbers. Returns the
- * plan. A page with several plans gives each a `name`, and wraps each plan's numbers in `data-plan="<name>"`.
+ * Records which plan the page is showing, and returns it. Clicking a number then shows its formula from this plan, and
+ * download buttons export this plan.
+ * @param name identifies an additional plan on the page. Wrap its numbers in `data-plan="<name>"`. Download buttons
+ *   always export the unnamed plan.
  */
 export function setPlanForFormulaPanelAndDownloads(
   plan: Plan,
@@ -37,8 +42,8 @@ export function setPlanForFormulaPanelAndDownloads(
 const readOnlyPlans = new WeakSet<Plan>();
 
 /**
- * Registers a plan like `setPlanForFormulaPanelAndDownloads()`, but the panel that explains its numbers offers no
- * parameter overrides. Use it for a plan that does not depend on the page's inputs.
+ * Lets users click a plan's numbers to see their formulas, but not override the parameters in them. Use it for plans
+ * that the page's inputs do not control, such as the sample health check. Returns the plan.
  */
 export function setReadOnlyPlanForFormulaPanel(...args: Parameters<typeof setPlanForFormulaPanelAndDownloads>): Plan {
   readOnlyPlans.add(args[0]);
@@ -54,7 +59,12 @@ export function enableOverrideEditingInFormulaPanel(store: ScenarioStore): void 
   scenarioStore = store;
 }
 
-/** Creates a button that builds a file from the page's registered plan and downloads it, or shows why that failed. */
+/**
+ * Creates a button that downloads the file from `buildContent`, which receives the displayed plan and a link to it.
+ * Errors appear beside the button.
+ *
+ * The button does nothing until the page has passed its plan to `setPlanForFormulaPanelAndDownloads()`.
+ */
 export function createPlanDownloadButton(
   title: string,
   fileKind: string,
@@ -87,8 +97,8 @@ const panel: HTMLDialogElement = html<HTMLDialogElement>`<dialog class="explain"
 let activePath = "";
 let activePlanName = "";
 /**
- * Records which entries of the explanation tree are expanded, keyed by the labels from the root to the entry, so that
- * they stay expanded when the plan changes.
+ * Whether each node of the formula tree is expanded, so that a redraw can restore it. A node's key is the path of
+ * labels from the root.
  */
 const expandedEntries = new Map<string, boolean>();
 
@@ -165,8 +175,8 @@ const OPEN_LEVELS = 2;
 const MAX_LISTED_PARAMETERS = 6;
 
 /**
- * Lists the model parameters that a number depends on but that are hidden in collapsed levels of its explanation tree.
- * It shows only the few that are nearest the root.
+ * Renders a short list of the model parameters behind a number, so that users can find them without expanding its
+ * formula tree. It takes them from the initially collapsed levels, shallowest first. Returns "" if there are none.
  */
 function renderUnderlyingParameters(explanation: Explanation, catalog: Catalog): HTMLElement | string {
   // This is a breadth-first search: the map grows while it is being iterated.
@@ -237,7 +247,8 @@ const kindNames: Readonly<Record<string, string>> = {
 };
 
 /**
- * Renders where a value comes from: either a scenario setting, or a source with its date, evidence and data file row.
+ * Renders where a value in a formula comes from: the user's override, a scenario setting or a cited source. A citation
+ * includes its date, evidence and data file row.
  */
 function renderOrigin({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
   if (facts.defaultValue !== undefined)

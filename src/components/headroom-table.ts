@@ -6,15 +6,13 @@ import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../lib/growth
 import type {Plan} from "../lib/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 
-/** The highest usage that a bar can show, as a multiple of the usable capacity. */
+/** The utilization at which a usage bar is full: 170% of the usable capacity. */
 const METER_MAX = 1.7;
 
 /**
  * Renders a table of each resource's usage and the fleet size at which it runs out.
- *
- * @param rows the result of `computeCurrentRemainingCapacity()` or `forecastRemainingCapacity()`
- * @param until the forecast's end date, if the rows come from `forecastRemainingCapacity()`
- * @param limits the plan's capacity limits; a row that matches one gets clickable numbers that show their formula
+ * @param until the forecast's end date. If given, a column shows the usage on that date.
+ * @param limits the plan's capacity limits. In their rows, users can click a number to see its formula.
  */
 export function renderRemainingCapacityTable(
   rows: readonly ResourceHeadroomRow[],

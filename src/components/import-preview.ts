@@ -16,18 +16,24 @@ export interface FileImportAwaitingConfirmation {
   readonly totals: string;
   readonly notes: readonly string[];
   readonly layout?: DetectedFormatAndColumnMapping | undefined;
-  /** Changes the plan, or throws if the plan rejects the change. It is absent if there is nothing to apply. */
+  /**
+   * Writes the imported data to the scenario, or throws if the result is invalid. If it is absent, the dialog's confirm
+   * button is disabled.
+   */
   readonly apply?: () => void;
 }
 
 export interface ImportPreviewOptions {
   readonly fileName: string;
-  /** What the file lists, such as the items of a vendor quote, or `undefined` if its columns cannot be remapped. */
+  /**
+   * The kind of file, such as a vendor quote, which determines the fields that users can map its columns to. Pass
+   * `undefined` to hide the column mapping.
+   */
   readonly list: InventoryFileKind | undefined;
   readonly applyLabel: string;
-  /** Parses the file with the column assignments that the user has corrected. Throws if the file is invalid. */
+  /** Parses the file for the preview, using the user's heading-to-field mapping. Throws if the file is invalid. */
   readonly read: (columns: FieldIdByColumnHeading) => FileImportAwaitingConfirmation;
-  /** Returns the columns of a file that `read` rejected, so that the user can correct their assignments. */
+  /** Detects the file's format and columns after parsing has failed, so that the user can fix the column mapping. */
   readonly inspect: (columns: FieldIdByColumnHeading) => DetectedFormatAndColumnMapping | undefined;
 }
 

@@ -15,7 +15,7 @@ type LimitBar = Pick<EvaluatedCapacityLimit, "label" | "of" | "status" | "utilis
 
 /** The highest utilization on the axis (120%). Without this cap, one wide uncertainty range would shrink every bar. */
 const AXIS_MAX = 1.2;
-/** In charts narrower than this, labels wrap onto three lines. */
+/** Below this chart width, rows are made taller to fit labels that wrap onto three lines. */
 const NARROW_WIDTH_PX = 600;
 
 /**

@@ -14,8 +14,8 @@ export const loadInventoryImportTables = (): Promise<InventoryImportLookupTables
   FileAttachment("../data/lists.json").json();
 
 /**
- * Adds a button that fills a scenario field from a file, after a preview. A message about the result stays visible
- * until the field's value changes.
+ * Adds an import button to a setting's form control, so that users can fill in the setting from a spreadsheet. They
+ * confirm the import in a preview dialog. The success or error message stays until the setting changes.
  */
 export function addFileImportButton(
   key: ImportableScenarioFieldKey,

@@ -28,7 +28,8 @@ export const loadPricesAndComputePlan = memoize(
 );
 
 /**
- * Builds a plan's BOM in the given currency. For a baseline, pass the current plan's currency so that amounts compare.
+ * Builds and caches a plan's BOM in the given currency. The currency is a parameter so that two plans with different
+ * currency settings can be compared.
  */
 export const buildBomInCurrency = memoize(
   (live: PlanRenderContext, currency: Currency, addedPurchase?: HardwarePrepurchasedForGrowth): Bom =>
@@ -45,7 +46,10 @@ export function watchBaselinePlan(): AsyncGenerator<Promise<PlanRenderContext>> 
   });
 }
 
-/** Resolves after the frame that can show the page's first plan. Await it before loading code that is needed later. */
+/**
+ * Waits until the page's first plan is computed and the browser has had a frame to paint it. Await it before loading
+ * nonessential code, so that the loading does not delay the first result.
+ */
 export async function waitForFirstPlanRender(): Promise<void> {
   const store = await getScenarioStore();
   await Promise.allSettled([loadPricesAndComputePlan(store.catalog, store.value)]); // The plan's own cell reports errors.
@@ -61,9 +65,11 @@ export interface BackgroundCalculationResult<Value> extends PlanRenderContext {
 }
 
 /**
- * Yields `undefined` immediately, and then the result of `compute` whenever the scenario (or its baseline) stops
- * changing. Outdated results are dropped. Use it instead of a promise, which would block every Observable cell that
- * depends on it.
+ * Runs `compute` on page load and after each debounced scenario change, and yields the result with its plan. A result
+ * is dropped if the scenario changed in the meantime.
+ *
+ * The first value is `undefined`, so that dependent Observable cells can render at once. A promise would block them.
+ * @param source "value" to follow the scenario being edited, or "baseline" to follow the scenario it is compared with
  */
 export function recomputeOnScenarioChange<Value>(
   compute: (input: ScenarioInput) => Promise<Value>,

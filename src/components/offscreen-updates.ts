@@ -4,7 +4,8 @@ import type {UpdatablePageSection} from "./dom.js";
 import {isScenarioSettled, waitUntilScenarioSettles} from "./scenario.js";
 
 /**
- * A page section that postpones updates while it is offscreen. The promise from `show()` rejects if an update fails.
+ * A page section whose redraws can be postponed while it is offscreen. `show()` resolves after the redraw, and rejects
+ * if the redraw throws.
  */
 export interface SectionUpdatedWhenVisible<State> {
   readonly element: HTMLElement;
@@ -12,10 +13,10 @@ export interface SectionUpdatedWhenVisible<State> {
 }
 
 /**
- * Wraps a section so that it updates on every frame only while it is in the viewport. Otherwise, it is marked as busy,
- * and catches up when it scrolls into view or the scenario stops changing.
+ * Wraps a page section so that it does not redraw offscreen during rapid input, such as a slider drag. It catches up
+ * when it scrolls into view or the input stops.
  *
- * The cell must await `show()`. Observable then skips the intermediate states, and reruns the cell with the latest one.
+ * The calling Observable cell must await `show()`, so that Observable skips the intermediate states.
  */
 export function deferUpdatesWhileOffscreen<State>(
   section: UpdatablePageSection<State>

@@ -49,7 +49,10 @@ function patchNode(current: Node, next: Node): void {
   } else if (current.nodeValue !== next.nodeValue) current.nodeValue = next.nodeValue;
 }
 
-/** Copies attributes from `next`, but keeps `tabindex`, which `makeFocusableWhenScrollable()` sets after layout. */
+/**
+ * Makes the attributes of `current` match those of `next`. It never removes `tabindex`, which scrollable containers
+ * receive only after layout.
+ */
 function patchAttributes(current: Element, next: Element): void {
   for (const name of current.getAttributeNames())
     if (name !== "tabindex" && !next.hasAttribute(name)) current.removeAttribute(name);

@@ -14,8 +14,9 @@ export const movedPages: Readonly<Record<string, string>> = {
 };
 
 /**
- * Maps each current section to a space-separated list of the old sections that redirect to it. Sections are written as
- * "page#id", or "#id" on the Overview. An ID that ends in a hyphen matches every ID with that prefix.
+ * The redirects for links to old page sections. Each key is a destination ("page#id", or "#id" on the Overview), and
+ * its value lists the old locations, separated by spaces. A trailing hyphen is a wildcard: "configuration#alert-"
+ * matches every ID that starts with "alert-".
  */
 const movedSections: Readonly<Record<string, string>> = {
   "#bill": "#where #beside",
@@ -64,8 +65,8 @@ const matchesSection = (pattern: string, section: string) =>
   pattern.endsWith("-") ? section.startsWith(pattern) : section === pattern;
 
 /**
- * Maps an element ID prefix to the section to scroll to if the element is missing, as with a file that only some plans
- * generate.
+ * Where to scroll if a link's target is missing, by ID prefix. For example, a "#file-…" link leads to the "files"
+ * section if the plan does not generate that file.
  */
 const fallbackSections = {"file-": "files"};
 

@@ -153,8 +153,8 @@ export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Val
 }
 
 /**
- * Creates a generator that feeds an Observable cell from the page's scenario store. `subscribe` is called once the
- * store exists, and the generator yields each value that `subscribe` passes to `notify`.
+ * Turns scenario events into an async generator for an Observable cell. `subscribe` runs once the page's inputs exist.
+ * It should add listeners to the store, and call `notify` with each value to yield.
  */
 export function createGeneratorFromScenarioStore<Value>(
   subscribe: (store: ScenarioStore, notify: (value: Value) => void) => void

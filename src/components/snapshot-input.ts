@@ -31,8 +31,8 @@ const STORAGE_KEY = "measured";
 const MAX_STORED_CHARACTERS = 1_000_000;
 
 /**
- * Scenario changes that clear the settings detected from a previous cluster snapshot, such as the machine count and
- * platform. Without them, a setting that the next snapshot lacks would keep its old value.
+ * The settings to clear before applying a new cluster snapshot. Otherwise, a value that the snapshot lacks, such as the
+ * platform, would carry over from the previous cluster.
  */
 const clusterSpecificResets = {
   machines: undefined,
@@ -166,8 +166,9 @@ async function listDroppedFiles(dropped: DataTransfer | null): Promise<File[]> {
 const readSnapshotTime = ({text}: NamedTextFile) => /^taken (\d+)/m.exec(text)?.[1];
 
 /**
- * Converts the plan in the page's URL, such as one opened from a generated README, to a list of one scenario file. The
- * list is empty if the URL has no plan, or if the plan already describes a running cluster.
+ * Returns the plan in the page's URL as a scenario file, to load together with the user's first cluster snapshot. Such
+ * a URL can come from a generated README. Returns an empty list if the URL has no plan or already describes a running
+ * cluster.
  */
 function exportLinkedPlan(catalog: Catalog): NamedTextFile[] {
   const input = readLinkedPlan(catalog) ?? {};

@@ -46,8 +46,8 @@ type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
 
 /**
- * Builds a table row from column definitions that are shared with the file exports. In columns with clickable numbers,
- * a range whose planned value is zero appears as a dash.
+ * Formats an item as table cells, keyed by column title. In a column with a `path`, users can click the number to see
+ * its formula. A low/planned/high estimate shows only its planned value, or a dash if that is zero in such a column.
  */
 export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item): Row {
   const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {

@@ -5,8 +5,8 @@ type Input = HTMLElement & {value: unknown};
 let prepareUrl = (): unknown => undefined;
 
 /**
- * Registers a callback that runs before a page writes its own URL parameter. The scenario input bar uses it to write
- * the scenario to an empty URL first.
+ * Sets the callback to run before a page option, such as a filter, is written to the URL. It replaces any earlier
+ * callback. The input bar uses it to save the scenario to a URL that has no query yet.
  */
 export function onBeforeUrlChange(prepare: () => unknown): void {
   prepareUrl = prepare;

@@ -17,8 +17,8 @@ const dataUrls = {
 };
 
 /**
- * The request channels that a Web Worker serves first, most urgent first. They feed the key figures and the scale map.
- * The TCO request ("budget-money") precedes the growth forecast, because the budget simulation waits for the TCO.
+ * The kinds of Web Worker request that skip ahead in the queue, highest priority first, because the key figures and the
+ * scale map depend on them. The TCO request ("budget-money") is first because the budget simulation waits for it.
  */
 const urgentChannels = ["budget-money", "forecast", "baseline", "map"];
 
@@ -77,7 +77,7 @@ export const requestBaselineGrowthForecast = (input: ScenarioInput): Promise<Pla
 export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   sendWebWorkerQuery(forecaster, "export", input, {type: "forecast", today: getTodayIsoDate()});
 
-/** Requests the Overview's secondary data, such as risks and optional BOM tier prices. */
+/** Requests resource utilization, failure tolerance and the cost of optional components from a Web Worker. */
 export const requestUtilizationAndOptionCosts = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
@@ -104,7 +104,7 @@ export async function requestLayoutComparison(input: ScenarioInput): Promise<Pla
   return sendWebWorkerQuery(forecaster, "layouts", input, {type: "layouts", today, alternatives});
 }
 
-/** Requests the intervals of a slider's range within which the number of management clusters stays the same. */
+/** Asks a Web Worker to split a fleet size slider's range into segments by the number of management clusters needed. */
 export const requestManagementClusterCountRanges = (
   input: ScenarioInput,
   kind: FleetSizeSliderMode,

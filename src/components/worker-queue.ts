@@ -32,7 +32,11 @@ export class WebWorkerRequestQueue {
   #running: Job | undefined;
   #abandonTimer: NodeJS.Timeout | undefined;
 
-  /** @param urgentChannels the channels whose requests run before all others, most urgent first */
+  /**
+   * Creates an empty queue.
+   * @param start creates the Web Worker
+   * @param urgentChannels the names of the request channels to serve first, highest priority first
+   */
   constructor(start: () => Worker, urgentChannels: readonly string[] = []) {
     this.#urgentChannels = urgentChannels;
     this.#start = start;

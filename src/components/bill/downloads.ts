@@ -91,7 +91,9 @@ export function createBomDownloadMenu(): HTMLElement {
 type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildPurchaseOrderRows>;
 
 /**
- * Loads the arguments for exporting the purchase order list: the plan, catalog, item descriptions and growth forecast.
+ * Loads the item descriptions and computes the growth forecast for a purchase order export. Returns them with the plan
+ * and catalog, as an argument list for the CSV and Excel writers.
+ * @param budget the 90th percentile of the simulated TCO, in USD
  */
 export async function loadPurchaseOrderExportArgs(
   plan: Plan,

@@ -9,7 +9,10 @@ import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../b
 import {dimElementWhenStale, el} from "../dom.js";
 import type {DisplayedBom} from "./selection.js";
 
-/** Dims an element while the growth forecast is outdated, if the page is showing the "Reserve now" BOM. */
+/**
+ * Dims an element during a recalculation if it shows the BOM that includes hardware for growth. That BOM lags behind
+ * the inputs because it requires a forecast. Today's BOM updates immediately, so it is never dimmed.
+ */
 export function dimIfGrowthBomIsStale(element: HTMLElement, {scope, isCurrent}: DisplayedBom): HTMLElement {
   return scope === "reserve" ? dimElementWhenStale(element, isCurrent) : element;
 }
@@ -46,7 +49,10 @@ export function renderBomLeadParagraph(shown: DisplayedBom): HTMLElement {
   return dimIfGrowthBomIsStale(lead, shown);
 }
 
-/** Returns a sentence on the servers that the upfront cost pays for, or "" if the plan buys none. */
+/**
+ * Returns a sentence such as "Runs on 4 servers. ", adding any extra purchase for growth. Returns "" if the plan has no
+ * servers.
+ */
 function describeServers({view: {live, forecast}}: DisplayedBom): string {
   const servers = getPlanHardwareTotals(live.plan).hosts?.plan;
   if (!servers) return "";

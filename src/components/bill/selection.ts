@@ -37,7 +37,7 @@ export function updateBomDisplayOptions(change: Partial<BomDisplayOptions>): voi
 
 /** The BOM that the page displays for the user's selection, with its labels. */
 export interface DisplayedBom extends BomDisplayOptions {
-  /** The plan for today's fleet, even while the page shows the "Reserve now" BOM for a future fleet. */
+  /** The plan for today's fleet, even if the user is viewing the BOM that includes growth. */
   readonly today: PlanRenderContext;
   readonly view: CurrentAndBaselinePlans;
   /** The title of the displayed BOM, such as "Required today" or "Reserve now (covers growth to July 2028)". */
@@ -46,7 +46,7 @@ export interface DisplayedBom extends BomDisplayOptions {
    * The label of the "Reserve now" button, or `undefined` if the plan reserves no hardware for growth (as in a cloud).
    */
   readonly reserveLabel: string | undefined;
-  /** Whether the BOM matches the current scenario. It is false while "Reserve now" waits for a new growth forecast. */
+  /** Whether the BOM reflects the latest inputs. A BOM that includes growth lags until its forecast finishes. */
   readonly isCurrent: boolean;
 }
 
@@ -78,9 +78,10 @@ export function resolveDisplayedBom(view: CurrentAndBaselinePlans, {scope, group
 }
 
 /**
- * Computes the plan behind the "Reserve now" BOM: the future fleet that the first hardware purchase must support.
- * Purchased servers that this fleet does not use become an extra line item, so that "Required today" and "Reserve now"
- * show the same upfront cost.
+ * Plans the future fleet that the first hardware order must support, for the "Reserve now" BOM.
+ *
+ * If that fleet needs only some of the ordered servers, the rest become an extra line item. The BOM's upfront cost then
+ * still equals the price of the whole order.
  */
 export const computePlanWithGrowthReserve = memoize(
   (

@@ -116,7 +116,10 @@ export function renderEtcdSettingsTable({plan, catalog}: PlanRenderContext): HTM
   return dimElementWhenStale(renderTable("etcd settings and performance targets", rows, {hideCaption: true}));
 }
 
-/** Lists the published values for a performance target, each with its source. Unofficial scaling guides are omitted. */
+/**
+ * Renders each source's value for a performance target, such as etcd fsync latency. Values from third-party scaling
+ * guides are omitted.
+ */
 function listSources({alternatives}: PerformanceTarget, {sources}: Catalog): HTMLElement {
   const published = alternatives.filter(({kind, source}) => kind !== "guide" || source === "headroom");
   const title = (source: string) => sources.find(({id}) => id === source)?.title;

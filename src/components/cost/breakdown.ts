@@ -27,8 +27,8 @@ type Grouping = keyof typeof groupingNames;
 let grouping: Grouping = "region";
 
 /**
- * Defines each cost column's heading and the plan fields that explain its amounts: `lineField` for a group of BOM
- * lines, and `planField` for the total.
+ * The heading of each cost column, and the property that holds its amount in a BOM line's cost (`lineField`) and in the
+ * plan's total cost (`planField`). The property names are used to look up a clicked amount's formula.
  */
 const columns: Readonly<Record<BomCostColumnKey, {heading: string; lineField: string; planField: string}>> = {
   upfront: {heading: "Upfront", lineField: "atStart", planField: "upfront"},
@@ -127,7 +127,8 @@ function bomBreakdown(view: CostPagePlansAndForecasts, by: "tier" | "region"): H
 }
 
 /**
- * Renders the cost by management cluster or by cost type. The plan provides only amortized cost for these groupings.
+ * Renders a table of the amortized monthly cost per management cluster or per cost category. It has no upfront or
+ * monthly payment columns, because the plan does not split those amounts this way.
  */
 function amortizedBreakdown({plan: {cost}, currency}: PlanRenderContext, by: "cluster" | "kind"): HTMLElement {
   if (!cost) return el("div", "");

@@ -76,7 +76,7 @@ function formatComponentName({role, kind, managementCluster}: CostLineItem, coun
   return `${name} (${count > 1 ? formatCount(count, "management clusters") : managementCluster})`;
 }
 
-/** Replaces the price key in a line item's description, such as "gp3, capacity", with the price's display name. */
+/** Makes a storage item's description readable. For example, "gp3, capacity" becomes "EBS gp3 (capacity)". */
 function formatItemName(description: string, {item}: CostLineItem, {prices}: Catalog): string {
   if (!prices || !item.includes("/")) return description;
   return description.replace(item.replace("/", ", "), formatPriceItemName(item, prices));

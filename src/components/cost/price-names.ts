@@ -38,8 +38,8 @@ const objectStorageNames: Names = {
 };
 
 /**
- * Maps the suffix of a storage price key, such as "capacity" in "gp3/capacity", to its display name. Per-disk prices
- * have no entry, because the disk's name is enough.
+ * The label of each kind of storage charge, keyed by the end of its price key ("iops" in "gp3/iops"). A flat price per
+ * disk needs no label beyond the disk's name.
  */
 const chargeNames: Names = {
   capacity: "capacity",

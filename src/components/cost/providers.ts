@@ -140,7 +140,10 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
   return figure;
 }
 
-/** Renders a button that switches to or from the cloud's managed Prometheus, and any control plane fee warnings. */
+/**
+ * Renders notes on a cloud's managed services. One compares the cost of self-hosted and managed metrics, with a button
+ * to switch. The others are the plan's notices about managed control planes.
+ */
 function managedServiceNotes({plan, catalog, currency}: PlanRenderContext): HTMLElement[] {
   const {managedMetrics} = plan.scenario;
   const comparison = describeSelfHostedVsManagedMetricsCost(plan, catalog);

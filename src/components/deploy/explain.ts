@@ -6,8 +6,8 @@ import {explain} from "../../lib/plan/explain.js";
 import type {Plan} from "../../lib/plan/plan.js";
 
 /**
- * Returns the formula and sources of the plan value at a dotted path. It also accepts "managementClusters.canary" in
- * the path, although the plan stores the canary management cluster separately under "canary".
+ * Returns the formula and sources of the plan value at a dotted path. It rewrites "managementClusters.canary" to
+ * "canary", so that callers can address the canary (the management cluster that is upgraded first) like any other.
  */
 export function explainPlanValueWithCanaryAlias(plan: Plan, catalog: Catalog, path: string): Explanation {
   return explain(plan, catalog, path.replace("managementClusters.canary", "canary"));

@@ -11,20 +11,21 @@ import {createScenarioInput} from "../scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
 /**
- * Creates the scenario input bar for the health check. It starts hidden and without the example fleet, because the plan
- * comes from the cluster snapshot that the user loads.
+ * Creates the Health check page's bar of fleet inputs. It starts hidden and with no settings, because the values come
+ * from a cluster snapshot that the user has yet to load.
  */
 export function createInitiallyHiddenScenarioBar(catalog: Catalog): HTMLElement {
   return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
 }
 
-/** Shows the scenario input bar once the user's own files have been checked. It stays hidden for the sample. */
+/** Shows the fleet inputs after a health check of the user's files. Hides them before that, and for sample data. */
 export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: CompletedHealthCheck | undefined): void {
   scenarioBar.hidden = !check || check.isSample;
 }
 
 /**
- * Creates the button that shows or closes the sample health check. Any change to `fileInput` also closes the sample.
+ * Creates a button that shows or hides a demo health check of synthetic data. Its `value` is true while the demo is
+ * shown. Any change to `fileInput` closes the demo.
  */
 export function createSampleHealthCheckToggle(
   fileInput: HTMLElement & {value: ParsedHealthCheckFiles}

@@ -67,9 +67,7 @@ export function renderLayoutCostDifferenceTable({
   return dimElementWhenStale(renderTable(caption, rows, {initialRows: 30, total}), isCurrentScenario(input));
 }
 
-/**
- * Renders an amount as non-clickable text with the "number" CSS class, which right-aligns its column in any currency.
- */
+/** Wraps a formatted amount so that tables recognize it as a number and right-align it, whatever its currency. */
 function plainNumber(text: string): HTMLElement {
   return el("span", "number", text);
 }

@@ -58,7 +58,8 @@ export function renderFailureAnalysisSection({plan, catalog, currency}: PlanRend
 }
 
 /**
- * Formats a failure's row label. `names` is the failed management cluster, or the regions that fail with equal impact.
+ * Formats a row label such as "Region outage in dc1 or dc2" or "Failure of management cluster mc1". `names` holds the
+ * region or cluster names as text.
  */
 function formatFailureName({scope, region}: FailureAnalysisRow, names: string): string {
   if (scope === "site") return `Zone outage in ${region}`;

@@ -104,8 +104,8 @@ function answerItem({answer, instead}: Question["answers"][number], currency: Cu
 }
 
 /**
- * Returns a sentence that gives the recovery time (RTO) for the plan's actual number of management clusters. The
- * questionnaire's RTO question assumes a single management cluster, so this returns "" if the plan has only one.
+ * Returns a sentence on how long the plan takes to recover from its worst management cluster failure. Returns "" for a
+ * plan with one management cluster, because the layout questionnaire already covers that case.
  */
 function describePlannedRto({plan, catalog}: PlanRenderContext): string {
   const {clusters} = plan.management;
@@ -117,9 +117,7 @@ function describePlannedRto({plan, catalog}: PlanRenderContext): string {
   });
 }
 
-/**
- * Creates a collapsible section that keeps its open state across renders, by copying it from the element with this ID.
- */
+/** Creates a `<details>` element. If it replaces an open element with the same ID, it starts open. */
 function collapsibleSection(id: string, summary: string, content: HTMLElement): HTMLElement {
   const details = el("details", {id}, el("summary", "", summary), content);
   details.open = document.querySelector<HTMLDetailsElement>(`#${id}`)?.open ?? false;

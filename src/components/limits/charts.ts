@@ -96,7 +96,7 @@ export function renderUtilizationByFleetSizeChart(live: PlanRenderContext): HTML
 interface LineChartData {
   readonly points: readonly UtilizationPoint[];
   readonly x: Plot.ScaleOptions;
-  /** The dates or fleet sizes at which the chart draws a dashed vertical line. */
+  /** Where to draw dashed lines: the dates on which management clusters are added, or the current fleet size. */
   readonly markers: readonly UtilizationPoint["x"][];
   readonly markerName: string;
 }

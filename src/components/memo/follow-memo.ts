@@ -21,14 +21,13 @@ export interface DecisionMemoState {
   /** The input of each scenario that the decision memo compares, in the same order as the memo's options. */
   readonly inputs: readonly ScenarioInput[];
   readonly selected: AnalyzedCandidatePlan;
-  /**
-   * The selected option's growth forecast. The memo is up to date if this forecast's `input` is the current scenario.
-   */
+  /** The selected plan's growth forecast. Compare its `input` with the current scenario to detect an outdated memo. */
   readonly forecast: BackgroundCalculationResult<OverviewPageGrowthForecast>;
   /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
   /**
-   * Whether the memo can offer other layouts as options. It does so only if the user has no second scenario to compare.
+   * Whether to offer a comparison with other management cluster layouts. It is true if the user has only one scenario
+   * and an alternative layout exists.
    */
   readonly canCompareLayouts: boolean;
 }
@@ -76,8 +75,8 @@ export function setLayoutComparisonEnabled(isOn: boolean): void {
 }
 
 /**
- * Switches the page to the scenario of the memo option at `index`, keeping the display currency. It first saves the
- * list of compared scenarios, so that the switch does not drop or reorder any option.
+ * Makes the compared scenario at `index` the one that the user is editing, keeping the display currency. The other
+ * scenarios stay in the comparison, in the same order.
  */
 export function switchToComparedScenario({memo: {options}, inputs, forecast}: DecisionMemoState, index: number): void {
   const {catalog} = forecast;

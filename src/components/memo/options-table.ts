@@ -60,7 +60,10 @@ function optionsTable(state: DecisionMemoState): HTMLElement {
   return comparisonTable("Options", state, bodies, selection);
 }
 
-/** Renders each memo option's amortized monthly cost by BOM tier, to show which tiers cause the cost differences. */
+/**
+ * Renders a table of amortized monthly cost, with a column per compared plan and a row per BOM tier, such as Control
+ * plane. It shows where the plans' costs differ.
+ */
 export function renderBomTierCostComparison(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;
   if (memo.options.length === 1)

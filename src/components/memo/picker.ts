@@ -22,7 +22,10 @@ import {type DecisionMemoState, isLayoutComparisonEnabled, setLayoutComparisonEn
 interface ComparableScenario {
   readonly name: string;
   readonly input: ScenarioInput;
-  /** Alternative ways to parse the scenario, if an older version of Headroom saved it in an ambiguous format. */
+  /**
+   * Other possible meanings of a scenario that an older Headroom version saved ambiguously. Each is offered to the user
+   * as a button.
+   */
   readonly readings: readonly AlternativeScenarioInterpretation[];
   /** The scenario's entry in browser storage, or `undefined` if the scenario exists only in the URL. */
   readonly saved?: SavedScenario;

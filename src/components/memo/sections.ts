@@ -23,7 +23,10 @@ export function renderMemoArchitectureDiagram(live: PlanRenderContext): HTMLElem
   );
 }
 
-/** Renders the memo's BOM by tier. It omits changes from the baseline, because the options table already shows them. */
+/**
+ * Renders the selected plan's BOM by tier. It shows no differences from other plans, because the decision memo has a
+ * separate comparison table.
+ */
 export function renderMemoBomTable(live: PlanRenderContext, state?: DecisionMemoState): HTMLElement {
   const {bought, cost} = live.plan;
   const servers = bought && cost && describeServersToOrder(bought, cost, live.catalog);

@@ -33,7 +33,10 @@ import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderCon
 import {patchChildren} from "../patch.js";
 import {changeScenario} from "../scenario.js";
 
-/** The current and baseline plans for the architecture diagram, and the prices of optional BOM tiers (in `details`). */
+/**
+ * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against
+ * (`baseline`), and the cost of enabling optional components such as Thanos (`details`).
+ */
 export interface ArchitectureDiagramInputPlans {
   readonly live: PlanRenderContext;
   readonly baseline: PlanRenderContext;
@@ -201,8 +204,9 @@ function listManagementClusterIds(lines: readonly BomLine[]): string[] {
 }
 
 /**
- * Renders the card of one management cluster, or of several identical ones. `newIds` lists the clusters to mark as
- * added since the baseline. They are found by comparing each region's cluster count, because IDs shift as regions grow.
+ * Renders the diagram card of one management cluster, or of several identical ones.
+ * @param newIds the clusters to tag as "new". Derive them from the increase in each region's cluster count, because IDs
+ *   shift when an earlier region grows.
  */
 function renderClusterCard(card: ManagementClusterDiagramCard, newIds: readonly string[]): HTMLElement {
   const {ids, pools, environment, workloadClusters} = card;
@@ -220,7 +224,7 @@ function renderClusterCard(card: ManagementClusterDiagramCard, newIds: readonly 
   return el("div", `card${added ? " new" : ""}`, title, renderVmSquares(pools), managed);
 }
 
-/** Returns a row of squares to clone, which is faster than creating each square on every frame. */
+/** Returns a cached fragment of `count` squares, one per VM. Cloning it is faster than recreating the squares. */
 const getSquares = memoize((count: number): DocumentFragment => {
   const squares = new DocumentFragment();
   squares.append(...Array.from({length: count}, () => el("i", "")));

@@ -91,7 +91,8 @@ export function renderOverviewKeyFigures(
 }
 
 /**
- * Describes the cost per hosted control plane, or the workload clusters' managed control plane fees, if either applies.
+ * Returns a cost note: the amortized cost per cluster if the plan hosts control planes, or else the cloud's fees for
+ * workload control planes, which the total excludes. Returns `undefined` if neither applies.
  */
 function describeWorkloadClusterCost({plan, catalog: {prices}, currency}: PlanRenderContext): string | undefined {
   if (plan.cost && plan.bill.some(({role}) => role === "hosted-control-planes"))
@@ -134,7 +135,10 @@ function computeRunwayMonths({months: [first], shortages: [shortage]}: OverviewP
   return first && shortage && countMonthsUntil(shortage.date, first.date);
 }
 
-/** Renders a delta that depends on the baseline's forecast, or a placeholder until that forecast is available. */
+/**
+ * Renders how a forecast value, such as the TCO, differs from the baseline plan's. Shows a placeholder while the
+ * baseline's forecast is loading, and nothing if the scenario is the baseline.
+ */
 function renderForecastDelta(
   {live, baseline, baselineForecast}: CurrentAndBaselinePlans,
   render: (before: OverviewPageGrowthForecast) => ElementChild

@@ -15,10 +15,7 @@ import {collapseWithShowAllButton} from "../table.js";
  */
 const MIN_VISIBLE_ENTRIES = 5;
 
-/**
- * The codes of plan messages that the risk list omits, because the page's heading and lead paragraph already cover
- * them.
- */
+/** The codes of the plan notices to leave out of the Overview's risk list, because the top of the page covers them. */
 const noticeCodesCoveredByHeadline: readonly string[] = ["raised-by-limit", "guide-above-demand"];
 
 /**

@@ -52,8 +52,8 @@ export function createEmptyScaleMaps({plan}: PlanRenderContext, baseline: ScaleM
 }
 
 /**
- * Returns whether the scale map's first, low-resolution pass can be drawn from precomputed or cached plans, without
- * waiting for a Web Worker.
+ * Returns whether a low-resolution scale map can be drawn immediately, without computing more plans. As a side effect,
+ * it caches the build-time results in `precomputed` if they match the scenario.
  */
 export function isCoarseMapPrecomputed(live: PlanRenderContext, precomputed: PrecomputedScaleMap): boolean {
   const planner = getPlanSummaryCache(live);

@@ -24,13 +24,18 @@ const BATCH_SIZE = 12;
 const REMEMBERED_SETTINGS = 8;
 
 interface PlanOptions {
-  /** The key that groups Web Worker requests. A new request replaces a queued request on the same channel. */
+  /**
+   * A name for this series of Web Worker requests, such as "map". A new request replaces a queued one of the same name.
+   */
   readonly channel: string;
   readonly isPriced: boolean;
   readonly signal?: AbortSignal;
 }
 
-/** Plans fleets of different sizes with otherwise identical settings, and caches a summary of each plan. */
+/**
+ * Plans one scenario at many fleet sizes in Web Workers. For each size, it caches what the scale map shows: the
+ * management cluster count, the most utilized limit and, optionally, the cost.
+ */
 export class PlanSummaryCacheByFleetSize {
   readonly #settings: ScenarioInput;
   readonly #summaries = new Map<string, ScaleMapPlanSummary>();
@@ -40,7 +45,8 @@ export class PlanSummaryCacheByFleetSize {
   }
 
   /**
-   * Returns a fleet's cached summary, or `undefined` if there is none. With `isPriced`, the summary must include costs.
+   * Returns the cached sizing results for a fleet size. Returns `undefined` if there are none, or if `isPriced` is true
+   * and they lack costs.
    */
   lookUp(fleet: ScaleMapFleetSize, isPriced: boolean): ScaleMapPlanSummary | undefined {
     const summary = this.#summaries.get(getFleetSizeKey(fleet));
@@ -64,7 +70,7 @@ export class PlanSummaryCacheByFleetSize {
     await Promise.all(running);
   }
 
-  /** Adds the precomputed plan summaries to the cache, provided that their scenario settings match this planner's. */
+  /** Seeds the cache with results from the site's build, unless they were computed for different settings. */
   addPrecomputed({settingsKey, summaries}: PrecomputedScaleMap, catalog: Catalog): void {
     if (settingsKey === getScenarioKeyIgnoringFleetSize(this.#settings, catalog)) this.#remember(summaries);
   }
@@ -76,7 +82,7 @@ export class PlanSummaryCacheByFleetSize {
 }
 
 /**
- * Returns the fleet planner for a scenario. Scenarios that differ only in fleet size share one planner and its cache.
+ * Returns a scenario's cache of sizing results by fleet size. Scenarios that differ only in fleet size share a cache.
  */
 export const getPlanSummaryCache: (live: PlanRenderContext) => PlanSummaryCacheByFleetSize = memoize(
   ({input}: PlanRenderContext) => new PlanSummaryCacheByFleetSize(withoutFleetSize(input)),
@@ -84,7 +90,7 @@ export const getPlanSummaryCache: (live: PlanRenderContext) => PlanSummaryCacheB
   REMEMBERED_SETTINGS
 );
 
-/** Computes a plan summary for each month of the fleet's projected growth. */
+/** Computes the management cluster count and most utilized limit for each month of growth, in a Web Worker. */
 export async function computeMonthlySizingSummaries(
   input: ScenarioInput,
   catalog: Catalog

@@ -28,8 +28,9 @@ export interface LetteredSizingChange extends GrowthTimelineEntry {
 const LETTERS = "ABCDEF";
 
 /**
- * Lists the first month, the last month and each month in which the sizing changes, labeled A to F. If there are more
- * than six, it keeps the first five and the last.
+ * Lists up to six growth milestones, lettered A to F for the scale map. The first and last month are always included.
+ * Between them come the earliest months in which the fleet changes size class, needs a different number of management
+ * clusters or starts to exceed a limit.
  */
 export function listLetteredSizingChanges(months: readonly MonthlyManagementPlaneSize[]): LetteredSizingChange[] {
   const events = buildGrowthTimeline(months);

@@ -27,16 +27,15 @@ export interface ScaleMapLabel extends ScaleMapFleetSize {
 const CHARACTER_WIDTH = 6.4;
 const LABEL_HEIGHT = 13;
 const LABEL_PADDING = 6;
-/**
- * The preferred horizontal center of the colored areas' labels, as a fraction of the map's width, so that they line up.
- */
+/** The horizontal position at which area labels line up on each map, from 0 (left edge) to 1 (right edge). */
 const PREFERRED_POSITION = {whole: 0.48, "close-up": 0.8};
 const DARKEST_LEVEL = 5;
 
 const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADDING;
 
 /**
- * Positions the labels of the scale tiers and colored areas on a map, avoiding each other and the `covered` rectangles.
+ * Positions the labels of the map's colored areas and fleet size classes (`tiers`). Labels overlap neither each other
+ * nor the `covered` rectangles. A label that fits nowhere is omitted.
  */
 export function placeScaleMapLabels(
   frame: ScaleMapGeometry,
@@ -97,7 +96,10 @@ export function placeScaleMapLabels(
   return labels;
 }
 
-/** Returns the upper right corner of a scale tier in pixels. The largest scale tier extends to the map's edges. */
+/**
+ * Returns the pixel position of the largest fleet in a size class, such as Medium. A class with no upper bound extends
+ * to the map's edge.
+ */
 function getTierCorner({x, y, bounds}: ScaleMapGeometry, {clustersTo, machinesTo}: ScalingGuideTierRow): PixelPoint {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),

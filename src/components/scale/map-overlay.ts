@@ -20,10 +20,7 @@ export interface GrowthPathOverlayData {
   /** The fleet size in each month of the growth forecast, starting with today. */
   readonly path: readonly ScaleMapFleetSize[];
   readonly baseline: ScaleMapFleetSize;
-  /**
-   * The sizing changes to mark on the growth line, each with the letter that identifies it in the page's list of
-   * changes.
-   */
+  /** The milestones to mark on the fleet's growth line, such as adding a management cluster, lettered A to F. */
   readonly events?: readonly (ScaleMapFleetSize & {readonly letter: string})[];
   /** The axes of the zoomed-in map, whose extent is outlined on the full map. */
   readonly closeUp?: ScaleMapAxes;

@@ -112,7 +112,7 @@ function formatThousands(value: number): string {
 const NARROW_WIDTH = 600;
 const PIXELS_PER_LINEAR_TICK = {x: 90, y: 50};
 
-/** Keeps the axis values that equal one of `digits` followed only by zeros, such as 2, 20 and 200 for "2". */
+/** Selects axis ticks by their significant digits. For example, ["2"] keeps 2, 20 and 200, but not 25. */
 function filterStopsByDigits(stops: readonly number[], digits: readonly string[]): number[] {
   return stops.filter((stop) => digits.includes(String(stop).replace(/0+$/, "")));
 }
@@ -128,8 +128,8 @@ function machineTicks({kind, axes, height}: ScaleMapGeometry): number[] | number
 }
 
 /**
- * Returns the map cells that need a dividing line, because their neighbor has the same color but a different label.
- * `columns` and `rows` give the neighbor's offset: 1 and 0 select the next column.
+ * Finds the map cells that need a border because the adjacent cell has the same color but a different label. Pass the
+ * offsets (1, 0) to check the next column, or (0, 1) to check the next row.
  */
 function findDividerCells(cells: readonly ScaleMapCell[], columns: number, rows: number): ScaleMapCell[] {
   const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
@@ -140,8 +140,10 @@ function findDividerCells(cells: readonly ScaleMapCell[], columns: number, rows:
 }
 
 /**
- * Returns the line along a scale tier's top and right edges. Scale tiers form nested rectangles, because a fleet gets
- * the higher of the tier for its cluster count and the tier for its machine count.
+ * Returns the top and right border of a fleet size class, such as Medium, as [clusters, machines] points. The list is
+ * empty if the class is unbounded or ends before the axes start.
+ *
+ * The classes form nested rectangles, because a fleet moves up a class when either count exceeds its maximum.
  */
 function tierBoundary({clustersTo, machinesTo}: ScalingGuideTierRow, {axes}: ScaleMapGeometry): [number, number][] {
   const [left = 1] = axes.clusters;

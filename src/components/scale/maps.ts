@@ -34,7 +34,7 @@ export interface ScalePageState {
 interface RenderedMaps {
   readonly maps: CalculatedScaleMaps;
   readonly mode: ScaleMapColorByOption;
-  /** The planner that calculated the maps' cells, or `undefined` while the maps have no cells. */
+  /** The cache of sizing results that the maps were drawn from, or `undefined` while the maps are empty. */
   readonly planner: PlanSummaryCacheByFleetSize | undefined;
 }
 
@@ -139,7 +139,10 @@ export class ScaleMapController {
     });
   }
 
-  /** Shows the calculation status. A "stale" map is outdated and dimmed; a "waiting" map is correct but not final. */
+  /**
+   * Shows the calculation's progress. "stale" dims the outdated maps, "waiting" marks them as still being refined, and
+   * "complete" enables the export button.
+   */
   #showProgress(progress: "stale" | "waiting" | "complete", text?: string): void {
     for (const element of [this.whole.element, this.closeUp.element, this.legend]) {
       element.classList.toggle("stale", progress === "stale");

@@ -132,9 +132,7 @@ function buildTierTable(rows: readonly ScaleTierCostRow[], catalog: Catalog, liv
   );
 }
 
-/**
- * Renders a table cell's content twice, side by side: for Headroom's calculated sizing and for the NKP scaling guide's.
- */
+/** Renders two values side by side in a table cell: Headroom's calculated value, then the NKP scaling guide's. */
 function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierCostRow) => ElementChild): HTMLElement {
   const guideLabel = el("span", "visually-hidden", "; guide: ");
   return el("div", "methods-pair", el("span", "", content(calculated)), el("span", "", guideLabel, content(guide)));

@@ -92,8 +92,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   const {catalog} = store;
   let isLinked = true;
   /**
-   * The scenario that supplies the machines-per-cluster ratio while the two sliders are locked together. Moving the
-   * cluster slider does not update it, so rounding errors cannot accumulate.
+   * The scenario whose machines-per-cluster ratio is preserved when the cluster slider also scales the machine count.
+   * It stays fixed while that slider moves, so that rounding errors do not accumulate.
    */
   let anchor = completeScenario(store.value, catalog);
   let isScaling = false;
@@ -112,8 +112,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   }
 
   /**
-   * Handles the end of a slider drag by redrawing the zones (ranges of fleet sizes that need the same number of
-   * management clusters), directly or through the "settle" event. A slider clears its zones when its range changes.
+   * Redraws the management cluster counts along the slider tracks after a drag, because a slider erases them when its
+   * range changes. If a debounced change is pending, flushing it triggers the redraw.
    */
   function onRelease(): void {
     if (store.isSettled) updateZones();
@@ -172,8 +172,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   for (const {element} of [clusters, machines]) element.addEventListener("input", pinDraft, {capture: true});
 
   /**
-   * Makes the current scenario the baseline when a slider drag starts. Setting the baseline resets the slider to its
-   * value before the drag, so this function then puts the dragged value back.
+   * Saves the scenario as the baseline at the start of a drag, so that the page shows what the drag changes. Saving
+   * redraws the slider, so the dragged position is restored afterward.
    */
   function pinBeforeDrag(slider: HTMLInputElement): void {
     const dragged = slider.value;

@@ -8,7 +8,7 @@ import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {createValidatedTextBox} from "../inputs.js";
 
-/** The values that a fleet slider displays. */
+/** The state of the cluster count or machine count slider, with the baseline plan's count for comparison. */
 export interface FleetSizeSliderState {
   readonly value: number;
   readonly baseline: number;
@@ -37,9 +37,8 @@ interface SliderOptions {
 }
 
 /**
- * The minimum fraction of a slider's track that a zone must cover to get a full, short or number-only label. A zone is
- * a range of fleet sizes that all need the same number of management clusters. Only the widest zone's label names the
- * unit.
+ * The fraction of a slider's track that a segment must span to fit each label: "3 management clusters" (`full`), "3
+ * mgmt clusters" (`short`) or "3" (`number`). Only the widest segment gets a label with words.
  */
 const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 

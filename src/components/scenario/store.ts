@@ -35,9 +35,7 @@ export class ScenarioStore {
   #value: ScenarioInput;
   #settledValue: ScenarioInput;
   #baseline: ScenarioInput;
-  /**
-   * The scenario and baseline from before `startDraft()`, which Undo restores. It is `undefined` if there is no draft.
-   */
+  /** The state for Undo to restore while the user is entering a new plan. It is `undefined` at other times. */
   #beforeDraft: {readonly value: ScenarioInput; readonly baseline: ScenarioInput} | undefined;
   #timer: NodeJS.Timeout | undefined;
   readonly #past: ScenarioInput[] = [];

@@ -34,8 +34,8 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
 }
 
 /**
- * Parses the scenario in the URL. If the URL compares several scenarios, it is rewritten so that the selected scenario
- * is current and the first is the baseline. The decision memo still lists all of them in their original order.
+ * Parses the scenario in the page's URL. A comparison link ("?a=…&b=…") is first rewritten to an ordinary link that
+ * opens the selected scenario, with scenario A as its baseline. The new URL retains all compared scenarios, in order.
  */
 function readScenario(catalog: Catalog): ParsedScenarioQuery {
   const {comparison, problems, readings} = parseComparisonQuery(location.search, catalog);

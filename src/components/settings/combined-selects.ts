@@ -11,7 +11,8 @@ import {upperFirst} from "../../lib/text/format.js";
 import type {ScenarioDropdownDefinition} from "../inputs.js";
 
 /**
- * The dropdown of providers and managed Kubernetes services. Switching resets the fields that the previous option set.
+ * The dropdown of providers and managed Kubernetes services, such as AWS and EKS. Changing it clears the price book and
+ * any settings implied by the previous choice.
  */
 const provider: ScenarioDropdownDefinition = {
   label: scenarioFields.provider.label,
@@ -54,7 +55,8 @@ function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
 }
 
 /**
- * Returns whether the scenario has an NKP edition that the platform dropdown cannot show, as a URL or file might set.
+ * Returns whether the scenario combines an NKP edition and a platform in a way that the Platform dropdown does not
+ * offer. A link or file can contain such a combination.
  */
 export const needsSeparateNkpEditionInput = (scenario: Scenario): boolean =>
   scenario.edition !== "none" && !findPlatformChoice(scenario);
@@ -83,8 +85,9 @@ const platform: ScenarioDropdownDefinition = {
 };
 
 /**
- * The dropdown for where workload clusters' control planes run. If the scenario has no cluster profiles, it also sets
- * whether workload clusters have control plane machines.
+ * The dropdown for where workload clusters' control planes run: on their own machines, in a cloud service or as pods on
+ * the management cluster. If the fleet has cluster profiles, it applies only to profiles without control plane
+ * machines.
  */
 const controlPlaneType: ScenarioDropdownDefinition = {
   label: scenarioFields.hostedControlPlanes.label,

@@ -32,7 +32,7 @@ export function createMultiValueSettingEditor(
   let context: ScenarioFormContext;
   let rows: readonly FormRowValues[] = [];
   const cells: SettingsFormInput[][] = [];
-  /** The scenario's rows as JSON when last shown. The form reloads only if they were changed from outside the form. */
+  /** The setting's last known rows as JSON, for detecting changes made outside this form, such as Undo. */
   let savedRows = "";
   let isApplying = false;
   let timer: NodeJS.Timeout | undefined;

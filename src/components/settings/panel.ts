@@ -39,7 +39,7 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["currency"]
 ];
 
-/** Maps each scenario field that has no input of its own to the field whose input edits both. */
+/** The settings that share another setting's form control. For example, `per` is edited in the control for `mode`. */
 const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 

@@ -32,8 +32,8 @@ const sortByError = (evidence: readonly MeasuredVsPredictedValue[]) =>
   sort(evidence, (row) => -Math.abs(Math.log(getPredictionRatio(row))));
 
 /**
- * Summarizes the model's accuracy for the Sources page. `heading` states the accuracy, and `details` describes the
- * measurements that the heading does not count.
+ * Describes the model's accuracy for the Sources page. `heading` says how many measurements fall within their predicted
+ * range. `details` covers the measurements used only for calibration or reference.
  */
 export function describeModelAccuracy(
   evidence: readonly MeasuredVsPredictedValue[],

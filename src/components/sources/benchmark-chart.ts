@@ -20,7 +20,7 @@ const panels = Object.values(componentNames);
 const MACHINES_PER_CLUSTER = 8;
 const GB_PER_GIB = 2 ** 30 / 1e9;
 
-/** The columns of data/measurements/capi-runs.csv and capi-figures.csv that the chart reads. */
+/** The ID and conditions of one Cluster API benchmark run, from data/measurements/capi-runs.csv. */
 type BenchmarkRun = Readonly<Record<"id" | "state" | "clusters" | "machines" | "servedVersions", string>>;
 type BenchmarkFigure = Readonly<Record<"id" | "value", string>>;
 
@@ -32,7 +32,10 @@ interface Measurement {
   readonly isValidation: boolean;
 }
 
-/** A component's predicted memory use in GB at one fleet size. The optional fields are set only for the API server. */
+/**
+ * A component's predicted memory use in GB at one fleet size. For the API server, `likely` is the use after a restart.
+ * It also has predictions for just after the clusters are created, and for CRDs that serve only one API version.
+ */
 interface Prediction {
   readonly component: string;
   readonly clusters: number;

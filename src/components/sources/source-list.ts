@@ -11,7 +11,7 @@ export const sourceKindLabels: Readonly<Record<string, string>> = {
   estimate: "Estimate"
 };
 
-/** Links to a source's row in `renderSourceDocumentTable`. */
+/** Renders a source's title as a link to its row in the table of sources on the same page. */
 export function renderSourceDocumentLink(id: string, {sources}: Catalog): HTMLElement {
   return el("a", {href: `#${id}`}, sources.find((source) => source.id === id)?.title ?? id);
 }

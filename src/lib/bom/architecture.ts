@@ -40,7 +40,7 @@ export interface ArchitectureDiagram {
   readonly regions: readonly ArchitectureDiagramRegion[];
 }
 
-/** Identical management clusters share one diagram card if the fleet or their region has more than this number. */
+/** The management cluster counts, per fleet and per region, above which identical clusters share a diagram card. */
 const MAX_CARDS = {fleet: 12, region: 4};
 
 /** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */

@@ -25,7 +25,7 @@ export type BomCosts = Readonly<Record<BomCostColumnKey, number>>;
 
 /** One line of the BOM: a node pool, an object storage bucket, or a non-hardware cost such as a license. */
 export interface BomLine extends BomCosts, EtcdDiskTargets {
-  /** The ID of the matching entry in `plan.bill`, or of the non-hardware cost. */
+  /** The line's ID, such as "mc1-etcd". A hardware line has the same ID as its entry in `plan.bill`. */
   readonly id: string;
   /**
    * The name of the line's region. It is "global" for services shared by all regions, and "" for a non-hardware cost.
@@ -62,7 +62,9 @@ export interface BomLine extends BomCosts, EtcdDiskTargets {
 export interface Bom {
   readonly lines: readonly BomLine[];
   readonly currency: Currency;
-  /** A label for the hardware that the BOM lists: "Required today", or "Reserve now" with the date that it covers. */
+  /**
+   * The period that the hardware covers, as a label: "Required today" or "Reserve now (covers growth to July 2028)".
+   */
   readonly scope: string;
   /** The built-in values that the user replaced, such as "limit/prism-vms = 25000 (your value)", or "" if none. */
   readonly overrides: string;

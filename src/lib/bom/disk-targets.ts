@@ -39,7 +39,10 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
   }));
 }
 
-/** Returns the size of a BOM line's main disk in GiB before rounding, or 0 if the line has no VMs. */
+/**
+ * Returns the unrounded size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
+ * BOM line has neither.
+ */
 export function getRequiredDiskGiB({bought}: Plan, lineId: string): number {
   const vm = bought?.lines.find((line) => line.lineId === lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
@@ -47,9 +50,7 @@ export function getRequiredDiskGiB({bought}: Plan, lineId: string): number {
 
 /** The NKP scaling guide's IOPS and fsync latency targets for etcd disks. */
 export interface ScalingGuideDiskTargets {
-  /**
-   * The scale tier that the targets come from. XL and Extreme fleets use Large, the last scale tier with disk targets.
-   */
+  /** The guide's fleet size class that supplies the targets. XL and Extreme have no disk targets, so they use Large. */
   readonly scaleTier: ScalingGuideTierId;
   readonly iops: RecommendedControlPlaneSettingRow | undefined;
   readonly latency: RecommendedControlPlaneSettingRow | undefined;

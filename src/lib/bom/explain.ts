@@ -13,25 +13,20 @@ import {findScalingGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js
 import {sumBomLines} from "./groups.js";
 
 /**
- * Returns the dotted path that `explainPlanOrBomNumberAtPath()` takes to explain the total disk space of BOM lines.
- * `condition` selects the lines, such as `role=etcd`, and defaults to all lines.
+ * Returns the path for looking up the formula of the BOM's total disk space, such as "bom.role=etcd.diskGiB".
+ * @param condition a filter for the BOM lines to sum, such as "role=etcd". The default is all lines.
  */
 export const getTotalDiskGiBExplanationPath = (condition = ""): string => `bom.${condition}.diskGiB`;
 
-/**
- * Returns the dotted path that `explainPlanOrBomNumberAtPath()` takes to explain the size of one disk of a BOM line.
- */
+/** Returns the path for looking up the formula of one disk's size, such as "bom.mc1-etcd.diskSizeGiB". */
 export const getPerDiskGiBExplanationPath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
 
-/**
- * Returns the dotted path that `explainPlanOrBomNumberAtPath()` takes to explain an etcd disk target of the NKP scaling
- * guide.
- */
+/** Returns the path for looking up the source of the NKP scaling guide's etcd disk IOPS or latency target. */
 export const getEtcdDiskTargetExplanationPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
 
 /**
- * Explains the number at a dotted path, as `explain()` does. It also accepts paths that start with "bom.", which
- * address disk sizes and disk targets that appear only in the BOM.
+ * Returns the formula and sources of the number at a dotted path, such as "totals.vcpu.plan". Paths that start with
+ * "bom." refer to disk sizes and disk performance targets, which the BOM shows but the plan does not store.
  */
 export function explainPlanOrBomNumberAtPath(plan: Plan, catalog: Catalog, path: string): Explanation {
   const [, subject = "", figure] = /^bom\.(.*)\.(\w+)$/.exec(path) ?? [];

@@ -26,7 +26,10 @@ export interface BomGroup extends BomTotals {
   readonly name: string;
   readonly tier: BomTierId | undefined;
   readonly lines: readonly BomLine[];
-  /** The filter, such as `role=etcd`, that selects these lines for `explain()`. It is "" for a non-hardware cost. */
+  /**
+   * A filter that matches this row's BOM lines, such as "role=etcd", for looking up the formulas of its totals. It is
+   * "" for a non-hardware cost.
+   */
   readonly condition: string;
   /** The highest per-disk IOPS target of the group's lines, or `undefined` if none has a target. */
   readonly iops: number | undefined;
@@ -81,8 +84,8 @@ const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomG
 };
 
 /**
- * Returns the display name of a BOM line. Lines in a management cluster are named after their BOM tier, and all other
- * lines after their component.
+ * Returns a BOM line's display name: its tier, such as "Control plane", if it belongs to a management cluster, and
+ * otherwise its component name.
  */
 export function getBomLineName({tier, component, managementCluster}: BomLine): string {
   return tier && managementCluster ? getBomTierName(tier) : component;
@@ -129,8 +132,8 @@ function formatVmSize({item, vcpu, memoryGiB}: BomLine): string {
 }
 
 /**
- * Returns the noun with which to count the machines of BOM lines. "VM" does not apply without a hypervisor, where each
- * machine is a server or a pod.
+ * Returns what to call the machines in BOM lines: "instance" if any is a pod, else "node" if any is bare metal, else
+ * "VM".
  */
 export function getMachineNoun(lines: readonly BomLine[]): "VM" | "node" | "instance" {
   if (lines.some(({item}) => item === "Pod")) return "instance";

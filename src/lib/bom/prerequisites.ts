@@ -38,9 +38,7 @@ export function describePrerequisites(plan: Plan): string {
   return `Prerequisites, one per management cluster and not priced: ${items.join("; ")}.`;
 }
 
-/**
- * The sequential write and throughput targets of an etcd disk. They supplement its parallel IOPS and latency targets.
- */
+/** The minimum sequential write rate and throughput of an etcd disk. */
 export interface EtcdDiskTargets {
   /** The minimum writes per second when each write waits for the previous fdatasync. */
   readonly sequentialIops?: number | undefined;

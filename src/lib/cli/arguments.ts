@@ -44,16 +44,13 @@ export interface ParsedCommand extends FlagValues {
   readonly positionals: readonly string[];
   /** The scenario settings given as flags. They override the settings in a scenario file. */
   readonly input: ScenarioInput;
-  /** Whether `input.prices` adds to a scenario file's prices, as with --set. The --prices flag replaces them. */
+  /** Whether command-line price overrides are merged with the scenario file's (--set) or replace them (--prices). */
   readonly keepsSavedPrices?: boolean;
   /** The settings that `headroom sweep` varies, each with its list of values. */
   readonly axes: readonly SweepAxis[];
   /** The file path for each list setting that was given as a file instead of inline, such as `--classes fleet.csv`. */
   readonly lists?: Readonly<Partial<Record<ImportableScenarioFieldKey, string>>>;
-  /**
-   * The legacy flag names that the user typed instead of the current names, so that error messages can use the same
-   * names.
-   */
+  /** The legacy flag names on the command line, such as "own-hosts", so that errors can quote flags as typed. */
   readonly releasedNames?: readonly string[];
 }
 
@@ -154,7 +151,7 @@ function rejectUsage(problem: string | undefined, name: string): void {
 
 /** One flag as it appears on the command line, before validation. */
 interface GivenFlag {
-  /** The name that the parser uses for the flag. For a renamed flag, this is the legacy name, such as "own-hosts". */
+  /** The flag's internal name, without "--". A renamed flag keeps its old name here, such as "own-hosts". */
   readonly flag: string;
   /** The name that the user typed, which can be an alias of `flag`. */
   readonly typedName: string;

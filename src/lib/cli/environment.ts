@@ -71,10 +71,7 @@ export interface CliEnvironment {
 export type ParameterSweepOutputLines = Pick<SweepOutputStream, "rows" | "errors"> &
   Pick<LineStreamedCommandOutput, "lines">;
 
-/**
- * Plans every combination of settings that `headroom sweep` varies and returns the output lines, possibly using several
- * threads.
- */
+/** A function that runs `headroom sweep` and returns its CSV or NDJSON lines. It may use several threads. */
 export type ParameterSweepRunner = (sweep: SweepRunInputs, format: SweepFormat) => ParameterSweepOutputLines;
 
 /** Command output that is written line by line as it is calculated. */

@@ -41,8 +41,8 @@ export function describeCostLimitFailure(
 }
 
 /**
- * A plan to test against the --fail-on conditions. If it is one month of a growth forecast, `fleet.date` is that month
- * and `cost` is the monthly cost including hardware bought in earlier months.
+ * A plan to check against --fail-on. For a month of a growth forecast, it also has the date and that month's cost,
+ * which includes hardware bought earlier.
  */
 interface CheckedPlan {
   readonly plan: Plan;

@@ -36,8 +36,12 @@ export interface CliFlagDefinition<Value = unknown> {
 }
 
 /**
- * Returns a tag function for template literals that builds a flag definition with the literal as its help text.
- * `commandList` holds the space-separated names of the commands that accept the flag.
+ * Defines a CLI flag. The help text follows the call as a template literal:
+ *
+ *     defineFlag(readPort, "N", "serve")`Port to listen on.`
+ *
+ * @param value the value's placeholder in the help
+ * @param commandList the commands that accept the flag, separated by spaces
  */
 const defineFlag =
   <Value>(read: CliFlagDefinition<Value>["read"], value: string, commandList: string) =>
@@ -279,7 +283,10 @@ function readUncertainRanges(given: string): DistributionOverridesByParameterId 
 
 /** The parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
 export interface FailOnConditions {
-  /** Which exceeded limits fail the command: hard limits ("hard"), soft limits too ("advice"), or all ("policy"). */
+  /**
+   * Which exceeded capacity limits fail the command. "hard" means only hard limits, "advice" adds soft limits, and
+   * "policy" also adds the user's --policy-cap.
+   */
   readonly limit?: LimitSeverity;
   readonly quota?: true;
   readonly usdPerMonth?: number;

@@ -43,8 +43,8 @@ export interface CliInvocation {
   /** Overrides a saved scenario's settings with the command-line flags, and validates the result. */
   readonly withFlags: (saved: ScenarioInput) => ScenarioInput;
   /**
-   * Throws if --prices names a price ID that the price book `bookId` lacks, or that every price book lacks if `bookId`
-   * is omitted. IDs from share links and files are not checked, because they may belong to other price books.
+   * Throws if --prices contains an unknown price ID. It searches the price book `bookId`, or all price books by
+   * default. IDs from links and files are not checked, because they may belong to another price book.
    */
   readonly rejectUnknownPrice: (input: ScenarioInput, bookId?: PriceBookId) => Promise<void>;
 }
@@ -163,8 +163,8 @@ export async function readScenarioFromFile(
 }
 
 /**
- * Reads the --scenario file and applies the flags to it. The resulting settings determine how imported tables are
- * parsed.
+ * Returns the settings needed to interpret imported inventory and price files: the --scenario file, overridden by
+ * flags. If nothing is imported, it skips the file and returns only the flags' settings.
  */
 async function readScenarioForImports(
   {scenario: file, lists, book, input}: ParsedCommand,
@@ -187,8 +187,8 @@ async function readGrowthFile(file: string | undefined, files: CliEnvironment): 
 }
 
 /**
- * Applies the command-line flags over the `saved` scenario and returns the result. It reads the files that flags such
- * as --classes name. Passing milestones also sets the growth mode to "milestones".
+ * Returns the `saved` settings, overridden by flags and by imported files such as `--classes fleet.csv`. Growth
+ * milestones imply the "milestones" growth mode, unless a mode is given with them.
  */
 async function readFlagInput(
   command: ParsedCommand,

@@ -25,7 +25,7 @@ export interface FormattedScenarioSettingGroup {
   readonly assumptions: readonly FormattedScenarioSetting[];
 }
 
-/** The growth settings that are not listed individually, because `growthAssumptions` summarizes them. */
+/** The growth settings that a printout combines into a description of the forecast instead of listing one by one. */
 const growthKeys: readonly FieldKey[] = ["to", "growthPercent", "by", "mode", "start", "horizon"];
 
 const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
@@ -34,7 +34,7 @@ const hasThanos = ({centraliseMetrics}: Scenario) => centraliseMetrics;
 const hasOneProfile = ({classes}: Scenario) => classes.length === 0;
 const hasGitOps = (scenario: Scenario) => resolvePlatformId(scenario) !== "cluster-api";
 
-/** For each setting that affects only some plans, a test of whether it affects a given scenario. */
+/** Predicates that keep irrelevant settings out of a printout. For example, `commitment` applies only in a cloud. */
 const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   remoteManagement: ({regions}) => regions.length > 1,
   controlPlaneMachines: hasOneProfile,

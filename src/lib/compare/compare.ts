@@ -115,7 +115,9 @@ function amountFigures<Source>(
 /** One metric across all compared plans, with each plan's value and its difference from the first plan. */
 export interface PlanComparisonRow {
   readonly level: "total" | "role" | "line" | "failure";
-  /** The ID of the BOM role, BOM line, fleet-wide cost or failure scope that the row compares, or "" for a total. */
+  /**
+   * What the row covers, such as the role "etcd", the BOM line "mc1-etcd" or a "region" outage. It is "" for a total.
+   */
   readonly id: string;
   readonly figure: PlanComparisonMetricKey;
   readonly values: readonly (LowPlanHigh | undefined)[];
@@ -181,7 +183,10 @@ export function compareOutageImpact(compared: readonly NamedPlanToCompare[]): Pl
   });
 }
 
-/** Builds a comparison row for each metric that is above zero in at least one plan. */
+/**
+ * Builds one comparison row per metric in `figures`, with a value from each source. Metrics that are zero or missing in
+ * every source are omitted.
+ */
 function buildRows<Source>(
   level: PlanComparisonRow["level"],
   id: string,

@@ -55,8 +55,8 @@ export interface ScalingGuideComparison extends BySizingMethod<SizingMethodPlanA
   readonly rows: readonly ScalingGuideComparisonRow[];
   readonly mismatches: readonly ScalingGuideComparisonCaveat[];
   /**
-   * The scenario changes that would give the calculated design the same components and etcd member count as the NKP
-   * scaling guide's design. It is empty if there is nothing to change.
+   * The setting changes that make the comparison like for like, by giving Headroom's design the guide's components and
+   * etcd member count. It is empty if there is nothing to change.
    */
   readonly matchingChanges: ScenarioInput;
 }

@@ -24,8 +24,8 @@ type Designs = BySizingMethod<SizingMethodPlanAndBom>;
 type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
 
 /**
- * The feature that each optional BOM tier provides, such as "fleet-wide metrics" for Thanos. A tier is not listed if it
- * only provides nodes for pods that would run anyway.
+ * The feature that each optional BOM tier adds, such as "fleet-wide metrics" for Thanos. Tiers that only move existing
+ * pods to their own nodes, such as dedicated etcd, have no entry.
  */
 const capabilities: Readonly<Partial<Record<BomTierId, string>>> = {
   "hosted-control-planes": "nodes for hosted control planes",
@@ -34,10 +34,7 @@ const capabilities: Readonly<Partial<Record<BomTierId, string>>> = {
   "object-storage": "long-term metrics storage"
 };
 
-/**
- * Returns whether a BOM tier adds a feature, as Thanos does, rather than only providing nodes for pods that would run
- * anyway.
- */
+/** Returns whether a BOM tier adds a feature. Thanos does, whereas dedicated etcd only moves etcd to its own nodes. */
 export const isOptionalFeatureBomTier = (tier: BomTierId): boolean => tier in capabilities;
 
 /** Names the feature that a BOM tier adds, such as "fleet-wide metrics", for use in a sentence. */

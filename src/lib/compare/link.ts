@@ -39,7 +39,7 @@ export interface ParsedComparisonQuery {
   readonly comparison: ComparedScenariosAndUserChoice;
   /** A message for each part of the query that was ignored or changed. */
   readonly problems: readonly string[];
-  /** For each scenario, the alternative interpretations of any ambiguous values in its URL query. */
+  /** For each scenario, other possible meanings of ambiguous values in the link, to offer to the user. */
   readonly readings: readonly (readonly AlternativeScenarioInterpretation[])[];
 }
 

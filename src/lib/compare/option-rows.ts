@@ -77,8 +77,8 @@ function buildOptionBom({plan, money}: AnalyzedCandidatePlan, currency: Currency
 const hasValue = ({values}: DecisionMemoTableRow) => values.some(Boolean);
 
 /**
- * Builds a table row for each setting that differs between the compared plans. The layout and management cluster count
- * are skipped, because `hardwareRows` shows them.
+ * Builds a table row for each setting that differs between the plans. The layout and management cluster count are
+ * skipped, because the table's hardware section shows them.
  */
 function settingRows(options: readonly AnalyzedCandidatePlan[], catalog: Catalog): DecisionMemoTableRow[] {
   const plans = options.map(({plan}) => plan);
@@ -115,8 +115,8 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
 }
 
 /**
- * Builds the rows for upfront, monthly and amortized monthly cost and TCO. Some comparisons also get rows for
- * depreciation and for the cost in the forecast's last month.
+ * Builds the rows for upfront cost, monthly cost, amortized monthly cost and TCO. It adds a depreciation row if any
+ * plan has depreciation, and a final-month row if any plan's monthly cost differs by then.
  */
 function costRows(
   options: readonly AnalyzedCandidatePlan[],

@@ -64,8 +64,8 @@ export function orderDecisionMemoScenarios(
 }
 
 /**
- * Copies the growth settings that `alternative` lacks from `current`, if `alternative` came from an older share link.
- * Such a scenario is recognized by its missing start date.
+ * Fills in the missing growth settings of a scenario from an older share link, using those of `current`. Only older
+ * links lack a start date, so an `alternative` that has one is returned unchanged.
  */
 function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
   if (alternative.start) return alternative;

@@ -29,11 +29,11 @@ interface MergedCostLines {
   readonly count: number;
   readonly regions: readonly string[];
   readonly quantity: CostLineItem["quantity"];
-  /** The dotted path to these cost lines in the plan, for looking up how their cost is calculated. */
+  /** The path for looking up the formula of the combined cost, such as "cost.lines.like=mc1-etcd/compute". */
   readonly path: string;
 }
 
-/** Returns the human-readable columns of the cost table, keyed by their CSV headings. */
+/** Returns the cost table's column definitions, such as Item, Quantity and Unit price, keyed by CSV heading. */
 export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefinitions<CostTableRow> {
   const {prices} = catalog;
   const {cost, scenario} = plan;
@@ -82,8 +82,9 @@ export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefin
 }
 
 /**
- * Returns a note that the columns named in `headings` include amortized upfront costs. Returns "" if the plan has no
- * such costs.
+ * Returns a warning not to add the amortized monthly cost to the payments, because it already includes upfront costs or
+ * depreciation. Returns "" if the plan has neither.
+ * @param headings the amortized cost columns to name in the warning
  */
 export function formatAmortizedUpfrontCostNote(
   {cost}: Plan,

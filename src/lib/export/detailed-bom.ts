@@ -22,7 +22,7 @@ export function formatRegionList(regions: readonly string[], {scenario}: Plan): 
     : formatList(regions.map((name) => formatBomRegion(name, scenario)));
 }
 
-/** Creates a column that shows a value per node or per disk. */
+/** Defines a column for one node's vCPU or memory, or for one disk's IOPS or latency target. */
 const perUnitColumn = (key: "vcpu" | "memoryGiB" | "iops" | "latencyMs", title: string) =>
   defineColumn<DetailedBomRow>({title, path: ({line}) => `bill.${line.id}.${key}`}, ({line}) => line[key]);
 
@@ -34,7 +34,10 @@ const requiredTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
 const purchasedTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
   defineColumn<DetailedBomRow>({title, path: totalPath(key, "bought")}, ({sum}) => sum.bought?.[key]);
 
-/** Returns a function that gives the dotted path in the plan to one of a row's totals, such as its vCPU. */
+/**
+ * Returns a function that locates a row's total in the plan, so that a click can show its formula.
+ * @param list "bill" for the required hardware, or "bought" for the provisioned hardware
+ */
 const totalPath =
   (key: string, list = "bill") =>
   (row: DetailedBomRow) =>

@@ -45,7 +45,7 @@ export function formatExplanationJson(explanation: Explanation): string {
   return JSON.stringify(expandOnce(explanation), null, 2);
 }
 
-/** Converts one step in the calculation of a number to a plain object without internal state, for JSON output. */
+/** Converts a node of a formula tree to plain data, using its `toJSON()` method if it has one. */
 const toPlainTerm = (term: Explanation & {toJSON?(): Explanation}): Explanation => term.toJSON?.() ?? term;
 
 /** Returns the source of a parameter or the name of an input, or "" for a calculated value. */

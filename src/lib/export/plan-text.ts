@@ -90,9 +90,7 @@ export interface PlanReportOptions {
   readonly details?: boolean | undefined;
 }
 
-/**
- * The code of the notice that says a plan stays within its capacity limits only with the generated controller flags.
- */
+/** The code of the notice that the plan requires tuned controller flags. The report lists it with the warnings. */
 const FLAGS_NEEDED = "flags-needed";
 
 /**

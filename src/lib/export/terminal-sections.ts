@@ -144,10 +144,7 @@ export const FIRST_BOTTLENECKS_TITLE = "Limits you will reach first (if no capac
 
 const MIN_CLOSEST_LIMITS = 5;
 
-/**
- * Returns the first few capacity limits that the fleet would reach, and all that it reaches within the planning
- * horizon.
- */
+/** Selects the bottlenecks to report: the first few rows, plus any other resource that runs out during the forecast. */
 function selectClosestLimits(rows: readonly ResourceHeadroomRow[]): ResourceHeadroomRow[] {
   return rows.filter(({runsOut}, index) => index < MIN_CLOSEST_LIMITS || runsOut);
 }

@@ -20,7 +20,7 @@ import {completeScenario} from "../scenario/scenario.js";
 import {type Currency, formatUsdInCurrency, getDisplayCurrency} from "../text/currency.js";
 import {formatList, formatPercent} from "../text/format.js";
 
-/** The cost and blast radius of one layout (a placement of management clusters in regions), as a table column. */
+/** The cost and blast radius of one management cluster layout, such as one per region, for comparison with others. */
 export interface LayoutCostAndBlastRadiusColumn
   extends Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical"> {
   readonly name: string;
@@ -49,8 +49,8 @@ export interface ClusterLayoutComparison {
   /** The current layout, followed by the other viable layouts. */
   readonly columns: readonly LayoutCostAndBlastRadiusColumn[];
   /**
-   * The comparison column for the sizing method that the plan does not use: the NKP scaling guide if the plan uses
-   * calculated sizing, and vice versa.
+   * The cost and blast radius under the other sizing method: the NKP scaling guide if the plan uses Headroom's
+   * calculation, and vice versa.
    */
   readonly otherSizing: LayoutCostAndBlastRadiusColumn;
   readonly clusters: number;
@@ -64,16 +64,19 @@ export interface ClusterLayoutComparison {
   readonly sentence: string;
 }
 
-/** A layout considered for the comparison table. `column` is set only for a viable layout or the current one. */
+/**
+ * A layout's name and, if it is not viable, the reason. Viable layouts and the current layout also have their cost and
+ * blast radius in `column`.
+ */
 interface LayoutCandidate extends Pick<LayoutCostAndBlastRadiusColumn, "name" | "infeasibleReason"> {
   readonly column?: LayoutCostAndBlastRadiusColumn;
 }
 
-/** The growth forecasts of the layouts that the plan does not use, which can be computed in parallel with its own. */
+/** The forecast cost and blast radius of the alternatives to the plan's management cluster layout. */
 export interface AlternativeLayoutForecasts {
   /** Every layout other than the current one, in display order. */
   readonly candidates: readonly LayoutCandidate[];
-  /** The position of the current layout among the candidates. */
+  /** The index at which to insert the current layout into `candidates` to keep the display order. */
   readonly currentIndex: number;
   readonly otherSizing: LayoutCostAndBlastRadiusColumn;
 }
@@ -114,10 +117,10 @@ function buildCandidate(
 }
 
 /**
- * Compares the current layout's cost and blast radius with those of every layout that stays viable through the
- * forecast.
- *
- * @param currentForecast the scenario's own forecast, during which a layout on Auto may change
+ * Compares the cost and blast radius of the current management cluster layout with those of each alternative that stays
+ * viable as the fleet grows.
+ * @param currentForecast the scenario's growth forecast. If the layout setting is "auto", the layout can change over
+ *   time.
  */
 export function compareClusterLayoutsOverForecast(
   input: ScenarioInput,

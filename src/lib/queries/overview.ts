@@ -39,8 +39,8 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
   readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
   readonly reserve: HardwareToReserveNow | undefined;
   /**
-   * The scenario and server model of the largest fleet that the initial reservation (`reserve`) supports. They are the
-   * inputs to the "Reserve now" BOM.
+   * The largest future fleet that the hardware reserved today must support, and the server model that it runs on. It is
+   * `undefined` if no hardware is reserved for growth.
    */
   readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
   readonly actions: readonly ActionPlanStep[];

@@ -22,7 +22,7 @@ import type {OverviewPageDeferredData, OverviewPageGrowthForecast} from "./overv
  */
 export interface PlannerQueryInputs {
   readonly input: ScenarioInput;
-  /** A URL query with the simulation settings. Any other parameters in it are ignored. */
+  /** A URL query string whose `u.*` parameters configure the Monte Carlo simulation. Other parameters are ignored. */
   readonly uncertainty: string;
   /** The price book, optionally with the user's own prices. Without it, results have no cost. */
   readonly book?: {readonly id: PriceBookId; readonly custom?: {readonly name: string; readonly text: string}};

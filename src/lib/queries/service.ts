@@ -84,7 +84,9 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   return {answer: answer as PlannerQueryService["answer"]};
 }
 
-/** Runs `forecastGrowth` and caches two results, because queries about a scenario and its baseline are interleaved. */
+/**
+ * Forecasts a scenario's growth. It caches two forecasts, because pages alternate between a scenario and its baseline.
+ */
 const forecastCached = memoize(
   (input: PlannerQueryInputs["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],

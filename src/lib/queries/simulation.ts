@@ -22,7 +22,8 @@ export interface CachedMonteCarloRun {
   readonly catalog: Catalog;
   readonly run: MonteCarloReportWithRawSamples;
   /**
-   * Returns the plans at each parameter's low and high value, for the tornado chart. They are computed on first use.
+   * Returns the plans with each uncertain parameter at its low and high value, for the sensitivity analysis. They are
+   * computed on first use.
    */
   readonly ends: () => SimulatedPlansAtParameterExtremes;
   /** The parameter distributions that the user entered and that are valid for the plan. */
@@ -64,8 +65,8 @@ export function answerSimulationQuery(
 }
 
 /**
- * The most simulations to run per forecast month. A forecast needs fewer than a single plan does, because every month
- * reuses the same samples.
+ * The maximum number of Monte Carlo samples for a growth forecast. A forecast needs fewer than a single plan does,
+ * because every month reuses the same samples.
  */
 const MAX_GROWTH_SIMULATIONS = 500;
 

@@ -69,8 +69,8 @@ export function planFleetSizesForScaleMap(
 }
 
 /**
- * Plan summaries that were computed when the site was built. They apply only to scenarios for which
- * `getScenarioKeyIgnoringFleetSize()` returns the stored key.
+ * Sizing results for a grid of fleet sizes, computed at build time so that the scale map appears immediately.
+ * `settingsKey` identifies the scenario settings for which they are valid.
  */
 export interface PrecomputedScaleMap {
   readonly settingsKey: string;

@@ -39,10 +39,10 @@ export function getSweepScenario({axes, fixed}: SweepGrid, index: number): Scena
   return {...fixed, ...Object.fromEntries(getSweepCoordinates(axes, index).map(({key, value}) => [key, value]))};
 }
 
-/** The value that one axis has in one scenario of a sweep. */
+/** The value of one swept setting in one scenario, such as 200 in `--clusters 100,200,300`. */
 export interface SweepAxisValue extends Pick<SweepAxis, "key" | "flag"> {
   readonly value?: unknown;
-  /** The value as it appears in the output. */
+  /** The value to print in the sweep's output. For a list of regions, for example, it is the region count. */
   readonly cell?: CsvCell;
 }
 

@@ -9,11 +9,11 @@ export type ScaleMapColorByOption = "count" | "limit" | "cost";
 
 /** A labeled, colored area of the scale map, in which all fleet sizes have a similar result. */
 export interface ScaleMapLegendCategory {
-  /** The text shown on this area of the scale map. Plans with equal labels belong to one area. */
+  /** The text on this area of the scale map, such as "4 management clusters". Equal labels form one area. */
   readonly label: string;
   /** A shorter text for areas in which the label does not fit. */
   readonly shortLabel?: string;
-  /** The legend entry, which neighboring areas may share. */
+  /** The legend text for the area's color. For example, the areas for 4 and 5 management clusters can share "4–5". */
   readonly legend: string;
   /** The step on the sequential color scale, from 0 to 5, or `undefined` if the areas are unordered categories. */
   readonly level?: number;
@@ -25,10 +25,10 @@ export type PlanToLegendCategoryMapper = (summary: ScaleMapPlanSummary) => Scale
 const LEVELS = 6;
 
 /**
- * Creates a classifier that groups plans by management cluster count. With several regions, the color changes at
- * multiples of the region count, because management clusters are usually added in every region at once.
- *
- * @param mergesLargest whether all counts in the highest color band form one area, so that fewer fleets need planning
+ * Returns a function that gives a plan its scale map label and color by management cluster count. With several regions,
+ * the color changes at multiples of the region count, because every region usually adds a cluster at the same time.
+ * @param mergesLargest whether the highest counts share one label, such as "11 or more". The map then has fewer borders
+ *   to locate, and so requires fewer plans.
  */
 export function createManagementClusterCountClassifier(
   regions: number,

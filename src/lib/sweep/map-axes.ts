@@ -13,8 +13,8 @@ export interface ScaleMapAxes {
 type Dimension = keyof ScaleMapAxes;
 
 /**
- * The grid lines within each power of ten, in tenths: 15 stands for 1.5, 15, 150 and so on. The machine axis has more
- * lines, because the machine count usually determines the sizing.
+ * The grid lines from 10 to 99 on each logarithmic axis. The pattern repeats for every power of ten. The machine axis
+ * has more lines, because the machine count usually determines the sizing.
  */
 const logSteps: Readonly<Record<Dimension, readonly number[]>> = {
   clusters: [10, 15, 20, 30, 40, 50, 70],

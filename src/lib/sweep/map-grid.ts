@@ -13,8 +13,8 @@ export interface ScaleMapCellPosition {
 
 export interface ScaleMapCellWithPlanSummary extends ScaleMapCellPosition {
   /**
-   * The plan summary that determines the map cell's color. It may describe a nearby fleet size, because a block of
-   * equally colored cells reuses the plan computed for one of the block's corners.
+   * The sizing results that determine the cell's color. They may come from a nearby fleet size, because a block of
+   * equally colored cells is planned only at its corners.
    */
   readonly sample: ScaleMapPlanSummary;
 }
@@ -28,7 +28,7 @@ export interface PartiallyFilledScaleMapGrid {
 /** The indexes of the first and last grid line of a block of map cells, along one axis. */
 type Span = readonly [from: number, to: number];
 
-/** The number of map cells along each side of a block, before blocks are subdivided. */
+/** The width and height, in cells, of the blocks in the scale map's first, low-resolution pass. */
 const BLOCK_CELLS = 4;
 
 /** Returns a cache key for a fleet size, such as "100/2000". */
@@ -99,7 +99,7 @@ export function fillScaleMapGrid(
   return {cells, missing: [...missing.values()]};
 }
 
-/** Lists the fleet sizes to plan first for a scale map: those at the corners of its largest blocks of cells. */
+/** Lists the fleet sizes to plan for the scale map's first, low-resolution pass. */
 export function listCoarseGridFleetSizes(axes: ScaleMapAxes): readonly ScaleMapFleetSize[] {
   const nothingKnown = () => undefined;
   return fillScaleMapGrid(axes, nothingKnown, () => "").missing;

@@ -170,10 +170,10 @@ function formatJsonLine(columns: readonly string[], row: SweepRow): string {
 export type PriceBooksById = ReadonlyMap<PriceBookId, PriceBook>;
 
 /**
- * Creates a faster equivalent of `plan()` for consecutive scenarios. If only pricing fields changed since the last
- * call, it reuses the sizing and recomputes only the cost. This helps when such a field is the last axis of a sweep.
+ * Returns a function that sizes and prices a scenario. If only pricing settings changed since its last call, it reuses
+ * the sizing. This speeds up sweeps whose last axis is a pricing setting, such as the commitment term.
  *
- * @throws Error if a scenario selects a price book that is not loaded
+ * The returned function throws if the scenario's price book is not in `books`.
  */
 export function createSweepPlanner(
   {prices: _, ...unpricedCatalog}: Catalog,
