@@ -101,8 +101,8 @@ export function resolveTargetComponentVersions(
 }
 
 /**
- * Returns the Bare Metal Operator version that goes with a version of the Metal3 provider (CAPM3), or `undefined` if
- * the table lists no operator for this component and version.
+ * Returns the version of the extra operator that an infrastructure provider release requires: the Bare Metal Operator
+ * for Metal3, or the OpenStack Resource Controller for OpenStack. Returns `undefined` if it requires none.
  */
 export const findPrerequisiteOperatorVersion = (
   component: string,
