@@ -25,7 +25,8 @@ import {
 } from "./vocabulary.js";
 
 /**
- * A table row for a Kubernetes object type, with its count and size in etcd. `provider` restricts it to one provider.
+ * A table row for one kind of Kubernetes object in etcd: each cluster, worker or other `per` unit adds `count` objects
+ * of `bytes` each. A row with a `provider` applies only to that infrastructure provider.
  */
 export const etcdObjectCountAndBytesRowSchema = createRowSchemaWithCitation({
   type: textCellSchema,
@@ -38,11 +39,11 @@ export const etcdObjectCountAndBytesRowSchema = createRowSchemaWithCitation({
 });
 
 /**
- * A table row for the disk write load of a component such as Prometheus.
- *
- * `bytes` is the amount written for each `per` unit: a metric sample, a write, or one second of one node's logs.
- * `times` is the ratio of peak load to mean load. `kBPerWrite` is the size of one disk write, and `writeMs` is the
- * highest acceptable p99 write latency.
+ * A table row for the disk writes of a component such as Prometheus.
+ * - `bytes`: the bytes written per metric sample, per write, or per node per second, as `per` specifies
+ * - `times`: the ratio of peak to average load
+ * - `kBPerWrite`: the size of one disk write
+ * - `writeMs`: the highest acceptable p99 write latency
  */
 export const componentDiskWriteLoadRowSchema = createRowSchemaWithCitation({
   label: textCellSchema,
@@ -75,9 +76,8 @@ export const prometheusSeriesPerObjectRowSchema = createRowSchemaWithCitation({
 });
 
 /**
- * A table row for a model parameter with low, likely and high estimates. The parameter was measured at sizes from
- * `measuredFrom` to `measuredTo`, and is extrapolated outside that range. `fittedTo` lists the IDs of the measurements
- * that the estimates were derived from.
+ * A table row for a model parameter with low, likely and high estimates. `measuredFrom` and `measuredTo` give the range
+ * that benchmarks covered, such as 100 to 1,000 clusters. `fittedTo` lists the IDs of those measurements.
  */
 export const lowLikelyHighParameterRowSchema = createRowSchemaWithCitation({
   provider: providerCellSchema,
@@ -106,7 +106,7 @@ export const hostedControlPlaneUsageRowSchema = createRowSchemaWithCitation({
   /** The most worker nodes that a control plane of this size supports. It is empty for the largest size. */
   workersTo: nullableCellSchema(integerCellSchema),
   pods: integerCellSchema,
-  /** The number of pods that need their own cloud network interface. */
+  /** The number of router pods per control plane. On some clouds, each needs its own network interface. */
   routers: integerCellSchema,
   /** The number of load balancers per control plane, or 0 if the control planes share one. */
   balancers: integerCellSchema,
@@ -126,11 +126,14 @@ export const hostedControlPlaneUsageRowSchema = createRowSchemaWithCitation({
   why: optionalTextCellSchema
 });
 
-/** A controller that a provider or a hosted control plane type installs in addition to Cluster API's managers. */
+/**
+ * A table row for an extra controller, such as Ironic or Kamaji, that runs next to the Cluster API controllers.
+ * `installedWith` names the provider or hosted control plane product that requires it.
+ */
 export const providerHelperControllerRowSchema = createRowSchemaWithCitation({
   id: enumCellSchema(providerHelperControllerIds),
   installedWith: enumCellSchema([...providers, ...hostedFlavours]),
-  /** The unit that the controller's usage grows with. */
+  /** Whether the controller's CPU and memory grow with the number of clusters, machines or hosts. */
   per: enumCellSchema(["cluster", "machine", "host"]),
   /** The memory limit in the upstream manifest, or null if there is none. */
   memoryLimitMiB: nullableCellSchema(integerCellSchema),
@@ -185,9 +188,9 @@ export const maxTestedObjectCountSchema = createRowSchemaWithCitation({
 export const managementClusterLimitRowSchema = createRowSchemaWithCitation({
   provider: providerCellSchema,
   label: textCellSchema,
-  /** What the limit counts, as message text. "{of} objects" yields "10,000 Machine objects" for the Machine type. */
+  /** The words that follow the count in messages, such as "{of} objects". {of} stands for a resource type. */
   noun: textCellSchema,
-  /** The origin of the limit as messages state it, such as "recommended by Kubernetes". */
+  /** A phrase that says who set the limit, such as "recommended by Kubernetes". */
   by: textCellSchema,
   /** The message template for the limit's utilization, with the placeholders {demand}, {capacity} and {of}. */
   sentence: textCellSchema,
@@ -210,7 +213,10 @@ export const capiReconcilerConcurrencyFlagSchema = createRowSchemaWithCitation({
   flag: textCellSchema
 });
 
-/** A table row for one calculated quantity of a workload cluster. data/workload/figures.yaml documents the syntax. */
+/**
+ * A YAML entry with the formula for one property of a workload cluster, such as its pod count.
+ * data/workload/figures.yaml documents the syntax.
+ */
 export const workloadClusterSizingFormulaSchema = z.strictObject({
   id: textCellSchema,
   field: textCellSchema.optional(),
@@ -220,8 +226,8 @@ export const workloadClusterSizingFormulaSchema = z.strictObject({
 });
 
 /**
- * A table row for a capacity limit of a workload cluster. `demand` names the quantity in use, and `capacity` names its
- * maximum. data/workload/figures.yaml documents the syntax of both names.
+ * A YAML entry for a capacity limit of a workload cluster. `demand` refers to the amount in use, such as the pod count,
+ * and `capacity` to its maximum. data/workload/figures.yaml documents the reference syntax.
  */
 export const workloadClusterLimitSchema = z.strictObject({
   id: textCellSchema,

@@ -43,8 +43,8 @@ export const changedFlagDefaultSchema = createRowSchemaWithCitation({
 });
 
 /**
- * A table row for an incorrect flag or service account name in a published guide, with the correct name. If `always` is
- * true, the name is incorrect in every component version. Otherwise it is incorrect only where missing or deprecated.
+ * A table row for a flag or service account name that a published guide gets wrong, with its replacement. Unless
+ * `always` is true, the correction applies only to versions in which the name is missing or deprecated.
  */
 export const flagNameCorrectionRowSchema = createRowSchemaWithCitation({
   component: enumCellSchema(configurableComponentIds),
@@ -112,9 +112,9 @@ export const componentVersionSchema = createRowSchemaWithCitationAndNote({
 });
 
 /**
- * A table row for a controller manager's Deployment in a range of minor versions. `metricsPort` is a port name, or a
- * number if the pod does not declare the port. `singletons` lists the manager's other objects that must not be
- * duplicated.
+ * A table row that describes a controller manager's Deployment in the versions from `since` to `until`. `metricsPort`
+ * is a port name, or a number if the pod declares no port. `singletons` lists the objects (Kind/name) to omit when the
+ * manager is copied for each shard.
  */
 export const controllerDeploymentSchema = createRowSchemaWithCitationAndNote({
   component: enumCellSchema(capiControllerIds),
@@ -254,7 +254,7 @@ const upstreamTemplateSchema = z.strictObject({
   later: textCellSchema.optional(),
   /** Restricts the template edits to one Cluster API `apiVersion`. If absent, they apply to every `apiVersion`. */
   only: z.strictObject({api: textCellSchema, since: versionCellSchema.optional()}).optional(),
-  /** The variables that the user must set only if this upstream template is used. */
+  /** The environment variables that the user must set to render the provider's template, such as NUTANIX_USER. */
   asks: z.array(textCellSchema),
   /** The template variables that Headroom sets to a value or renames. */
   variables: stringMapSchema.default({}),
@@ -262,8 +262,8 @@ const upstreamTemplateSchema = z.strictObject({
   optional: stringMapSchema.default({}),
   changes: templateChangesSchema,
   /**
-   * The names that the template gives to every cluster. They get the cluster name as a prefix, so that clusters in one
-   * namespace do not overwrite each other's objects.
+   * The objects whose names are hard-coded in the template. Headroom prefixes them with the cluster name, so that
+   * clusters in one namespace do not overwrite each other's objects.
    */
   sharedNames: z
     .array(
@@ -278,9 +278,12 @@ const upstreamTemplateSchema = z.strictObject({
   bringsCloudProvider: z.boolean().default(false),
   /** Whether the control plane and the workers share one machine template. */
   hasOneMachineTemplate: z.boolean().optional(),
-  /** The components whose v1beta2 `extraArgs` list has entries that a management cluster must keep. */
+  /**
+   * The control plane components whose `extraArgs` from the template must be preserved. In v1beta2, `extraArgs` is a
+   * list, so Headroom appends its flags instead of replacing the list.
+   */
   keepsArgsOf: z.array(z.enum(["apiServer", "scheduler"])).default([]),
-  /** Whether the `credentials` Secret is missing from the template, or is in `leftOut`. */
+  /** Whether Headroom must generate the credentials Secret, because the edited template does not contain it. */
   lacksCredentials: z.boolean().default(false),
   /** The objects to remove from the template because another file provides them. */
   leftOut: z.array(z.strictObject({kind: textCellSchema, name: textCellSchema.optional()})).default([])
@@ -331,7 +334,10 @@ export const providerClusterManifestTemplateSchema = z.strictObject({
   tools: z.array(textCellSchema).default([]),
   /** The environment variables that the provider's shell commands require. */
   asks: z.array(textCellSchema).default([]),
-  /** The per-cluster addresses to export in the generated README, if the API server address alone is not enough. */
+  /**
+   * Example IP address variables for the generated README, such as NODE_IP_RANGE=10.0.1.1-10.0.1.254. Set it if a new
+   * cluster needs more than an API server address.
+   */
   addresses: textCellSchema.optional(),
   checks: textCellSchema.optional(),
   /** A command that prints the machine image, or prints nothing if the image does not exist. */
@@ -339,7 +345,10 @@ export const providerClusterManifestTemplateSchema = z.strictObject({
   signIn: textCellSchema.optional(),
   /** The commands that configure the controller manager after installation and after each upgrade. */
   afterInstall: textCellSchema.optional(),
-  /** A shell `test` of whether a namespace can fit a new cluster's machines, and the error to print if none can. */
+  /**
+   * A shell condition (`test`) that checks whether a namespace has enough free hosts for a new cluster, and the error
+   * to print if no namespace does (`otherwise`).
+   */
   room: z.strictObject({test: textCellSchema, otherwise: textCellSchema}).optional(),
   beforeCluster: textCellSchema.optional(),
   /** The commands that management.sh runs before it creates anything. */
@@ -352,7 +361,7 @@ export const providerClusterManifestTemplateSchema = z.strictObject({
   controllerOwnedFields: z.array(textCellSchema).optional(),
   /** The clusterctl metadata to use instead of the metadata of one provider release. */
   metadataOverride: z.strictObject({release: versionCellSchema, releaseSeries: z.array(fieldMapSchema)}).optional(),
-  /** A note on what Headroom's tests verify for this provider, if the end-to-end test does not always cover it. */
+  /** Text for the generated README on how this provider's configuration was tested. It replaces the default text. */
   verified: textCellSchema.optional(),
   /** The smallest system disk that the provider accepts, in GB. */
   minDiskGB: z.number().optional(),

@@ -32,7 +32,10 @@ export type ConfigurableComponentId = (typeof configurableComponentIds)[number];
 
 type WithRules = {readonly tables: {readonly configRules: readonly ModelParameterRow[]}};
 
-/** Returns the value of a parameter for generated configuration, from data/flags/rules.csv. */
+/**
+ * Returns a constant for generating deployment configuration, such as the minimum controller CPU request, by its ID in
+ * data/flags/rules.csv.
+ */
 export function getDeploymentConfigParameterValue(context: WithRules, id: string): number {
   return getDeploymentConfigParameterRow(context, id).value;
 }

@@ -32,8 +32,8 @@ const quotaCounts = quotaConsumers.flatMap((consumer) => [consumer, `${consumer}
 const counts = [...quantitiesCheckedAgainstProviderLimits, ...quotaCounts] as const;
 
 /**
- * The conditions under which a provider limit applies: the cloud manages the control planes of the workload clusters
- * ("clusters"), of the management cluster ("management"), or of neither ("none").
+ * Restricts a provider limit to certain clusters: workload clusters on a managed service such as EKS ("clusters"), a
+ * management cluster on such a service ("management"), or self-managed clusters ("none").
  */
 const managedScopes = ["clusters", "management", "none"] as const;
 
@@ -188,9 +188,10 @@ export type FioOption = z.infer<typeof fioOptionSchema>;
 const alternativesSchema = optionalTextCellSchema.transform((cell) => cell.split("|").filter(Boolean));
 
 /**
- * A table row for the headings that identify one column of an imported inventory, such as "name" or "cluster name".
- * An inventory row is skipped if its value in this column is in `leftOutAt`. If `keptAt` is not empty, a value that is
- * in neither list is an error.
+ * A table row that tells the inventory importer how to read one column.
+ * - `headings`: the accepted column headings, such as "name" or "cluster name"
+ * - `leftOutAt`: the cell values that exclude a row from the import
+ * - `keptAt`: the other valid cell values. If it is empty, any value is valid.
  */
 export const inventoryColumnAliasesRowSchema = createRowSchemaWithCitation({
   list: textCellSchema,

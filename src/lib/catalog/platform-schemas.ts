@@ -62,7 +62,7 @@ export const platformComponentSchema = createVersionedRowSchema({
   /** The component's lowest reported usage, as a multiple of the CPU and memory in its row: 0.5 means half. */
   timesLow: nonNegativeNumberCellSchema,
   timesHigh: nonNegativeNumberCellSchema,
-  /** The gap in GiB between the component's high and likely memory estimates above which a plan shows a notice. */
+  /** The plan shows a notice if the high memory estimate exceeds the likely estimate by more than this many GiB. */
   warnsFromGiB: nullableCellSchema(nonNegativeNumberCellSchema),
   /**
    * "prometheus" if the row is the platform's Prometheus, and otherwise empty. Prometheus gets the larger of the row's

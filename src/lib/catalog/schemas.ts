@@ -170,8 +170,8 @@ export const prismCentralSizeSchema = createRowSchemaWithCitation({
 });
 
 /**
- * A table row that explains why the model does not predict certain measurements. `table` names the measurement table,
- * and `rows` lists the affected row IDs, with * as a wildcard. `rows` is empty if only some columns are not predicted.
+ * A table row that records why some benchmark results have no model prediction to compare with. `table` and `rows`
+ * (IDs, with * as a wildcard) identify the results. `rows` is empty if the reason applies to columns instead.
  */
 export const reasonMeasurementIsNotPredictedSchema = z.strictObject({
   id: textCellSchema,

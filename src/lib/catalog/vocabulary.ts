@@ -128,10 +128,7 @@ export const capiWorkerPoolResourceTypes = [
   "pool-machines",
   "managed-pools"
 ] as const;
-/**
- * The display names of the things that Kubernetes objects are counted per, such as the MachineDeployment in "objects
- * per MachineDeployment".
- */
+/** The display names of the units that object counts scale with, as in "3 objects per control plane machine". */
 export const objectCountMultiplierLabels = {
   cluster: "cluster",
   machineDeployment: "MachineDeployment",
@@ -296,7 +293,7 @@ export const metricKeysMeasurableWithoutPrometheus = [
   "controllerCores"
 ] as const satisfies readonly PredictedLoadMetricKey[];
 
-/** The scenario fields that count Cluster API objects, which can also be measured on a running management cluster. */
+/** The scenario fields, such as `clusters` and `machines`, whose real values can be counted on a running cluster. */
 export const capiObjectCountScenarioFieldKeys = [
   "clusters",
   "machines",

@@ -34,8 +34,8 @@ function allocateToLargestWeights(total: number, weights: readonly number[], fir
 }
 
 /**
- * Returns a lower bound on each part of a weighted split of `total`. Starting from these bounds, `apportionByWeight()`
- * assigns only the last few units one at a time.
+ * Returns a lower bound for each part when `total` is split in proportion to `weights`. Starting from these bounds is
+ * faster than handing out every unit one at a time.
  */
 function allocateGuaranteedShares(total: number, weights: readonly number[]): number[] {
   const totalWeight = weights.reduce((a, b) => a + b, 0);
@@ -74,9 +74,9 @@ export const apportionByWeightCached = memoize(
 );
 
 /**
- * Splits an integer total into one part per weight, minimizing the largest ratio of weight to part (Adams's method).
- * Raising the total never shrinks a part. If there are fewer units than parts, the parts whose indexes are in `first`
- * get one each, followed by those with the largest weights.
+ * Splits `total` units among weighted loads, such as management clusters among regions, to minimize the highest load
+ * per unit (Adams's method). For example, 4 units and weights [70, 30] give [3, 1]. Raising the total never shrinks a
+ * part. If there are too few units for one each, the indexes in `first` have priority, then the largest weights.
  */
 export const apportionToMinimizePeakLoad = memoize(
   (total: number, weights: readonly number[], first: readonly number[]): readonly number[] => {
@@ -95,7 +95,11 @@ export const apportionToMinimizePeakLoad = memoize(
   (total, weights, first) => [first.join(), weights.length, ...weights, total]
 );
 
-/** Returns a formula that yields the part at the zero-based `index` of `apportionToMinimizePeakLoad()`. */
+/**
+ * Returns a formula for the number of management clusters in the region at `index`. Its operands are the total count
+ * and each region's weight. The split minimizes the load on the busiest management cluster.
+ * @param first the indexes of the regions that have priority if there are fewer management clusters than regions
+ */
 export function createMinPeakLoadSplitFormula(index: number, first: readonly number[] = []): Formula {
   const order = first.length ? "required regions first, then" : "each one goes to";
   return {

@@ -118,7 +118,7 @@ export const roundSizeUpToIntegerFormula = formula("ceil({size})");
 export const nodeCountForReplicasFormula = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
 
 /**
- * Computes the same node count as `nodeCountForReplicasFormula`, but without rounding up. Use it to derive the load per
- * node. With a rounded count, the load per node would drop whenever growth adds a node.
+ * Computes the fractional number of nodes for several replicas of a load, with at least one node per replica. Divide by
+ * it to get a load per node that does not drop whenever growth adds a node.
  */
 export const unroundedNodeCountForReplicasFormula = formula("max({replicas}, {replicas} × {load} / {node capacity})");

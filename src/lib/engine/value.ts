@@ -212,8 +212,8 @@ export function createValueCitingTableCell<R extends DataRowWithCitation>(
 }
 
 /**
- * Tags a value with the part of the plan that it belongs to, such as a BOM line. The tag distinguishes values that have
- * the same label when Headroom shows how a number is calculated.
+ * Tags a value with what it belongs to, such as a region or a BOM line, so that the user can tell apart values with the
+ * same label in a displayed calculation. The number itself is unchanged.
  */
 export function labelValueWithPlanSection<T extends Operand>(location: string, term: T): FormulaResultForOperands<[T]>;
 export function labelValueWithPlanSection(location: string, term: Operand): Operand {
@@ -261,17 +261,18 @@ const getLazyDescriptor = memoize(
 );
 
 /**
- * Calls `decide` with model values as plain numbers and returns its result. Use it for control flow, such as choosing a
- * table row. `decide` must be pure. A Monte Carlo simulation groups the samples whose results are identical (`===`) and
- * evaluates each group separately.
+ * Calls `decide` with `terms` as plain numbers and returns its result. Use it wherever model code needs an `if` or a
+ * table lookup, because a model value may hold many Monte Carlo samples. Samples with different results (`!==`) then
+ * continue separately. `decide` must be pure.
  */
 export function branchOnModelValues<T>(decide: (...numbers: number[]) => T, ...terms: ModelValue[]): T {
   return activeEvaluator.branch(decide, terms);
 }
 
 /**
- * Works like `branchOnModelValues()` for an object with nested model values. `decide` receives a copy of the object
- * with plain numbers. It must not keep the copy, which is overwritten for each Monte Carlo sample.
+ * Calls `decide` with a copy of `structure` whose model values are plain numbers, and returns its result. Use it for
+ * control flow: Monte Carlo samples with different results continue separately. `decide` must be pure and must not keep
+ * the copy, which is overwritten for each sample.
  */
 export function branchOnNestedModelValues<Structure extends object, T>(
   structure: Structure,

@@ -24,7 +24,7 @@ import {isProvidedByManagedService, type TraceablePlan} from "../plan/plan.js";
 import {formatLimitUsage, toNumericLimitUsage} from "../sizing/base/limits.js";
 import {getZonesPerRegion} from "./losses.js";
 
-/** An amount of management plane hardware, with its cost. */
+/** The nodes, vCPU and memory to keep on standby for a failure, with their monthly cost. */
 export interface StandbyHardwareTotals {
   readonly nodes: ModelValue;
   readonly vcpu: ModelValue;
@@ -117,7 +117,10 @@ export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: StandbyHardwareTo
   return [nodes, vcpu, memoryGiB].some((amount) => toNumberBranchingOnSamples(amount) > 0);
 }
 
-/** Returns whether the remaining servers can run the post-failover plan, in which case failover adds no cost. */
+/**
+ * Returns whether each surviving region already has enough physical servers for the plan after failover (`after`). It
+ * is false if that plan has no servers, as in a cloud.
+ */
 function areRemainingServersEnough(
   before: TraceablePlan,
   after: TraceablePlan,
@@ -158,8 +161,8 @@ export function computeZoneFailureShortfall(region: string, plan: TraceablePlan,
 }
 
 /**
- * Returns a BOM line's provisioned nodes, vCPU or memory, or its monthly cost. A managed control plane counts as no
- * hardware. If the plan has no prices, the required hardware is returned instead of the provisioned hardware.
+ * Returns one total of a BOM line: its nodes, vCPU, memory (GiB) or cost (USD per month). Hardware is counted as
+ * provisioned, or as required if the plan has no prices. A cloud-managed control plane has no hardware.
  */
 function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePlan): ModelValue {
   const unit = units[amount];
@@ -178,8 +181,8 @@ function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePl
 }
 
 /**
- * Returns `[{item, added}]`, where `item` is a BOM line's cloud instance type. Returns an empty list on premises,
- * without prices, or if a managed service provides the BOM line.
+ * Returns a one-item list that records adding `added` cloud instances of a BOM line's instance type. The list is empty
+ * if the line has no instance type: on premises, on a managed service, or without prices.
  */
 function toInstanceChanges(line: TraceableBomLine, plan: TraceablePlan, added: number): InstanceCountChange[] {
   const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);

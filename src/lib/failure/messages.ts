@@ -200,8 +200,8 @@ function describeFailover(
 }
 
 /**
- * Returns the message parameters for the hardware that must be added for failover, and for its monthly cost. If
- * enlarging the existing VMs is enough, that hardware is only vCPU or RAM instead of nodes.
+ * Returns the message parameters for the extra hardware that failover requires. `hardware` names cloud instance types
+ * if they are known, or else the missing nodes, vCPU and RAM. `month` is the monthly cost.
  */
 function describeMissingHardware(
   {nodes, vcpu, memoryGiB, machines, month}: HardwareShortfall,
@@ -325,9 +325,9 @@ function findWorstInScope<L extends FailureBlastRadius>(
 }
 
 /**
- * Returns a failure's outcome for the workload clusters that survive it, which is the outcome that users see. It is
- * "goes-on" if no cluster needs to fail over, "restored" if hosted control planes must be restored from backup, and
- * otherwise the row's `outcome`.
+ * Returns the outcome to display for a failure, considering only the workload clusters whose machines survive it. For
+ * example, the result is "goes-on" (management continues) if none of them needs to fail over, and "restored" if their
+ * hosted control planes must be restored from backup.
  */
 export function getFailureOutcomeForRunningClusters({
   survived,

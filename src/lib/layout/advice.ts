@@ -125,7 +125,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
 /** The scenario settings that let Headroom choose the management cluster layout and count. */
 const automaticLayout = {layout: "auto", managementClusters: "auto"} as const;
 
-/** How the plan would change if the user gave a different answer to one of the questions that determine the layout. */
+/** The effect on the plan of answering a layout question differently, such as choosing a shorter RTO. */
 export interface AlternativeLayoutAnswerOutcome {
   /** The scenario changes that select the answer. */
   readonly changes: ScenarioInput;
@@ -250,7 +250,7 @@ export function doesLayoutAnswerAffectPlan({answers}: LayoutQuestionWithAnswers,
   );
 }
 
-/** Describes the rule that determines the number of management clusters, and its result for this plan. */
+/** Returns text that explains how the number of management clusters was chosen. */
 function describeCountRule({scenario, management, room}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;
   return formatMessage(catalog, `layout-rule/${getSizingMethodTraits(scenario).usesScaleTiers ? "guide" : "demand"}`, {

@@ -127,8 +127,8 @@ export function listCrossRegionConnections(
 }
 
 /**
- * Lists a [from, to] pair from the region that runs the fleet-wide services (the global tier) to each other region that
- * has management clusters.
+ * Lists the [from, to] region pairs over which the fleet controller, in the first region, reaches management clusters
+ * in other regions. The list is empty if the plan has no fleet controller.
  */
 function listGlobalTierPairs({management, scenario, bill}: TraceablePlan): [string, string][] {
   if (getFleetControllerKind({bill}) === "none") return [];

@@ -133,8 +133,8 @@ export function computeLayoutBlastRadiusAndLatency(plan: TraceablePlan, catalog:
 const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hosted-from-afar"];
 
 /**
- * Returns one sentence on why a plan is infeasible or not recommended, or "" if it is neither. Exceeding a limit that
- * the user set does not count.
+ * Returns one sentence on why a plan's layout is unsuitable, such as an exceeded hard or soft limit. Returns "" if the
+ * layout is suitable. Limits that the user set do not rule out a layout.
  */
 export function explainWhyLayoutIsRuledOut(plan: Plan): string {
   const [why = ""] = splitSentences(findRejectionMessage(plan) ?? "");

@@ -18,7 +18,10 @@ export function getThreePointEstimateByRowId<R extends DataRowWithCitation & Low
   );
 }
 
-/** Returns the low, likely and high values of a parameter in data/layouts/constants.csv. */
+/**
+ * Returns the low, likely and high estimates of a latency, recovery or upgrade parameter, such as the time to build a
+ * management cluster, by its ID in data/layouts/constants.csv.
+ */
 export function getManagementLayoutParameter(id: string, {layoutConstants}: Catalog): LowLikelyHigh<ModelValue> {
   return getThreePointEstimateByRowId("layouts/constants.csv", layoutConstants, id);
 }

@@ -99,8 +99,8 @@ function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiControlle
 const programs = Object.entries({api: "API server", etcd: "etcd", ...capiControllerManagerDisplayNames});
 
 /**
- * Counts the worker nodes beyond the contention threshold, which is the MachineDeployment size at which the CPU time to
- * create machines starts to grow faster than linearly.
+ * Counts the worker nodes in excess of a threshold per MachineDeployment, over all clusters. Above that threshold,
+ * contention makes each new machine cost more CPU time to create.
  */
 export const workersOverContentionThresholdFormula = formula(
   "{clusters} × max(0, {workers} − {contention threshold} × max(1, {MachineDeployments}))"
@@ -206,8 +206,8 @@ export interface FleetCreationTimeAndBottleneck {
 }
 
 /**
- * Returns the total time to create all clusters and the bottleneck responsible. The delays in `waits` overlap, so the
- * total is the longest delay. In a tie, the first one in the list is the bottleneck.
+ * Picks the slowest of the possible bottlenecks (`waits`), or the first in a tie. Its duration is the time to create
+ * all clusters, because the delays overlap instead of adding up.
  */
 export function findFleetCreationTimeAndBottleneck(
   waits: readonly CreationBottleneck[]
@@ -270,10 +270,7 @@ export function estimateHostedControlPlaneMinutes(
   )`{control planes}${clusters} × {seconds per control plane}${secondsPerControlPlane} / 60`;
 }
 
-/**
- * The infrastructure provider's speed, with the hours and IP addresses that it needs to create all machines that one
- * management cluster manages.
- */
+/** The rate, total hours and IP addresses for provisioning all workload machines of one management cluster. */
 export interface MachineProvisioningTimeAndIpCount extends MachineProvisioningSpeed {
   /** The number of machines created per minute. */
   readonly perMinute: ModelValue;

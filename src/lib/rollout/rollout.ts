@@ -88,8 +88,8 @@ export function estimateCreationAndUpgradeTimes(
 }
 
 /**
- * Estimates the time to create and upgrade a plan's workload clusters, like `estimateCreationAndUpgradeTimes()`, but in
- * the evaluation mode that the caller has activated. Each value is a plain number or a tree of the formulas behind it.
+ * Estimates the time to create and upgrade a plan's workload clusters. Call it inside `evaluateWithExplanations()` to
+ * get the formulas behind each number.
  */
 export function traceCreationAndUpgradeTimes(plan: RolloutInput, tables: Catalog): TraceableCreationAndUpgradeTimes {
   const catalog = applyOverrides(tables, plan.scenario);

@@ -40,8 +40,8 @@ export interface BomComponentRoleDefinition {
 }
 
 /**
- * A BOM tier that is a node pool in each management cluster, priced as VMs with disks. It has no sizing function,
- * because load moves between pools and `sizeNodeGroupsForEstimatedLoad()` therefore sizes them together.
+ * A section of the BOM that is a node pool in each management cluster, such as Control plane. It is priced as VMs with
+ * disks. It has no sizing function: load moves between pools, so all pools are sized together.
  */
 export interface NodePoolTierDefinition<Role extends string = string, Setting extends string = string>
   extends TierIdentity<Role> {
@@ -107,7 +107,7 @@ export type DedicatedNodesThresholdCheck = (
   context: DedicatedNodesThresholdCheckInput
 ) => DedicatedNodesThresholdCheckResult;
 
-/** The input of a `DedicatedNodesThresholdCheck`: the load on one management cluster. */
+/** The load on one management cluster, used to decide whether a component such as etcd gets dedicated nodes. */
 export interface DedicatedNodesThresholdCheckInput extends Pick<SizingParameterGetters, "rule"> {
   readonly clusters: ModelValue;
   readonly machines: ModelValue;
@@ -141,8 +141,8 @@ export interface BomTierToggleDefinition<Setting extends string = string> {
 }
 
 /**
- * The rule that enables an object storage bucket whenever the BOM tier that writes to it (`tier`) is enabled.
- * `bomTiers` must list the writing tier before the bucket.
+ * A switch that follows another BOM tier (`tier`). For example, object storage is on whenever Thanos is on. `bomTiers`
+ * must list the followed tier first.
  */
 export interface InheritedBomTierToggle<Setting extends string = string> {
   readonly kind: "follows";
@@ -172,9 +172,7 @@ export interface GlobalTierSwitchState extends GlobalTierEnablementInput {
   readonly isOn: boolean;
   readonly basis: "guide" | "demand" | "larger";
   readonly isAboveLargeScaleTier: boolean;
-  /**
-   * The text to show on a switch that is locked by sizing from the NKP scaling guide, or "" under calculated sizing.
-   */
+  /** The text "Set by the guide" for a disabled switch, or "" if the plan does not use the NKP scaling guide. */
   readonly guideLock: string;
 }
 

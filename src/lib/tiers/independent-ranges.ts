@@ -6,9 +6,9 @@ import type {LowLikelyHigh} from "../engine/estimates.js";
 import {figure, type ModelValue, type Operand, toLowLikelyHigh} from "../engine/value.js";
 
 /**
- * Recomputes the low and high estimates of `product`, assuming that its `factors` vary independently instead of all
- * reaching their extremes together. The likely value is unchanged. The product must be approximately proportional to
- * each factor. Explanations refer to the factors by their keys.
+ * Recomputes the low and high estimates of a product of uncertain `factors`, which are unlikely to all reach their
+ * extremes together. It treats them as independent and adds their squared log errors. The likely value is unchanged.
+ * `product` must be roughly proportional to each factor. The keys of `factors` are their display names.
  */
 export function combineIndependentRanges(
   label: string,

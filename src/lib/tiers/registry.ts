@@ -41,8 +41,8 @@ export type BomComponentRole = KeysOfEach<Definition["roles"]>;
 export type DedicatedNodesEligibleTierId = Extract<Definition, {switch: {kind: "dedicated-nodes"}}>["id"];
 
 /**
- * The names of the scenario fields that BOM tiers refer to. A misspelled name causes a type error where the field is
- * read.
+ * The name of a scenario field that turns a BOM tier on or sets its retention. The type is derived from the tier
+ * definitions, so a misspelled name fails to compile where the field is read.
  */
 export type BomTierScenarioFieldKey =
   | Extract<Definition["switch"], {setting: string}>["setting"]
@@ -93,10 +93,7 @@ export function includesBomTier(lines: readonly {readonly role: BomComponentRole
   return lines.some(({role}) => getBomTierContainingRole(role).id === id);
 }
 
-/**
- * Returns the switch that enables a global BOM tier. For a bucket that depends on another tier, it returns that tier's
- * switch.
- */
+/** Returns the on/off switch of a shared service. Object storage has none of its own, so it uses Thanos's switch. */
 export function getGlobalTierSwitch({
   switch: tierSwitch
 }: GlobalBomTier): BomTierToggleDefinition<BomTierScenarioFieldKey> {

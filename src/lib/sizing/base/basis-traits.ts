@@ -4,7 +4,8 @@
 import type {Scenario} from "../../scenario/fields.js";
 
 /**
- * How a sizing method (`scenario.basis`) affects capacity limits and warnings. cluster/basis.ts defines its BOM lines.
+ * How capacity limits and warnings differ between the sizing methods: calculated, NKP scaling guide, or the larger of
+ * both. The BOM lines of each method are defined in cluster/basis.ts.
  */
 interface SizingMethodTraits {
   /**

@@ -91,8 +91,8 @@ export const createSizingContext = memoize(
 export const isBeforeCapiV15 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
 
 /**
- * Returns the ID of a constant's row in demand/constants.csv. For Cluster API before v1.5, it returns the row with the
- * suffix `-to-v1.4` if that row exists.
+ * Returns the ID under which demand/constants.csv lists a coefficient for a Cluster API version. Some coefficients have
+ * a separate row, `<id>-to-v1.4`, for versions before v1.5.
  */
 export function resolveCoefficientIdForCapiVersion(id: string, isBeforeV15: boolean, {constants}: Catalog): string {
   const baseId = id.replace(/-to-v1\.4$/, "");
@@ -112,8 +112,8 @@ export function getLoadCoefficientEstimate(id: string, catalog: Catalog): LowLik
 }
 
 /**
- * Evaluates the formula `rule` for one load metric, such as `etcdDbMB`, and attaches the metric's label and unit. If
- * `rule` is omitted, it returns a template literal tag, so that the caller can write the formula inline.
+ * Calculates a load metric, such as `etcdDbMB`, from a formula and gives the result that metric's label and unit. Write
+ * the formula as a tagged template, or pass a `Formula` and its operands after `key`.
  */
 export function evaluateLoadMetricFormula(
   key: PredictedLoadMetricKey
@@ -229,7 +229,10 @@ function countProfileShare({clusters, machines}: ManagementClusterFleetShare, {s
   };
 }
 
-/** Returns how many of `clusters` belong to the given cluster profiles, assuming the fleet's mix of profiles. */
+/**
+ * Estimates how many of `clusters` belong to `profiles` (groups of same-size clusters). For example, if the profiles
+ * make up 25% of the fleet, the result for 100 clusters is 25.
+ */
 export function countClustersInProfiles(
   label: string,
   clusters: ModelValue,
@@ -313,7 +316,8 @@ export interface ManagementClusterFleetShare extends ClusterAndMachineCounts {
 type LoadUnit = (typeof objectCountMultiplierIds)[number];
 
 /**
- * A quantity, such as an object count, given per workload cluster, per MachineDeployment, per worker node and so on.
+ * One number for each unit that load scales with: cluster, MachineDeployment, worker and so on. It holds either the
+ * count of each unit or an amount per unit, such as Secrets per cluster.
  */
 export type AmountsPerFleetUnit = Readonly<Record<LoadUnit, ModelValue>>;
 
@@ -336,8 +340,8 @@ interface UnitCounts {
 const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
 
 /**
- * Returns the kB that a row of object-kinds.csv adds per cluster, machine or other unit. A row with a count of zero
- * adds no objects, but enlarges an existing object by its `bytes`.
+ * Returns the etcd storage in kB that one kind of object adds per cluster, worker or other unit (`row.per`). A row with
+ * a count of 0 stands for an existing object that grows by `bytes`.
  */
 export function computeEtcdKBPerFleetUnit(row: EtcdObjectCountAndBytesRow): ModelValue {
   const size = figure(`${row.type} size`, "kB");
@@ -347,7 +351,7 @@ export function computeEtcdKBPerFleetUnit(row: EtcdObjectCountAndBytesRow): Mode
     : size`${bytes} / 1000`;
 }
 
-/** Returns the bytes that a row of object-kinds.csv adds per cluster, machine or other unit, as a plain number. */
+/** Returns the etcd storage in bytes that one kind of object adds per cluster, worker or other unit. */
 export const computeEtcdBytesPerFleetUnit = ({count, bytes}: EtcdObjectCountAndBytesRow): number =>
   (count || 1) * bytes;
 
@@ -385,8 +389,8 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
 }
 
 /**
- * Returns the number of clusters, machines, and MachineDeployments or machine pools in `load`, keyed by unit. Units
- * that do not apply are omitted.
+ * Returns the counts in `load` under the names that data tables use in their `per` column, such as `{cluster: 10,
+ * machineDeployment: 10, controlPlaneMachine: 30, worker: 170}`. Units that do not apply are omitted.
  */
 export function countFleetUnitsByKind(load: ManagedMachineCountsByRole): Partial<AmountsPerFleetUnit> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;

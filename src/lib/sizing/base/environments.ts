@@ -25,7 +25,7 @@ export interface SeparatelySizedSubfleet {
   readonly context: SizingContext;
 }
 
-/** An environment, or the part of the production environment that belongs to one customer. */
+/** A share of the fleet's workload clusters: one environment, such as staging, or one customer's part of production. */
 interface SubfleetMember extends Pick<FleetDeploymentEnvironment, "regions" | "classes"> {
   /** The name of the environment or customer that owns the management clusters serving this part of the fleet. */
   readonly owner: string;
@@ -102,8 +102,9 @@ function listMembers({environments, customers}: Scenario): SubfleetMember[] {
 }
 
 /**
- * Divides each cluster profile's workload clusters among the environments and customers (`members`) that name the
- * profile. If none names it, its clusters go to the members that name no profile or, failing that, to all members.
+ * Returns how many clusters of each profile (`classes`) each environment or customer (`members`) gets. A profile is
+ * split by weight among the members that list it. An unlisted profile goes to the members without a list, or to all
+ * members if each has a list.
  */
 function allocateProfiles(
   members: readonly SubfleetMember[],
@@ -204,8 +205,8 @@ function computeRegionShares(
 }
 
 /**
- * Creates the sizing context of a subfleet. Its cluster and machine counts remain formulas over the whole fleet's
- * inputs, so explanations and simulations can trace them.
+ * Creates the inputs for sizing one environment or customer as a fleet of its own, with the counts in `load`. The
+ * counts keep their link to the whole fleet's inputs, so explanations and simulations can trace them.
  */
 function createSubfleetContext(
   load: ClusterAndMachineCounts,
@@ -255,7 +256,10 @@ export function createCanaryClusterSizingContext(context: SizingContext): Sizing
   );
 }
 
-/** Returns the sizing context of a management cluster: the canary's own, its subfleet's, or else the whole fleet's. */
+/**
+ * Returns the inputs that the management cluster `id` is sized from. The canary and each separately managed environment
+ * have their own inputs. Any other management cluster uses the fleet's `context`.
+ */
 export function findManagementClusterContext(
   id: string,
   {environments}: {readonly environments?: readonly {readonly ids: readonly string[]}[]},

@@ -116,7 +116,9 @@ export function formatLimitLabel(
 
 const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-memory", "controller-cpu"];
 
-/** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
+/**
+ * Returns the label suffix of a node CPU or memory limit, such as " at the planned node size", or "" for other limits.
+ */
 function formatNodeSizeSuffix({id}: ManagementClusterLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   if (!nodeLimitIds.includes(id)) return "";
   if (getSizingMethodTraits(scenario).resizesNodes) return " at the maximum node size";
@@ -258,8 +260,9 @@ function computeUsableCapacity(
 }
 
 /**
- * Returns a record of `demand` against the capacity of the limit `id`, with the ratio of demand to usable capacity.
- * Usable capacity is the option `usable`, or by default the capacity minus headroom.
+ * Compares `demand` with the `capacity` of the limit `id` in limits.csv. The result's `usableShare` is the likely
+ * demand divided by the usable capacity. Unless `usable` is passed, that is the capacity minus any headroom that
+ * applies to the limit.
  */
 export function createCapacityLimitUsage(
   id: string,
@@ -352,7 +355,7 @@ export function formatLimitUsage({
 
 type LimitUsageText = Pick<CapacityLimitWithPeakUsage, "sentence" | "demand" | "capacity">;
 
-/** Returns the fields that `formatLimitUsage()` formats, with demand and capacity as plain numbers. */
+/** Returns a limit's message template with its demand and capacity as plain numbers, ready for formatting. */
 export const toNumericLimitUsage = ({
   sentence,
   demand,

@@ -32,8 +32,8 @@ export interface SizingMethodImplementation {
   /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
   readonly advice: (context: SizingContext) => ScalingGuideRecommendedLayout | undefined;
   /**
-   * The conditions that add management clusters: an exceeded capacity limit, or a management cluster above its maximum
-   * size.
+   * What makes this sizing method add management clusters: an exceeded capacity limit ("limits"), or more workload
+   * clusters than one management cluster has been benchmarked with ("size").
    */
   readonly scaleOutTriggers: readonly ("limits" | "size")[];
   readonly rows: (load: Load, context: SizingContext) => readonly BomLineHardware[];

@@ -38,8 +38,9 @@ function getWriteParameters(id: string, {catalog}: SizingContext) {
 }
 
 /**
- * Estimates the IOPS, throughput and latency that a component in disk-writes.csv requires of its disk. `load` is in
- * samples per second for metrics, and in nodes for logs.
+ * Estimates the disk IOPS, throughput and latency that a component such as Prometheus requires.
+ * @param id the component's row in disk-writes.csv
+ * @param load samples per second for a metrics store, or the node count for a log store
  */
 export function estimateComponentDiskWrites(
   id: string,
@@ -159,8 +160,8 @@ const writeMetrics = [
 ] as const;
 
 /**
- * Returns the disk IOPS, throughput and latency targets for each role, from the role's BOM line with the highest IOPS.
- * Lines that run etcd are skipped, because `selectPerformanceTargets()` covers them.
+ * Returns the disk IOPS, throughput and latency targets for each kind of node in a BOM, taken from its line with the
+ * highest IOPS. Nodes that run etcd are skipped, because etcd has its own published targets.
  */
 export function buildDiskPerformanceTargets(bill: readonly TraceableBomLine[]): TraceablePerformanceTarget[] {
   const lines = bill.filter(({hostsEtcd, iops}) => !hostsEtcd && iops !== null);

@@ -71,8 +71,8 @@ function buildBucketLine(bucket: ObjectStorageBucketSize, setting: string, conte
 }
 
 /**
- * Builds the BOM lines of a fleet-wide service's component: one line, or one line per observability hub (a cluster that
- * collects a region's metrics) if the component runs there.
+ * Builds the BOM lines for one component of a shared service, such as Thanos Query. A component that runs in the
+ * regional metrics hubs gets one line per hub. Any other component gets one line.
  */
 function buildComponentLines(
   size: SharedServiceComponentSize,

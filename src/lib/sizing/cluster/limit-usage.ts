@@ -40,8 +40,7 @@ import {
 } from "./object-limits.js";
 
 /**
- * Returns a management cluster's usage of the scale-out limits, which are the capacity limits that adding management
- * clusters relieves.
+ * Returns a management cluster's usage of each limit that more management clusters would relieve, such as etcd size.
  */
 export function checkLimitsRelievedByScaleOut(checkInput: CapacityLimitCheckInput): CapacityLimitUsage[] {
   return listScaleOutChecks(checkInput.context.catalog).flatMap(([, check]) => check(checkInput) ?? []);
@@ -225,8 +224,8 @@ function checkClientQps({demand, context}: CapacityLimitCheckInput): CapacityLim
 }
 
 /**
- * Returns the highest usage of a limit with tuned command-line flags, and attaches the highest usage with default flags
- * as `withoutFlags`. Returns `undefined` if `tuned` is empty.
+ * Picks the highest usage of a limit with Headroom's recommended flags (`tuned`). For comparison, its `withoutFlags` is
+ * the highest usage with default flags (`untuned`). Returns `undefined` if `tuned` is empty.
  */
 function selectTunedAndDefaultUsage(
   tuned: readonly CapacityLimitUsage[],
@@ -238,8 +237,8 @@ function selectTunedAndDefaultUsage(
 }
 
 /**
- * Checks that the slowest controller manager can catch up after a restart before its next resync. Catching up means
- * listing all objects at the client QPS limit.
+ * Checks that the slowest controller manager can reconcile all objects after a restart, at its client QPS limit, before
+ * its next resync is due.
  */
 function checkRestartTime({demand, context}: CapacityLimitCheckInput): CapacityLimitUsage | undefined {
   const {limit, input, rule} = context;
@@ -387,8 +386,8 @@ function createVendorSupportCheck(
 }
 
 /**
- * Creates a check that the CPU or memory of a benchmarked platform and its neighboring pods fits on a majority (quorum)
- * of the control plane nodes, assuming the largest available node size.
+ * Creates a CPU or memory check for a platform that is sized from benchmarks and runs on the control plane nodes. All
+ * pods must fit on a majority of those nodes, assuming the largest available node size.
  */
 function createMeasuredPlatformCheck(id: string, key: CpuOrMemoryKey): CapacityLimitCheckFunction {
   return ({demand, rows, context}) => {

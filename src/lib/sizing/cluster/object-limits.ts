@@ -105,8 +105,8 @@ export function findCrdClosestToLimit(
 }
 
 /**
- * Finds the resource type that is closest to its count or size limit, and returns 2 × its index, plus 1 for the size
- * limit. The result is encoded because `branchOnNestedModelValues()` branches on a single value.
+ * Finds the resource type that is closest to its object count limit or its size limit. Returns 2 × its index for the
+ * count limit, or 2 × its index + 1 for the size limit. A single number lets Monte Carlo samples be grouped by result.
  */
 function encodeClosestType(
   types: readonly ResourceType[],
@@ -158,8 +158,8 @@ const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
   catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);
 
 /**
- * Compares an object count with the largest count that a benchmark has run successfully. Returns `undefined` if no
- * benchmark of `kind` has gone beyond the published recommendation.
+ * Compares an object count with the largest count that a benchmark has run successfully. Returns `undefined` if the
+ * catalog has no benchmark for `kind`, such as "machine" or "argo-cd".
  */
 export function checkObjectCountAgainstBenchmarkMax(
   kind: string,

@@ -242,8 +242,8 @@ function listComponents(
 }
 
 /**
- * Returns the first of the `preferred` node pools that a cluster has, or else its control plane. The NKP scaling guide
- * instead runs both the controllers and the platform on one pool.
+ * Returns the node pool that runs a component: the first of `preferred` that the cluster has. Plans sized from the NKP
+ * scaling guide use the controllers' pool instead. The fallback is the control plane.
  */
 function findHostingRole(
   preferred: readonly BomComponentRole[],
@@ -357,8 +357,9 @@ function sumPerNodeRequests(
 }
 
 /**
- * Returns one entry with the platform's published or benchmarked CPU and memory total, minus the components in `others`
- * that the total already covers. The list is empty if the platform has no such total.
+ * Returns the platform's own CPU and memory as a one-item list, if its usage is known only as a vendor or benchmark
+ * total. Components in `others` that are part of that total are subtracted to avoid counting them twice. The list is
+ * empty for other platforms.
  */
 function computePlatformRemainder(
   others: readonly ComponentCpuAndMemory[],

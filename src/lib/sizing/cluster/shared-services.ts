@@ -146,8 +146,8 @@ export function buildBomLineAtLocation(
 const onePerLineFormula = formula("1, listed on one BOM line per instance", "count");
 
 /**
- * Returns the instance count, always 1, for a BOM line that holds a single instance. If the component's instances are
- * listed on separate lines, pass their total as `instanceCount`. It appears only in the explanation of the 1.
+ * Returns the number 1 as a BOM line's instance count, with an explanation for the user. If a component has
+ * `instanceCount` instances, the explanation says that each is listed on its own line.
  */
 export function explainInstanceCountOfOne(
   component: string,

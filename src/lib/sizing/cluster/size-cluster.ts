@@ -127,7 +127,8 @@ function sizeOneCluster(
 }
 
 /**
- * Adds the nodes for hosted control planes, if any. Calculated sizing also enlarges the control plane to serve them.
+ * Appends a BOM line for the workers that run hosted control planes, if any. It also enlarges the management cluster's
+ * control plane to serve those workers, unless the plan is sized only from the NKP scaling guide.
  */
 function addHostingNodes(
   rows: readonly BomLineHardware[],
@@ -141,15 +142,15 @@ function addHostingNodes(
 }
 
 /**
- * The fewest management clusters that a region must have before they all get the standard size, which is the node size
- * of a fully loaded management cluster. With only two, that size would nearly double the cost.
+ * From this many management clusters in a region, all of them get nodes sized for full load. With only two, that would
+ * nearly double the cost.
  */
 const MIN_STANDARDIZED_CLUSTERS = 3;
 
 /**
  * Sizes one management cluster for each entry of `fleetShares`. Entries with the same load are sized only once.
- *
- * @param getFullyLoaded returns the template for the standard size. Omit it to size each cluster for its own load.
+ * @param getFullyLoaded returns a management cluster at full capacity. Regions with three or more management clusters
+ *   adopt its node sizes. Omit it to size each cluster for its own load.
  */
 export function sizeManagementClusters(
   fleetShares: readonly ManagementClusterFleetShare[],
@@ -209,9 +210,7 @@ function sizeOneClusterCached(
   return (isPlainNumbers ? getCachedSizer(context) : sizeOneCluster)(fleetShare, setting, context);
 }
 
-/**
- * Returns a memoized `sizeOneCluster()` for a context's settings. The settings are serialized only once per context.
- */
+/** Returns a function that sizes one management cluster. Contexts with the same settings share its cached results. */
 const getCachedSizer = memoize((context: SizingContext) =>
   createCachedSizer(context.catalog, serializeClusterSettings(context))
 );
@@ -248,8 +247,8 @@ const enlargeToStandardSizeCached = memoize(enlargeToStandardSize, (actual, full
 ]);
 
 /**
- * Returns the first of several equal parts of the fleet, to be sized on behalf of all. Explanations label its counts as
- * "one of N identical management clusters".
+ * Picks the first of several management clusters with equal load, so that only one has to be sized. Its counts are
+ * labeled "one of N identical management clusters" for display.
  */
 function pickRepresentative([first, ...others]: readonly [
   ManagementClusterFleetShare,
@@ -265,8 +264,8 @@ function pickRepresentative([first, ...others]: readonly [
 }
 
 /**
- * Gives a management cluster the node pools and node sizes of a fully loaded one. Its node counts follow its own load,
- * but the region keeps at least as many nodes as it had just before its newest management cluster was added.
+ * Gives the management cluster `actual` the node pools and node sizes of `fullyLoaded`. Node counts follow the actual
+ * load, with a minimum so that adding a management cluster never lowers the region's total node count.
  */
 function enlargeToStandardSize(
   actual: SizedManagementCluster,
@@ -330,8 +329,8 @@ function withDefaultHeadroom(context: SizingContext): SizingContext | undefined 
 }
 
 /**
- * Scales the node count in a fully loaded management cluster's BOM line by (`count` − 1) / `count`, rounded up. The
- * region's `count` management clusters then have at least as many nodes as `count` − 1 fully loaded ones.
+ * Spreads the nodes of `count` − 1 fully loaded management clusters over `count` clusters, rounding up, so that adding
+ * a cluster never removes nodes from a region. For example, a line with 6 nodes gets 4 if `count` is 3.
  */
 function spreadNodesOverRegion(line: BomLineHardware, count: ModelValue): BomLineHardware {
   const nodes = toLowPlanHigh(figure(`${line.component}: nodes`, "nodes")`
@@ -373,8 +372,8 @@ const sizeAtFullLoad = memoize(
 );
 
 /**
- * Scales a management cluster's load up or down until it exactly fills the usable capacity of the first limit that
- * would require another management cluster.
+ * Resizes a management cluster for the load that would just fill its tightest limit, assuming linear growth. For
+ * example, at 50% of usable capacity, its workload clusters and machines are doubled.
  */
 function scaleToLimit(
   cluster: SizedManagementCluster,

@@ -18,7 +18,10 @@ export interface AuxiliaryControllerCpuAndMemory {
   readonly cores: LowLikelyHigh<ModelValue>;
 }
 
-/** Creates a formula for base usage plus usage per unit. `divisor` converts MiB to GiB, or millicores to cores. */
+/**
+ * Creates the formula for an operator's memory or CPU: a base amount plus an optional amount per cluster, machine or
+ * host. `divisor` converts MiB to GiB, or millicores to cores.
+ */
 const createOperatorUsageFormula = (divisor: number) =>
   defineVariadicFormula(
     (base, perUnit, count) => `${perUnit === undefined ? base : `(${base} + ${perUnit} × ${count})`} / ${divisor}`,
@@ -49,8 +52,8 @@ export function estimateAuxiliaryControllerResources(
 }
 
 /**
- * Estimates a controller's memory and CPU from the model constants whose IDs start with the controller's ID. Usage per
- * unit and a CPU maximum are optional.
+ * Estimates the memory (GiB) and CPU (cores) of a controller such as Ironic that manages `units` clusters, machines or
+ * hosts. Its coefficients are the `<id>-memory*` and `<id>-cpu*` rows of demand/constants.csv.
  */
 function estimateController(
   {id, per}: ProviderHelperControllerRow,

@@ -410,9 +410,9 @@ const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiCon
 );
 
 /**
- * Returns the lower bound for a manager's tuned client QPS, as a list of at most one value. The bound is the default in
- * the newest Cluster API release, which came from scale tests. The list is empty for separately versioned providers and
- * the Small scale tier.
+ * Returns a controller manager's default client QPS in the newest Cluster API release, as a one-item list. That default
+ * came from scale tests, so Headroom never recommends less. The list is empty for fleets in the Small scale tier and
+ * for providers with their own releases.
  */
 function listNewerQpsDefaults(id: CapiControllerManagerId, context: SizingContext): ModelValue[] {
   const component = getControllerManagerComponentId(id, context.scenario);
@@ -423,8 +423,8 @@ function listNewerQpsDefaults(id: CapiControllerManagerId, context: SizingContex
 }
 
 /**
- * Returns the infrastructure provider's reconciles per second that call the API server. Only reconciles of clusters,
- * machines and machine pools do.
+ * Returns how many clusters, machines and machine pools the infrastructure provider reconciles per second. Its other
+ * reconciles are left out, because they do not call the API server.
  */
 function computeProviderApiReconcileRate(load: ManagedMachineCountsByRole, context: SizingContext): ModelValue {
   const pools = load.pools ? [load.pools.count] : [];

@@ -47,8 +47,8 @@ const labels = {
 } as const;
 
 /**
- * Returns the pods, cores or other resource that one hosted control plane needs. The scenario's value overrides the
- * vendor's published value.
+ * Returns how much of one resource (`figure`), such as pods or cores, each hosted control plane needs. It is the user's
+ * value, or else the vendor's value for its smallest control plane size.
  */
 export function getResourcePerHostedControlPlane(
   figure: Exclude<keyof typeof labels, "nodeVolumes">,
@@ -88,15 +88,12 @@ const hostedColumns = {
 } as const;
 
 /**
- * Computes the total CPU or memory requests of hosted control planes, which vendors size by the cluster's worker node
- * count.
+ * Computes the total CPU or memory requests of hosted control planes. Vendors define control plane sizes by worker
+ * count. If the average cluster falls between two sizes, the fleet is assumed to mix both, so the total rises gradually
+ * and never drops when the same workers are spread over more clusters.
  *
- * The first three operands are the cluster count, the worker node count and the request of the smallest size. Each
- * larger size adds three operands: its request, the request of a cluster that just exceeds the previous size, and the
- * maximum worker nodes of the previous size.
- *
- * If the average cluster falls between two sizes, the fleet is assumed to mix both, so the total rises gradually.
- * Spreading the same worker nodes over more clusters therefore never lowers the total.
+ * The operands are the cluster count, the worker count and the smallest size's request. Each larger size adds its
+ * request, the request of a cluster just above the previous size, and the previous size's maximum worker count.
  */
 const tieredRequestsFormula = defineVariadicFormula((clusters = "", workers = "", first = "", ...larger) => {
   const inSize = (size = "", passed = "", bound = "") =>
@@ -167,8 +164,9 @@ function findSizeForWorkers(
 }
 
 /**
- * Detects when hosted control planes may be undersized, because the plan assumes a mix of two vendor sizes although the
- * average cluster needs the larger one. Returns that larger size, or `undefined` if the shortfall is small.
+ * Returns the vendor's control plane size for the average workload cluster if the plan budgets less than 80% of that
+ * size's CPU. This can happen because the plan interpolates between sizes. Returns `undefined` otherwise, or if the
+ * user entered cluster profiles or a CPU request.
  */
 export function detectUndersizedHostedControlPlanes(
   context: Pick<SizingContext, "scenario" | "catalog">
@@ -225,8 +223,8 @@ function sizeHostedNode(context: SizingContext) {
 }
 
 /**
- * Computes the fractional number of nodes needed for a resource total. Surge pods during upgrades use the headroom
- * first, and add nodes only if they exceed it.
+ * Computes the unrounded number of nodes that hosted control planes need for one resource, such as CPU. Extra pods
+ * during upgrades (surge) add nodes only if they do not fit in the capacity above the target utilization.
  */
 const nodeCountFormula = formula(
   "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
@@ -250,7 +248,11 @@ export interface HostedControlPlaneResourceTotal {
   readonly nodes: ModelValue;
 }
 
-/** Returns the hosted control planes' usage of each node resource, pods first. The list is empty if none are hosted. */
+/**
+ * Totals the pods, CPU, memory, volumes and routers of all hosted control planes, in that order, each with the nodes
+ * that it requires. Resources without a per-node limit are omitted. The list is empty if no control plane is hosted.
+ * @param areAllUpgraded whether to assume that all control planes are upgraded at once
+ */
 export function computeHostedControlPlaneResourceTotals(
   load: ClusterAndMachineCounts,
   context: SizingContext,

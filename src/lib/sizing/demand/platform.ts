@@ -223,8 +223,8 @@ export function estimateComponentRequests(
 const isGitops = (id: string) => id === "argo-cd" || id === "flux";
 
 /**
- * Scales a component's benchmarked memory per object to the scenario: by objects per application for Argo CD and Flux,
- * and by object size for a custom operator.
+ * Adjusts a component's benchmarked memory per object (GiB) for the size of the user's objects. For Argo CD and Flux,
+ * size means resources per application. For a custom operator, it means kB. Other components are not adjusted.
  */
 function scaleMemoryPerObject(id: string, measured: ModelValue, context: SizingContext): ModelValue {
   if (id !== "own" && !isGitops(id)) return measured;
@@ -381,10 +381,7 @@ export function computeCpuAndMemoryReservedForPlatform(
 
 const TENANTS_FILE = "demand/tenants.csv";
 
-/**
- * The load that operators other than Cluster API and hosted control planes add to a management cluster's etcd and API
- * servers.
- */
+/** The combined etcd and API server load from hosted control planes and from add-on operators such as Argo CD. */
 export interface TotalNonCapiOperatorApiLoad {
   readonly customResources: ModelValue;
   /** The size of the other operators' custom resources. */

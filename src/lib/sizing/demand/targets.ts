@@ -92,10 +92,10 @@ interface TargetCandidate {
 }
 
 /**
- * Builds the etcd and API server performance targets. Each takes the strictest value among upstream documentation, the
- * NKP scaling guide and the article "Cluster API Scaling: Known Solutions", unless upstream shows that value to be
- * invalid. Calculated sizing prefers upstream values where they exist. The XL scale tier uses Large's etcd settings,
- * because none are published for XL.
+ * Builds the etcd and API server performance targets, such as fsync latency, for a scale tier.
+ * - The sources are upstream documentation, the NKP scaling guide and "Cluster API Scaling: Known Solutions".
+ * - The strictest value wins, unless upstream shows it to be invalid. Calculated sizing prefers upstream values.
+ * - XL uses Large's etcd settings, because none are published for XL.
  */
 function buildTargets(
   tier: ScalingGuideTierId,

@@ -68,8 +68,9 @@ export interface SubfleetSizingResult {
 }
 
 /**
- * Distributes `solvedCount` management clusters over the regions and sizes them. `solvedCount` defaults to the initial
- * count from the scenario and the sizing method, which may exceed capacity limits.
+ * Places a given number of management clusters in regions and sizes them, even if they exceed capacity limits.
+ * @param getStandard returns a management cluster at full capacity, whose node sizes large fleets adopt
+ * @param solvedCount the number of management clusters. By default, the scenario and sizing method determine it.
  */
 export function sizeWithManagementClusterCount(
   getStandard: () => SizedManagementCluster,
@@ -104,8 +105,8 @@ function isCountRequiredByLimits({raised, clusters}: ManagementClusterPlacement,
 }
 
 /**
- * Returns whether the planner may add management clusters when a capacity limit ("limits") or the maximum management
- * cluster size ("size") is exceeded. It is always false if the scenario or its layout fixes the count.
+ * Returns whether the planner may add management clusters for `reason`: an exceeded capacity limit ("limits"), or more
+ * workload clusters than one has been benchmarked with ("size"). It is false if the scenario or layout fixes the count.
  */
 export function canAddManagementClusters(reason: "limits" | "size", context: SizingContext): boolean {
   const {managementClusters, layout} = context.scenario;
@@ -114,13 +115,8 @@ export function canAddManagementClusters(reason: "limits" | "size", context: Siz
 }
 
 /**
- * Returns the next management cluster count to try.
- *
- * If any cluster exceeds the usable share of a limit, the count rises to what the most demanding limit requires.
- *
- * The required count never falls as clusters are added, so calling this repeatedly cannot skip a smaller count that
- * would have been enough.
- *
+ * Returns the next management cluster count to try when a capacity limit is exceeded. It jumps to the count that the
+ * tightest limit requires. That cannot overshoot, because the required count never falls as clusters are added.
  * @returns `undefined` if every limit is met, the scenario fixes the count, or the maximum is reached
  */
 function nextClusterCount({management, sized, context}: SubfleetSizingResult): number | undefined {
@@ -169,9 +165,8 @@ function computeRequiredCount(parts: readonly UsesInRegion[]): number {
 }
 
 /**
- * Returns the capacity limit that made the planner add management clusters: the one with the highest utilization.
- * Returns `undefined` if the cause is the cap on workload clusters per management cluster, or if the planner added
- * none.
+ * Returns the most utilized of the capacity limits that make the planner add management clusters. Returns `undefined`
+ * if it added none, or added them to stay within the largest benchmarked number of workload clusters.
  */
 export function findLimitForcingMoreManagementClusters({
   subfleets

@@ -56,14 +56,14 @@ interface NextStep {
 }
 
 /**
- * The limit ID reported when growth is stopped by the maximum management cluster size or a rule in the NKP scaling
- * guide.
+ * The placeholder limit ID for a constraint that has no row in limits.csv: the largest benchmarked number of workload
+ * clusters per management cluster, or a rule in the NKP scaling guide.
  */
 const NO_LIMIT_ID = "";
 
 /**
- * Wraps `count`, a workload cluster capacity found by searching, in a constant formula. The formula's text tells the
- * user how the number was found.
+ * Creates a formula that always returns `count`, the most workload clusters that fit. The number comes from a search,
+ * so the formula only supplies the text that explains it to the user.
  */
 export function wrapCapacitySearchResultAsFormula(count: number): Formula {
   return {
@@ -170,9 +170,8 @@ interface InstalledSubfleet {
 }
 
 /**
- * Returns the highest utilization of each capacity limit on any management cluster, including the maximum management
- * cluster size. Limits that a flag can raise are left out. Returns `undefined` if the layout alone requires more
- * management clusters than the current plan has.
+ * Maps each capacity limit's ID to its highest utilization on any management cluster, where 1 means full. Limits that a
+ * flag can raise are left out. Returns `undefined` if a subfleet needs more management clusters than are installed.
  */
 function measureUtilization(subfleets: readonly InstalledSubfleet[]): UtilizationByResourceId | undefined {
   const utilization = new Map<string, number>();

@@ -223,8 +223,8 @@ const getConsumerKind = ({against}: ProviderQuotaOrLimitRow) =>
   against.replace("-per-region", "") as CloudQuotaUsageDriver;
 
 /**
- * Counts what the workload clusters consume of the resource that a quota limits: clusters, machines, load balancers,
- * vCPU or memory.
+ * Returns the workload clusters' total of whatever a quota counts: clusters, machines, load balancers, vCPU or GiB. For
+ * an API rate quota, it returns the number of Machine objects.
  */
 function countConsumingUnits(row: ProviderQuotaOrLimitRow, place: QuotaConsumers, context: SizingContext): ModelValue {
   const {id, clusters, machines} = place;
@@ -411,7 +411,7 @@ function getProviderSyncPeriodMinutes({scenario, input, rule}: SizingContext): M
 export const selectExceededQuotas = <Q extends {readonly status: UtilizationStatus}>(quotas: readonly Q[]): Q[] =>
   quotas.filter(({status}) => status === "over");
 
-/** A provider quota that the fleet exceeds, or whose size is unknown and must be looked up (`remedy` is "look"). */
+/** A provider quota that needs the user's attention: the fleet exceeds it, or the user must look up its size. */
 export interface QuotaShortfall
   extends Pick<ProviderQuotaUsage, "noun" | "capacity" | "isEntered" | "region" | "demand"> {
   readonly remedy: ProviderQuotaUsage["remedy"] | "look";

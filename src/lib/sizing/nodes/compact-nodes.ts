@@ -33,11 +33,10 @@ import {
 import {findSettingRequiringWorkerNodes} from "./topology.js";
 
 /**
- * Sizes a compact cluster: one node per etcd member, each running everything. The load fits with headroom when all
- * nodes are up and, except in the single-node topology, with one node down. A cluster is compact if the scenario
- * requests it, or by default for a small fleet on existing hosts.
- *
- * @returns `undefined` if the fleet or platform requires a separate control plane and worker pool
+ * Sizes a compact management cluster, in which the control plane nodes also run all other pods. This applies on
+ * request, and by default to small fleets on existing hosts. The load fits with headroom when all nodes are up, and
+ * still fits with one of several nodes down.
+ * @returns `undefined` if the cluster needs separate worker nodes
  */
 export function sizeCompactClusterNodes(
   group: NodeGroupSizingInput,
@@ -123,8 +122,9 @@ function sizeRequestedCompactNode(
 }
 
 /**
- * Sizes a compact node for a small fleet on existing hosts. The nodes grow with the fleet toward the total size of a
- * separate control plane and workers. Returns `undefined` for any other fleet.
+ * Sizes the nodes of a management cluster without workers, the default for a small fleet on existing hosts. As the
+ * fleet grows, the nodes approach the combined size of a separate control plane and workers. Returns `undefined` if the
+ * fleet is too large, is not on existing hosts, or has a platform that this default does not cover.
  */
 function sizeDefaultCompactNode(
   group: NodeGroupSizingInput,

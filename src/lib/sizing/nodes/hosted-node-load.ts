@@ -13,8 +13,8 @@ const workersPerUnitRules = {
 } as const;
 
 /**
- * Enlarges the management cluster's own control plane in `lines` if it is too small to serve the worker nodes that run
- * hosted control planes (the BOM line `hosted`).
+ * Returns `lines` with the control plane nodes enlarged, if necessary, to serve the additional workers in `hosted`.
+ * Those workers run the hosted control planes.
  */
 export function upsizeControlPlaneForAddedWorkers(
   lines: readonly BomLineHardware[],

@@ -130,8 +130,8 @@ function estimateTierLoad(
 }
 
 /**
- * Returns the fraction of a worker node's CPU or memory, whichever is higher, that a BOM tier would use. Above a
- * threshold, `checkWorkerUtilizationThreshold()` moves the tier to dedicated nodes.
+ * Returns the fraction of one worker node's CPU or memory, whichever is higher, that etcd, Prometheus or the
+ * controllers (`tier`) would use. It decides when the tier moves to dedicated nodes.
  */
 export function computeTierShareOfOneWorkerNode(
   tier: DedicatedNodesEligibleTierId,
@@ -224,8 +224,8 @@ export function countPrometheusShards(
 }
 
 /**
- * Evaluates the formula `rule` for a node group's node count, vCPU, memory or disk, and labels the result with the
- * group's name. If `rule` is omitted, it returns a template literal tag for writing the formula inline.
+ * Calculates a node group's node count, vCPU, memory or disk (`column`) and labels the result with the group's name.
+ * Write the formula as a tagged template, or pass a `Formula` and its operands after `column`.
  */
 export function evaluateNodeGroupSizeFormula(
   group: NodeGroupSizingInput,
@@ -676,8 +676,8 @@ export function findEtcdHardwareClass(
 }
 
 /**
- * Creates a pass-through formula for the vCPU of an example machine in etcd's hardware guide. The formula's text tells
- * the user why that machine was selected.
+ * Creates a formula that returns its vCPU operand unchanged. Its text tells the user that the vCPU comes from size
+ * class `id` in etcd's hardware guide, and for which request rate.
  */
 export function createEtcdHardwareGuideVcpuFormula(id: string): Formula {
   return {

@@ -7,9 +7,13 @@ import {countHostedControlPlanes} from "../demand/hosted-control-planes.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
 
 /**
- * The reason why a management cluster cannot be compact (run without worker nodes): sizing from the NKP scaling guide,
- * a managed control plane, the platform's requirements, hosted control planes, dedicated nodes, or an etcd member
- * count that a single node cannot have.
+ * Why a management cluster cannot run without worker nodes:
+ * - "guide": it is sized from the NKP scaling guide
+ * - "managed": a cloud service runs its control plane
+ * - "platform": the platform requires workers
+ * - "hosted": it runs hosted control planes
+ * - "dedicated": a component has dedicated nodes
+ * - "members": a single node cannot run the requested number of etcd members
  */
 export type WorkerNodesRequiredReason = "guide" | "managed" | "platform" | "hosted" | "dedicated" | "members";
 

@@ -109,7 +109,10 @@ export function hasResidencyOutsideFirstRegion({residency, regions}: Pick<Scenar
   return residency.length > 0 && regions.slice(1).some(({name}) => residency.includes(name));
 }
 
-/** Lists the indexes of the first region and the regions with data residency, or none if the first region is enough. */
+/**
+ * Returns the indexes of the regions that must have a management cluster for data residency, plus the first region. The
+ * list is empty if no region after the first requires data residency.
+ */
 function listRegionsRequiredByResidency(scenario: Scenario): number[] {
   if (!hasResidencyOutsideFirstRegion(scenario)) return [];
   return scenario.regions.flatMap(({name}, index) => (index === 0 || scenario.residency.includes(name) ? index : []));
@@ -139,7 +142,10 @@ export function isSingleRegionLayout(layout: ManagementClusterLayoutId): boolean
   return layout === "single" || layout === "sharded" || layout === "multi";
 }
 
-/** Creates a formula that returns the management cluster count found by the solver and explains how it was chosen. */
+/**
+ * Creates a formula that always returns `count`, the fewest management clusters that satisfy the limits. The number
+ * comes from a search, so the formula only supplies the text that explains it to the user.
+ */
 export function createManagementClusterCountFormula(count: number): Formula {
   return {
     prose: "searched",
@@ -398,8 +404,8 @@ export function splitFleetAmongManagementClusters({
 }
 
 /**
- * Lists each region with the region that it is managed from. In a split fleet, a region appears once per environment,
- * because each environment can manage it from a different region.
+ * Returns the region entries of all environments, or the fleet's own if it has no environments. A region can appear
+ * more than once, because each environment can manage it from a different region.
  */
 export const listManagedRegions = <Region>(management: {
   readonly regions: readonly Region[];

@@ -84,10 +84,7 @@ function estimateInitialReconcileSeconds(
   );
 }
 
-/**
- * Returns whether the platform has its own backup to restore in addition to Cluster API's objects. It is false for
- * platforms without restore data in the catalog.
- */
+/** Returns whether the recovery time includes restoring the platform's own objects, as it does for Rancher. */
 export const needsSeparatePlatformRestore = ({
   scenario,
   catalog
