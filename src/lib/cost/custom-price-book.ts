@@ -90,7 +90,10 @@ export function loadCustomPriceBook(
   return {book: {...book, customName: name, version: `${base.version}+${computeFnv1aHash(text)}`}, ignoredColumns};
 }
 
-/** Merges the user's price CSV into a price book like `loadCustomPriceBook`, but returns only the merged book. */
+/**
+ * Returns a price book with the user's price CSV merged into it. Unknown columns are silently ignored.
+ * @throws Error if the CSV is invalid
+ */
 export function parseCustomPriceBook(...args: Parameters<typeof loadCustomPriceBook>): PriceBook {
   return loadCustomPriceBook(...args).book;
 }
@@ -136,8 +139,10 @@ function overrideParameter(row: PriceCsvRowReader, input: CostAssumptionRow): Co
 }
 
 /**
- * Reads the date, confidence, source and note from a row of a custom price CSV. If the row leaves the price unchanged
- * (`isSame`), missing values come from the existing price book entry (`known`).
+ * Reads where a price came from (date, confidence, source and note) from a row of the user's CSV. A changed price does
+ * not inherit the built-in source or note, because they no longer describe it.
+ * @param known the built-in price's provenance
+ * @param isSame whether the row leaves the built-in price unchanged
  */
 function readProvenance(
   row: PriceCsvRowReader,
@@ -157,9 +162,8 @@ function readProvenance(
 }
 
 /**
- * Builds the final price book from the mutable copy that the user's CSV was applied to. Some prices are recorded as a
- * multiple of a base price. If the base price has changed, such a price keeps its amount and is no longer marked as
- * derived.
+ * Converts the working copy of a CSV import back to a read-only price book. If price A is recorded as a multiple of
+ * price B and the import changed B, A keeps its amount but loses its link to B.
  */
 function buildPriceBook({base, prices, inputs, shapes, regions}: MutablePriceBook): PriceBook {
   const before = new Map([...base.instances, ...base.services].map(({id, usd}) => [id, usd]));

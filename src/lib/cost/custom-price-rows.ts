@@ -107,10 +107,9 @@ export class PriceCsvRowReader {
   }
 
   /**
-   * Parses a CSV cell as a non-negative number. Returns `null` if the cell is empty or invalid.
-   *
-   * @param known the built-in value. An ambiguous number such as 1,500 is read with the default decimal separator, and
-   *   accepted only if it is within a factor of 100 of the built-in value.
+   * Parses a cell as a number, which by default must not be negative. Returns `null` if it is empty or invalid.
+   * @param known the built-in value, for checking an ambiguous number such as "1,500" (1.5 or 1500). Such a number is
+   *   read with the default decimal separator, and must then be within a factor of 100 of `known`.
    */
   quantity(column: PriceCsvColumnName, options: NumberParseOptions = {}, known = 0): number | null {
     const text = this.text(column);
@@ -162,7 +161,9 @@ export class PriceCsvRowReader {
     return this.report(column, `must be one of ${values.join(", ")}, got ${JSON.stringify(text)}`);
   }
 
-  /** Reports a problem for each non-empty CSV cell that differs from its column's expected value in `known`. */
+  /**
+   * Checks columns that the user may not change: reports each non-empty cell that differs from its value in `known`.
+   */
   agree(known: Partial<Record<PriceCsvColumnName, string | number | null>>): void {
     for (const [column, value] of Object.entries(known) as [PriceCsvColumnName, string | number | null][]) {
       const text = this.text(column);
@@ -251,8 +252,8 @@ export function createMutablePriceBook(base: PriceBook): MutablePriceBook {
 }
 
 /**
- * Returns whether a price is for a cloud instance: it is hourly, and its item has no slash, unlike an hourly service
- * such as control-plane/standard.
+ * Returns whether a price is the hourly rate of an instance type, such as "m6i.large". Hourly services are told apart
+ * by the slash in their name, as in "control-plane/standard".
  */
 export const isInstancePrice = ({unit, item}: {readonly unit: string; readonly item: string}): boolean =>
   unit === "USD/h" && !item.includes("/");

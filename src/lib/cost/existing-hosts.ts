@@ -257,7 +257,11 @@ function buildExistingHostGroup(
   };
 }
 
-/** Checks a region's VMs against the free capacity that the user entered, plus the capacity of `added` new hosts. */
+/**
+ * Checks whether a region's VMs fit if the user entered total free capacity instead of host sizes. Also counts the
+ * hosts needed.
+ * @param added the number of new hosts to add to the free capacity
+ */
 function checkFreeCapacity(load: RegionVmRequirements, added: number, [{allocatable}]: HostGroups, {free}: Scenario) {
   const given = [
     {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(allocatable.cores * load.vcpuPerCore)},

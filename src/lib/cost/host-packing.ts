@@ -48,8 +48,8 @@ export function needsDedicatedCores(role: BomComponentRole): boolean {
 }
 
 /**
- * Returns whether a VM with this BOM role may be split into several smaller VMs. This is true of roles whose size in
- * the NKP scaling guide is the total for a whole cluster, not for one node.
+ * Returns whether an oversized VM of this role, such as "central-observability", may be split into smaller VMs. For
+ * these roles, the NKP scaling guide gives a whole cluster's size instead of a node size.
  */
 export function canSplitBomRoleAcrossVms(role: BomComponentRole): boolean {
   return getBomComponentRoleDefinition(role).isDivisible === true;
@@ -69,7 +69,7 @@ export function isObjectStorageExternal(pricing: PricingContext): boolean {
 
 /** The number of vCPU that share one physical core. */
 export interface CpuOvercommitRatios {
-  /** The ratio for etcd and control plane VMs. */
+  /** The vCPU per physical core for etcd and control plane VMs. */
   readonly critical: ModelValue;
   /** The vCPU per physical core for VMs that run neither etcd nor a control plane. */
   readonly other: ModelValue;
@@ -103,8 +103,8 @@ export function convertVcpuToCores(
 }
 
 /**
- * Builds the group of identical VMs for a BOM line's low, planned or high estimate. A VM that is too large for a host
- * is split into equal VMs if `canSplitBomRoleAcrossVms()` allows it. A bare-metal node occupies a whole server.
+ * Converts a BOM line to the VMs to bin-pack, using its low, planned or high estimate (`bound`). A VM that is larger
+ * than a host is split into equal VMs if its role allows that. A bare-metal node occupies a whole server.
  */
 export function convertBomLineToVmGroup(
   line: BomLineHardwareNeeds,
@@ -130,7 +130,10 @@ export function convertBomLineToVmGroup(
   };
 }
 
-/** Returns the fewest equal VMs into which a VM must be split to fit on a host, or 1 if that exceeds `MAX_PARTS`. */
+/**
+ * Returns how many equal parts a VM must be split into for each part to fit on a host. Returns 1 (no split) if it would
+ * need more than `MAX_PARTS`.
+ */
 function countVmSplits(cores: number, memoryGiB: number, host: HostResourceAmounts): number {
   const parts = Math.max(1, countHostsForLoad(cores, host.cores), countHostsForLoad(memoryGiB, host.memoryGiB));
   return parts <= MAX_PARTS ? parts : 1;
@@ -192,8 +195,8 @@ export function getHostCapacityAndOvercommit(
 }
 
 /**
- * Returns message parameters that say why a BOM line's VMs are too large for a host, or `undefined` if they fit even in
- * the high estimate.
+ * Finds the resource that makes a BOM line's VMs too large for a host. Returns the required and available amounts for
+ * the error message, or `undefined` if the VMs fit even at their high estimate.
  */
 const findOversizedLineResource = memoizeByBomLineSize(
   (billLine, setting: HostCapacityAndOvercommit): MessageParams | undefined => {
@@ -207,8 +210,8 @@ const findOversizedLineResource = memoizeByBomLineSize(
 );
 
 /**
- * Returns the BOM lines that run on a region's hosts. The scenario's first region also hosts fleet-wide services such
- * as Thanos.
+ * Returns the BOM lines that run on a region's hosts, excluding object storage that is bought separately.
+ * @param isFirst whether this is the scenario's first region, which also hosts fleet-wide services such as Thanos
  */
 export function listBomLinesHostedInRegion(
   bill: readonly TraceableBomLine[],
@@ -449,7 +452,8 @@ const recentPackings: {
 }[] = [];
 
 /**
- * Packs VMs like `packVmsOntoHosts`, but caches recent results, because regions and estimates often have the same VMs.
+ * Bin-packs VMs onto identical hosts and returns the host count. Recent results are cached, because different regions
+ * and estimates often have the same VMs.
  */
 export function packVmsCached(
   vms: readonly IdenticalVmGroup[],

@@ -43,15 +43,17 @@ export interface CloudInstanceCharge {
   readonly kind: CostCategory;
   readonly row: PriceRow;
   readonly offer?: PricedInstanceType;
-  /** The quantity per node. */
+  /** The amount billed per node each month, in the price's unit: instance hours, GiB, IOPS or whole disks. */
   readonly quantityPerNode: number;
-  /** The formula for the total quantity. Its first operand is the node count. */
+  /**
+   * The formula for the amount billed for all nodes, such as nodes × 730 hours. Its first operand is the node count.
+   */
   readonly rule: Formula;
-  /** The operands that the quantity formula (`rule`) takes after its first operand, the node count. */
+  /** The disk requirements to pass to the `rule` formula after the node count, in order. */
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
-/** Lists what a cloud bills for an instance: its hours, and its volumes in each price tier. The result is cached. */
+/** Lists the items on the cloud bill for one node: instance hours, data disk and boot disk. The result is cached. */
 export const listCloudInstanceCharges = memoize(findPurchases, (candidate) => [candidate]);
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
@@ -62,7 +64,7 @@ const formatTierOperand = (quantity: string, {above, upTo}: Tier) => {
   return above === 0 ? capped : `max(0, ${capped} − ${above})`;
 };
 
-/** Builds a formula that multiplies a quantity by the node count and by the number of instances per node. */
+/** Builds the formula for a total billed amount: nodes × instances per node (`parts`) × `quantity` per instance. */
 const perMachineFormula = (parts: number, ...quantity: string[]) =>
   formula(["{instances}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
 
@@ -152,7 +154,10 @@ function listDataDiskPurchases(
   return [...capacity, ...iops];
 }
 
-/** Builds one billable item for each price tier in use, with names such as "iops", "iops-tier-1" and "iops-tier-2". */
+/**
+ * Builds one disk charge for each volume pricing tier in `rows` that the usage reaches. The charges are named like
+ * "iops", "iops-tier-1" and "iops-tier-2".
+ */
 function buildTierPurchases(
   itemName: string,
   rows: readonly PriceRow[],

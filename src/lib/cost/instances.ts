@@ -343,8 +343,8 @@ function isTooSlow({latencyMs}: InstanceRequirements, {volume}: PricedVolume): b
 }
 
 /**
- * Returns whether the throughput included in a volume's price meets a node's peak write rate; extra throughput is never
- * bought. For a type whose throughput scales with IOPS instead, its maximum throughput is used.
+ * Returns whether a volume type sustains a node's peak write rate without paying for extra throughput. If the type
+ * lists no included throughput (it scales with IOPS), its maximum throughput is compared instead.
  */
 function hasEnoughThroughput(
   {writeMBps = 0}: InstanceRequirements,
@@ -494,8 +494,10 @@ function listRejections(
 }
 
 /**
- * Scores how far an instance type falls short: the largest ratio of required to available resources, 1 if it only lacks
- * a feature such as dedicated cores, or 0 if it meets the requirements.
+ * Scores how far an instance type misses a node's requirements, so that near misses can be listed first:
+ * - Above 1: it is too small by this factor. For example, 2 means half the required vCPU, memory or IOPS.
+ * - 1: it is large enough, but lacks dedicated cores or a suitable disk.
+ * - 0: it meets the requirements.
  */
 function scoreInstanceShortfall(
   need: InstanceRequirements,

@@ -394,9 +394,9 @@ export interface TraceableProvisionedHardware {
   };
 }
 
-/** The provisioned hardware of a plan, evaluated to plain numbers. */
+/** The VMs, disks and servers that a plan provisions. Amounts are plain numbers, without formulas. */
 export type ProvisionedHardware = ModelValuesAsNumbers<TraceableProvisionedHardware>;
-/** The VMs that are provisioned for one BOM line, evaluated to plain numbers. */
+/** The type, count, size and disks of the VMs for one BOM line. Amounts are plain numbers, without formulas. */
 export type VmsProvisionedForBomLine = ModelValuesAsNumbers<ProvisionedLineValues>;
 
 /** The display labels for hardware totals. `nodes` is labeled "VMs" both in a cloud and on premises. */

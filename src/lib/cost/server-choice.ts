@@ -112,13 +112,11 @@ function fitsEveryVm(offer: ServerOffer, regions: LinesByRegion): boolean {
 }
 
 /**
- * Returns the server model that a large fleet standardizes on: the largest one whose cost for the VMs is within
- * `premiumPercent` of the lowest. Returns `undefined` for a small fleet, and for bare-metal nodes, which cannot share a
- * larger server.
+ * Chooses one server model for a large fleet: the one with the most memory among those within `premiumPercent` of the
+ * lowest cost. Always choosing the cheapest would keep switching models as the fleet grows, because server counts are
+ * rounded up. A larger fleet never becomes cheaper this way, because small fleets use the cheapest model.
  *
- * Without a standard model, the choice would keep switching between similarly priced models as the fleet grows, because
- * server counts are rounded up. The switch to the standard model cannot make a larger fleet cheaper, because smaller
- * fleets already use the cheapest model.
+ * Returns `undefined` below `fromHosts` servers per region, and for bare-metal nodes, which cannot share a server.
  */
 function findStandardModel(
   offers: readonly ServerOffer[],
@@ -153,14 +151,14 @@ interface ServerOffer {
   readonly index: number;
   readonly size: string;
   readonly setting: ModelValuesAsNumbers<HostCapacityAndOvercommit>;
-  /** The monthly cost of one server. */
+  /** The amortized cost of one server in USD per month. */
   readonly usd: number;
 }
 
 interface DriveOffer {
   readonly copies: number;
   readonly reserve: number;
-  /** The monthly cost of one server's drives. */
+  /** The amortized cost of one server's hard drives in USD per month. */
   readonly usd: number;
 }
 

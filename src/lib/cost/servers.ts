@@ -62,8 +62,8 @@ export const serverModelIdBySizeSetting: Readonly<Record<Exclude<Scenario["serve
 export const smallServerSizes = ["16-cores", "32-cores"] as const;
 
 /**
- * Lists the server models that a plan may buy. The list has a single entry after `restrictCatalogToServerModel`, or if
- * the user overrides the default server's price or size.
+ * Lists the IDs of the server models that a plan may buy. There is only one if the price book is pinned to a model, or
+ * if the user overrides the price or size of the default model (ID "").
  */
 export function listServerModels({book, scenario}: PricingContext): readonly string[] {
   if (book.server !== undefined) return [book.server];
@@ -314,7 +314,7 @@ function priceEquipment(
 }
 
 interface HostLine extends Pick<TraceableCostLine, "id" | "region" | "kind" | "item" | "unit"> {
-  /** The name of the `onprem/` parameter that supplies the price. */
+  /** The ID of this line's price without its "onprem/" prefix, such as "server-usd". */
   readonly priced: string;
 }
 

@@ -80,9 +80,9 @@ const findManagementClusters = (name: string, {demand}: PlanForPricing) =>
   demand.managementClusters.filter(({region}) => region === name);
 
 /**
- * Lists the traffic between a region and the fleet-wide services in the first region: metrics uploads, Thanos queries
- * to each Prometheus, and fleet controller traffic. Only raw samples are uploaded, and uploads within a region are
- * free.
+ * Lists a region's traffic with the fleet-wide services, which run in the scenario's first region: metrics uploads,
+ * Thanos queries, fleet controller watches, and repository and image pulls. Only raw samples are uploaded. The first
+ * region pays only for cross-zone queries, because uploads within a region are free.
  */
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managementClusters, catalog} = site;
@@ -199,7 +199,7 @@ function sumScrapedSeries(managers: readonly TraceableManagementClusterDemand[],
 const computeCrossZoneGiB = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${getManagementLayoutParameter("sites", catalog).likely} − 1) / {zones}`;
 
-/** Returns the GiB per month that the samples of a number of Prometheus series generate, counting every replica. */
+/** Returns the GiB per month needed to send `series` Prometheus series from every replica, at `bytes` per sample. */
 const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
   `${label} per month`,
   "GiB"

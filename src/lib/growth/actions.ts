@@ -271,8 +271,8 @@ const withoutLeadTime = (date: string) => ({date, orderBy: date, late: false});
 const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 
 /**
- * Returns the action plan step that provisions the initial cloud instances, which `forecast.purchases` omits. The list
- * is empty if the forecast already has a purchase in month 0.
+ * Returns the action plan step that orders the first month's cloud instances. Returns no step if the plan has no prices
+ * or the forecast already schedules a purchase for that month.
  */
 function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
@@ -282,8 +282,8 @@ function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
 }
 
 /**
- * Returns the action plan steps that keep a resource or limit from running out, except for purchases that the forecast
- * already contains.
+ * Returns the action plan steps that prevent a shortage, such as raising the etcd quota, resizing nodes or adding a
+ * management cluster. Scheduled purchases and provider quota requests get their steps elsewhere.
  */
 function shortageTasks(
   shortage: CapacityShortage,
@@ -355,7 +355,8 @@ function shortageTasks(
 }
 
 /**
- * Returns the tasks for a purchase. In month 0, reserving capacity and ordering additional hosts are separate tasks.
+ * Converts a purchase to action plan steps, normally one. The first month gets two if it both reserves capacity on
+ * existing hosts and orders more hosts.
  */
 function purchaseTasks(
   purchase: ScheduledHardwarePurchase,
@@ -399,8 +400,8 @@ function purchaseTasks(
 }
 
 /**
- * Returns the message parameters that explain why the first capacity reservation is larger than today's requirement.
- * Returns an empty object if it is not larger.
+ * Returns the numbers for a message that explains why more capacity is reserved than today's fleet needs: today's vCPU
+ * and memory, and how many management clusters are added later. Returns `{}` if nothing extra is reserved.
  */
 function describeReservedGrowth(
   {reserved, lastsTo}: ScheduledHardwarePurchase,

@@ -27,8 +27,8 @@ import {
 } from "./headroom/table.js";
 
 /**
- * Returns two descriptions, of the nodes in `a` and in `b`. If only the workers or only the control plane nodes differ,
- * the descriptions cover only those nodes.
+ * Describes two node configurations of a management cluster for comparison, such as "3 workers (8 vCPU, 32 GiB)" and "5
+ * workers (8 vCPU, 32 GiB)". If only one node pool differs, the other is left out.
  */
 export function describeDifferingNodePools(
   a: Scenario["ownNodes"],
@@ -76,9 +76,9 @@ export interface FleetSizeSupportedByExistingNodes {
 }
 
 /**
- * Checks how many workload clusters the nodes of a running management cluster support. An etcd storage quota that can
- * be raised is reported separately, because it does not depend on the nodes. To also get the date on which the fleet
- * outgrows the nodes, pass the result of `forecastRemainingCapacity()`.
+ * Finds how many workload clusters a running management cluster's nodes support, and says whether that is enough. An
+ * etcd quota that can be raised does not limit the count, because it does not depend on the nodes. If a capacity
+ * forecast is passed, the result also has the date on which the fleet outgrows the nodes.
  */
 export function computeExistingNodeFleetCapacity(
   plan: Plan,

@@ -10,8 +10,8 @@ import {scaleScenarioToClusterCount} from "../sizing/placement/placement.js";
 import {addDays, addMonths, countDaysBetweenIsoDates, countMonthsUntil, getFirstDayOfNextMonth} from "./dates.js";
 
 /**
- * A scenario's growth settings with defaults applied and shorthand fields, such as `to` and `growthPercent`, converted
- * to a growth mode and rate. `step` is the number of months of growth that each purchase covers.
+ * A scenario's growth settings, normalized to one growth mode and rate with all defaults filled in. `step` is the
+ * number of months of growth that each purchase covers.
  */
 export type ResolvedFleetGrowthSettings = Pick<Scenario, Exclude<GrowthFieldKey, "startsOnDelivery">> & {
   readonly clustersPercent: number;
@@ -75,9 +75,9 @@ export function computeDeliveryDate({priceBook, leadMonths, leadDays}: Scenario,
 }
 
 /**
- * Returns the earliest start date of a forecast: the delivery date if the fleet must wait for new servers, or else
- * today. A scenario with a target size or milestones never waits, and its first purchase also covers the growth until
- * delivery.
+ * Returns the earliest ISO date on which a forecast can start. This is today, or the server delivery date if a new
+ * deployment buys servers and sets `startsOnDelivery`. A fleet with a target size or milestones always starts today;
+ * its first purchase also covers the growth until delivery.
  */
 function findEarliestStart(scenario: Scenario, today: string): string {
   const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
@@ -89,7 +89,7 @@ function findEarliestStart(scenario: Scenario, today: string): string {
 /** The longest planning horizon, in months. */
 export const MAX_HORIZON_MONTHS = scenarioFields.horizon.max;
 
-/** Returns the field with which a scenario specifies its growth, or `undefined` if the default growth is assumed. */
+/** Returns the first growth field that the user changed from its default, or `undefined` if there is none. */
 export const findFieldThatSpecifiesGrowth = (
   input: ScenarioInput
 ): "to" | "growthPercent" | "mode" | "clustersPercent" | undefined =>

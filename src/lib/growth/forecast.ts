@@ -67,8 +67,8 @@ export interface GrowthForecast {
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
   readonly planFleet: FleetPlanner;
   /**
-   * Plans a fleet faster than `planFleet`, because it does not check that the VMs fit on the chosen type of server. Use
-   * the plan only for sizing: its cost may assume servers that are too small.
+   * Plans a fleet of any size without checking that its VMs fit on the forecast's server model. This is fast, but the
+   * plan's cost may be incomplete, so use it only for sizing.
    */
   readonly sizeFleet: FleetPlanner;
   readonly orders: readonly HardwarePurchaseOrder[];
@@ -226,7 +226,10 @@ function buildMonths(
   });
 }
 
-/** Returns a month's payments. Depreciation of existing hosts is part of the month's cost, but it is not a payment. */
+/**
+ * Splits a month's cash payments in USD into new purchases (`bought`), renewals (`renewed`) and recurring charges
+ * (`byMonth`). Depreciation of existing hosts is excluded, because it is not a payment.
+ */
 function computePayments(
   planned: PlanCostBreakdown,
   cost: number,
@@ -251,9 +254,8 @@ const getServerModel = ({cost}: Plan) => cost?.hosts[0]?.server;
 type FleetPlanners = Pick<GrowthForecast, "planFleet" | "sizeFleet">;
 
 /**
- * Returns cached functions that plan a scenario at any fleet size. They keep the type of server that was chosen for the
- * initial fleet, because teams expand with the hardware that they already run. `planFleet` switches to another type
- * only if a VM does not fit.
+ * Returns cached functions that plan a scenario at any fleet size. They keep the initial fleet's server model while its
+ * VMs fit, because teams expand with the hardware that they already run.
  */
 const createFleetPlanners = memoize(buildFleetPlanners, (scenario, catalog) => [catalog, JSON.stringify(scenario)], 1);
 

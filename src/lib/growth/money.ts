@@ -109,10 +109,7 @@ export function summarizeForecastCosts(
 const countServers = (assets: readonly ServerOrCloudCommitment[]) =>
   sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
-/**
- * Lists the servers and drives that are bought in a month beyond those that the month's plan prices, such as servers
- * bought early for growth.
- */
+/** Lists the servers and drives bought in a month in excess of that month's total need, such as for future growth. */
 export function listSurplusHardwarePurchases({
   newAssets,
   plan: {cost}
@@ -257,16 +254,16 @@ export function buildCashFlow(
 }
 
 /**
- * Returns the upfront cost in USD of hosts that are bought at the start but omitted from `plan.cost`. These are hosts
- * that supplement the existing ones, or servers bought early for growth.
+ * Returns the USD paid upfront for hosts on top of the plan's own upfront cost: hosts added because the existing ones
+ * are full, or servers bought early for growth. It is 0 in a cloud.
  */
 export function computeExtraHostUpfrontCost({cost}: Pick<Plan, "cost">, money: ForecastCostTotals | undefined): number {
   return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
 }
 
 /**
- * Returns the name and cost of the hosts that are bought at the start but omitted from `plan.cost`, or `undefined` if
- * there are none.
+ * Returns a label, such as "2 servers for growth", and the USD amount for hosts bought at the start on top of the
+ * plan's own upfront cost. Returns `undefined` if there are none.
  */
 export function findExtraHostPurchase(
   plan: Pick<Plan, "cost">,

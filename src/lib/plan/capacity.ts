@@ -31,9 +31,7 @@ import {
 } from "../sizing/placement/placement.js";
 import {getPlanHardwareTotals, type Plan, type PlanHardwareTotals, plan} from "./plan.js";
 
-/**
- * Returns whether a limit's class (hard, soft or policy) is `upTo` or stricter. `--fail-on` selects limits this way.
- */
+/** Returns whether a limit's severity is at least `upTo`, where hard > advice (soft) > policy. Used by `--fail-on`. */
 export function isLimitAtLeastAsSevereAs(limit: Pick<EvaluatedCapacityLimit, "class">, upTo: LimitSeverity): boolean {
   return capacityLimitSeverities.indexOf(limit.class) <= capacityLimitSeverities.indexOf(upTo);
 }
@@ -217,10 +215,10 @@ function growInHalfSteps(current: number, needed: number): number {
 const workerSizeRuleIds = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
 
 /**
- * Returns a copy of the catalog whose default worker node matches the existing worker nodes in `resource` (vCPU or
- * memory). The other resource is oversized, so that `resource` alone decides the worker node count.
+ * Returns a catalog for calculating how much of one resource (vCPU or memory) a running cluster's nodes need. Workers
+ * get `size` of that resource and an excess of the other, so that only `resource` decides their count.
  *
- * The copy also sets the vCPU of etcd's example machines to 0. Those examples assume dedicated machines, and the API
+ * The vCPU in etcd's hardware recommendations is set to 0. Those recommendations assume dedicated machines, and the API
  * server CPU limit already leaves capacity for etcd.
  */
 const withExistingWorkerSize = memoize(
@@ -238,7 +236,7 @@ const withExistingWorkerSize = memoize(
   }
 );
 
-/** The IDs of the capacity limits for CPU and memory, on control plane nodes and on worker nodes. */
+/** Pairs each node pool resource, such as control plane memory, with the ID of the capacity limit that checks it. */
 export const nodePoolCpuAndMemoryLimitIds: readonly NodePoolCapacityLimit[] = [
   {nodes: "control plane", resource: "vcpu", limit: "api-cpu"},
   {nodes: "control plane", resource: "memoryGiB", limit: "api-memory"},

@@ -112,7 +112,10 @@ function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Not
   });
 }
 
-/** Reports an object count that exceeds the published recommendation but is within what a benchmark has run. */
+/**
+ * Reports that a management cluster has more Kubernetes objects of one type than recommended, but no more than a
+ * benchmark has tested.
+ */
 function checkRecommendedObjectCount({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, noun, demand, status, managementCluster, capacity, source}) => {
     const advised = getCapacityLimitRow(id, catalog).value;
@@ -158,8 +161,9 @@ function explainAddedClusters({management, scenario}: PlanWithoutNotices, sizing
 const MAX_NAMED_CONSTANTS = 3;
 
 /**
- * Reports where the plan goes beyond the benchmarks: one message per quantity (such as machines or series), and one if
- * no fleet this large has been measured. Estimated constants are skipped, because they are uncertain at every size.
+ * Reports where the plan extrapolates beyond the benchmarks: one message per quantity, such as machines or series.
+ * Another message is added if a management cluster has more workload clusters than were ever measured. Estimated
+ * constants are skipped, because they are uncertain at every size.
  */
 function checkExtrapolation(
   plan: PlanWithoutNotices,
@@ -229,8 +233,8 @@ function countManagementClusters(bill: readonly TraceableBomLine[]): number {
 }
 
 /**
- * The node groups that are compared with the NKP scaling guide. The global tier and hosted control plane workers are
- * excluded.
+ * The node groups whose calculated size is compared with the NKP scaling guide. Fleet-wide services such as Thanos and
+ * the workers for hosted control planes are excluded.
  */
 const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly BomComponentRole[]}[] = [
   {name: "the control plane and etcd", roles: ["control-plane", "etcd"]},
@@ -279,8 +283,9 @@ function listControlPlaneSizes({classes, controlPlaneMachines}: Scenario): reado
 }
 
 /**
- * Reports that workload clusters without control plane machines are assumed to use a service such as EKS, or that
- * hosted control planes are enabled although every workload cluster has control plane machines.
+ * Reports either of two cases about where the workload clusters' control planes run:
+ * - Some clusters have no control plane machines, so a service such as EKS is assumed.
+ * - Hosted control planes are enabled but unused, because every cluster has control plane machines.
  */
 function checkExternalControlPlanes({scenario}: PlanWithoutNotices, catalog: Catalog) {
   const isManaged = scenario.hostedControlPlanes === "managed";

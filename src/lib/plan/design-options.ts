@@ -81,10 +81,7 @@ function planAlternative(
 
 const getMonthlyCost = ({cost}: Plan): number => cost?.month.plan ?? 0;
 
-/**
- * Returns whether `changed` is fully priced and cheaper than `planned`, by more than the percentage within which two
- * costs count as equal.
- */
+/** Returns whether `changed` is fully priced and cheaper per month than `planned` by over 1% (the default margin). */
 function savesMoney(changed: Plan, planned: Plan, catalog: Catalog): boolean {
   const tiePercent = getModelParameterRow(catalog, "costs-alike").value;
   return getMonthlyCost(changed) < getMonthlyCost(planned) * (1 - tiePercent / 100) && !changed.cost?.unpriced.length;

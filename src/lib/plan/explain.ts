@@ -111,7 +111,10 @@ function sumOver(
   );
 }
 
-/** Explains a dotted path that starts with `with:field=option`, by planning the fleet again with that field changed. */
+/**
+ * Explains a number as it would be under another setting. For example, the path `with:basis=guide.totals.nodes.plan`
+ * replans with `basis` set to "guide" and explains the node count.
+ */
 function explainWithChangedField(
   scenario: Scenario,
   catalog: Catalog,

@@ -28,7 +28,7 @@ import {buildProvisioningConcurrencyNotice} from "./provisioning-notices.js";
 import {buildCompactClusterNotices} from "./topology-notices.js";
 import type {TraceablePlan} from "./values.js";
 
-/** The codes of the plan's messages that the growth forecast's list of recommended actions already covers. */
+/** The codes of plan warnings to hide next to the action plan, which already has a step for each of them. */
 export const noticeCodesDuplicatingForecastActions: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
 
 interface NoticeInput {
@@ -62,7 +62,10 @@ export function buildPlanNotices(
   ]);
 }
 
-/** Builds only the messages that can mark a plan as infeasible, which is faster than `buildPlanNotices()`. */
+/**
+ * Runs only the checks that can make a plan infeasible (provider sharding, cluster placement and exceeded limits), and
+ * returns their messages. This is faster than building all of a plan's messages.
+ */
 export function buildInfeasibilityNotices(plan: NoticeInput["plan"], sizing: UnpricedPlanWithSizingDetails): Notice[] {
   const {catalog} = sizing.context;
   return [

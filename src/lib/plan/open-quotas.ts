@@ -36,8 +36,9 @@ const toLookupShortfall = ({noun, region, demand}: QuotaWithUnknownLimitOrUsage)
     : [{noun, region, demand: toNumberBranchingOnSamples(demand), capacity: 0, isEntered: false, remedy: "look"}];
 
 /**
- * Builds one message that lists the provider quotas to raise or look up, or returns `undefined` if there are none. A
- * default quota is left out if the running clusters in `start`, the plan for today's fleet, already exceed it.
+ * Builds one message that lists the provider quotas to raise or look up, or returns `undefined` if there are none.
+ * @param start the plan for today's fleet. If its running clusters exceed a default quota, that quota must have been
+ *   raised already and is not listed.
  */
 export function buildQuotaActionRequiredNotice(plan: Quotas, catalog: Catalog, start = plan): Notice | undefined {
   const isOpen = (id: string) =>

@@ -41,8 +41,8 @@ export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
 }
 
 /**
- * Builds a plan like `plan()`, but in the evaluation mode that the caller has activated. Depending on that mode, each
- * value is a plain number, a tree of the formulas behind it, or a set of Monte Carlo samples.
+ * Sizes and prices a fleet's management plane. The caller's evaluator decides what each value in the result is: a plain
+ * number, a tree of formulas (inside `evaluateWithExplanations()`), or a set of Monte Carlo samples.
  */
 export function buildTraceablePlan(input: ScenarioInput, tables: Catalog): TraceablePlan {
   const catalog = applyOverrides(tables, input);
@@ -109,7 +109,7 @@ export function listSizingWarnings(plan: Plan): readonly Notice[] {
   return sizingWarningsByPlan.get(plan)?.() ?? plan.notices.filter(isWarning);
 }
 
-/** For each plan, the messages that can mark it as infeasible. They are cheaper to build than all of `plan.notices`. */
+/** Holds each plan's lazily built infeasibility messages, so that checking feasibility skips all other messages. */
 const blockingNoticesByPlan = new WeakMap<object, () => readonly Notice[]>();
 
 /** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
@@ -153,8 +153,8 @@ const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
 });
 
 /**
- * Returns `notices`, plus a message if some management clusters are needed only to keep each one within the largest
- * benchmarked machine count. The message gives the cost of those management clusters.
+ * Adds a message to `notices` if the plan has extra management clusters only because no benchmark has tested more
+ * machines on one. The message states how many are extra and what they cost.
  */
 function addBenchmarkLimitNotices(notices: readonly Notice[], current: TraceablePlan, catalog: Catalog): Notice[] {
   return notices.flatMap((notice) => {
@@ -236,8 +236,7 @@ export function isProvidedByManagedService(
 }
 
 /**
- * Returns the estimated load on the largest management cluster, or on the one selected with
- * `targetConfigFilesAtManagementCluster()`.
+ * Returns the estimated load on the management cluster that configuration files are sized for, by default the largest.
  */
 export function findLargestManagementClusterDemand(
   plan: Pick<Plan, "demand" | "ladder">

@@ -103,7 +103,7 @@ function checkNextVendorSize({id, label: platform}: PlatformRow, clusters: numbe
   return createNotice(catalog, "platform-next-size", numbers, {source: next.source});
 }
 
-/** Warns if a component's high memory estimate is well above the likely estimate, which the BOM is sized for. */
+/** Warns if a component's high memory estimate exceeds the likely one, which sizes the BOM, by more than `fromGiB`. */
 function checkMemoryUncertainty(
   component: InstalledPlatformComponent,
   fromGiB: number,

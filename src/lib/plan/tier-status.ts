@@ -29,9 +29,9 @@ export interface BomTierEnablementExplanation {
   /** The scenario change that enables the tier, or null if it is already enabled or cannot be. */
   readonly input: ScenarioInput | null;
   /**
-   * The number of workload clusters per management cluster at which the BOM tier turns on automatically, assuming
-   * today's machines per cluster. It is null if the tier is controlled by the user, the NKP scaling guide or the cloud
-   * provider instead of by load, or if the management cluster is full before the tier turns on.
+   * The workload clusters per management cluster at which this BOM tier is enabled automatically, at today's machines
+   * per cluster. It is null if the management cluster fills up first, or if load does not decide (the user, the NKP
+   * scaling guide or the cloud provider does).
    */
   readonly thresholdClusters: number | null;
 }
@@ -56,8 +56,8 @@ function createStatus(reason: string, input: ScenarioInput | null, catalog: Cata
 }
 
 /**
- * Collects the inputs that decide whether a global BOM tier, such as Thanos, is enabled: its setting and the plan's
- * layout.
+ * Collects the facts that decide whether a fleet-wide service such as Thanos is deployed: whether the user requested
+ * it, whether there are several management clusters, and whether they form a hierarchy.
  */
 export function buildGlobalTierEnablementInput({management}: Plan, isRequested: boolean): GlobalTierEnablementInput {
   return {

@@ -13,9 +13,7 @@ import {defaultSimulationSettings, listUncertainModelParameters, type Simulation
 import {type CostsPerSimulation, simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
-/**
- * The parts of a forecast that the P90 budget is computed from. It needs only the cost summary, not the monthly plans.
- */
+/** The parts of a growth forecast needed to simulate its 90th percentile total cost of ownership (the P90 budget). */
 export type ForecastInputsForP90Budget = Pick<GrowthForecast, "growth" | "money" | "catalog">;
 
 /**

@@ -14,8 +14,8 @@ import type {UncertainModelParameter, UncertainScenarioField} from "./parameters
 export type ScalarOrMonteCarloSamples = number | MonteCarloSamples;
 
 /**
- * The most operands for which a conditional branch in the model is evaluated without a cache. Branches with more
- * operands select instance types or pack hosts, which is slow enough to be worth caching.
+ * Decisions with more inputs than this are cached across simulations. Such decisions select instance types or bin-pack
+ * hosts, which is slow enough to be worth caching.
  */
 const MAX_UNCACHED_OPERANDS = 6;
 
@@ -25,10 +25,7 @@ const MAX_UNCACHED_OPERANDS = 6;
  */
 export interface VectorizedMonteCarloBatch {
   readonly evaluator: Evaluator<ScalarOrMonteCarloSamples>;
-  /**
-   * Returns the batch indexes of the simulations that have not been deferred, because they followed the majority at
-   * every conditional branch.
-   */
+  /** Returns the indexes of the simulations still in this batch: those that took the most common branch every time. */
   readonly active: () => Int32Array;
   /** Returns the batch indexes of the simulations that must be run again, grouped by the branch that they took. */
   readonly deferred: () => readonly Int32Array[];
@@ -156,7 +153,8 @@ function fillColumn(
 }
 
 /**
- * Returns a function that gives a simulation's operand values. To avoid allocations, every call returns the same array.
+ * Returns a function that looks up a formula's operand values in simulation number `draw`. To avoid allocations, each
+ * call overwrites and returns the same array.
  */
 function createOperandReader(operands: readonly ScalarOrMonteCarloSamples[]): (draw: number) => number[] {
   const numbers = operands.map((operand) => (isNumber(operand) ? operand : 0));

@@ -175,8 +175,8 @@ function logOfPower(power: number, log: number): number {
 }
 
 /**
- * Returns the position, from 0 to 1, within one interval of the tabulated density at which the area under the density
- * reaches `probability`. The density is linear, with height `from` at position 0 and `to` at position 1.
+ * Inverts the cumulative probability of a linear density: returns the x in [0, 1] at which the area under the line from
+ * (0, `from`) to (1, `to`) equals `probability`.
  */
 function solveWithinInterval(probability: number, from: number, to: number): number {
   const slope = to - from;

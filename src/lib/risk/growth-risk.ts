@@ -99,7 +99,10 @@ export function listGrowthRateParameters(
   });
 }
 
-/** Lists the growth rate settings that the growth mode uses, except a machine growth rate that is set to "auto". */
+/**
+ * Lists the rate fields that a simulation can vary, such as `clustersPercent` for compound growth. Fields set to "auto"
+ * are skipped.
+ */
 function listGrowthRates({settings}: GrowthForecastInputs) {
   return growthRateFields.filter((key) => fieldsByGrowthMode[settings.mode].includes(key) && settings[key] !== "auto");
 }

@@ -75,8 +75,8 @@ export function findDistributionOverrideProblem(
 }
 
 /**
- * Returns the scenario field that a parameter ID such as "input/clusters" or "growth/clustersPercent" refers to. It
- * also finds fields that are not listed as parameters until the user gives them a range.
+ * Maps a simulation parameter ID to the scenario field that it varies, such as "input/clusters" to `clusters`. It works
+ * even if the field has no range yet. Returns `undefined` for any other ID.
  */
 function resolveFieldParameter(
   id: string

@@ -67,7 +67,7 @@ export interface SimulationSettings {
 /** The default simulation settings. Doubling the simulations would double the time but move P10 and P90 by under 1%. */
 export const defaultSimulationSettings: SimulationSettings = {marks: {}, draws: 500, seed: 1};
 
-/** The scenario fields for which the user can give a distribution. */
+/** The scenario fields that the user can give a probability distribution for Monte Carlo simulation. */
 export const uncertainScenarioFields = [
   "clusters",
   "machines",
@@ -85,12 +85,12 @@ export const uncertainScenarioFields = [
   "prismCreateSeconds"
 ] as const satisfies readonly FieldKey[];
 
-/** The name of a scenario field for which the user can give a distribution. */
+/** The name of a scenario field that a Monte Carlo simulation can vary, such as "clusters". */
 export type UncertainScenarioField = (typeof uncertainScenarioFields)[number];
 
-/** The growth settings for which the user can give a distribution. */
+/** The cluster and machine growth rates that a Monte Carlo simulation can vary. */
 export const growthRateFields = ["clustersPercent", "machinesPercent", "clustersNumber", "machinesNumber"] as const;
-/** The name of a growth setting for which the user can give a distribution. */
+/** The name of a growth rate that a Monte Carlo simulation can vary, such as "clustersPercent". */
 export type GrowthRateField = (typeof growthRateFields)[number];
 
 /**
@@ -171,7 +171,9 @@ function createParameter(
   return {id: `${kind}/${id}`, kind, label, unit, spread: distribution, ...origin, whole, enters};
 }
 
-/** Creates the simulation parameter for a scenario input or growth rate, with its distribution fixed at `value`. */
+/**
+ * Wraps a scenario input or growth rate as a simulation parameter whose low, likely and high values all equal `value`.
+ */
 export function toUncertainScenarioParameter(
   enters: Extract<ModelInputToReplaceWithSample, {readonly field: string}>,
   value: number

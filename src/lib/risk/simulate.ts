@@ -39,14 +39,16 @@ import {getParameterBounds, type UncertainModelParameter} from "./parameters.js"
 export const simulatedHardwareTotalNames = ["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 /** The costs that are recorded for each simulation: amortized monthly, upfront and recurring. */
 export const simulatedCostFieldNames = ["month", "upfront", "eachMonth"] as const;
-/** All plan results that are recorded for each simulation. */
+/**
+ * The names of the results recorded per simulation: hardware totals, management cluster count, costs and scale tier.
+ */
 export const simulatedPlanFieldNames = [
   ...simulatedHardwareTotalNames,
   "managementClusters",
   ...simulatedCostFieldNames,
   "tier"
 ] as const;
-/** The name of one recorded simulation result. */
+/** The name of a result that is recorded for each Monte Carlo simulation, such as "vcpu" or "upfront". */
 export type SimulatedPlanFieldName = (typeof simulatedPlanFieldNames)[number];
 
 /** The value that each uncertain parameter has in each Monte Carlo simulation. */
@@ -182,10 +184,7 @@ function runSimulations<Results>(
   return used;
 }
 
-/**
- * Evaluates the model's formulas for one simulation at a time. Each sampled value is then a plain number, so
- * `numberEvaluator` is enough.
- */
+/** Evaluates formulas with plain numbers, for simulations that run one at a time instead of in a batch. */
 const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<ScalarOrMonteCarloSamples>;
 const applyInNumbers = (formula: Formula, operands: readonly ScalarOrMonteCarloSamples[]) =>
   formula.apply(...(operands as readonly number[]));
@@ -313,8 +312,8 @@ export function sampleParameters(
 }
 
 /**
- * Samples one parameter and caches the result, because an input change affects the distributions of only a few
- * parameters.
+ * Draws `count` random values of one parameter. The result is cached, because editing a scenario leaves most
+ * parameters' distributions unchanged.
  */
 const sampleParameterCached = memoize(
   (parameter: UncertainModelParameter, seed: number, count: number) =>

@@ -11,8 +11,8 @@ import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
 import {completeScenario, pickNonDefaultFields} from "./scenario.js";
 
 /**
- * Returns the settings that differ between two scenarios. Apart from the cluster and machine counts, a setting is
- * omitted if it differs only because its default depends on another setting.
+ * Lists the settings that the user changed between two scenarios. Defaults that changed as a side effect, such as the
+ * price book after a change of provider, are omitted. Changed cluster and machine counts are always listed.
  */
 export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {
   const before = completeScenario(baseline, catalog);

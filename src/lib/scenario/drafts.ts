@@ -124,7 +124,10 @@ export function findFleetPercentagesError(drafts: readonly RegionOrEnvironmentFo
   return `Shares must add up to 100%. The current total is ${formatNumber(total)}%.`;
 }
 
-/** Rescales percentages to total 100% after a row is added or removed. A row without a percentage gets 100/n. */
+/**
+ * Rescales the rows' percentages to total 100% after a row is added or removed. A row without a percentage gets an
+ * equal share, such as 25% if there are four rows.
+ */
 export function rescaleTo100Percent(drafts: readonly RegionOrEnvironmentFormRow[]): RegionOrEnvironmentFormRow[] {
   const withShare = drafts.filter((draft) => parsePercent(draft) > 0);
   const total = sum(withShare, parsePercent) || 1;

@@ -38,8 +38,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
 ];
 
 /**
- * The AWS and Google Cloud provider releases that were the latest in version 5 of the scenario defaults. At that time,
- * both releases defaulted to Cluster API v1.14.
+ * The latest AWS and Google Cloud provider releases when the scenario defaults were at version 5. Old share links that
+ * use these releases keep their original default, Cluster API v1.14.
  */
 const latestProvidersInVersion5: Readonly<Record<string, string>> = {aws: "v2.11", gcp: "v1.12"};
 
@@ -57,7 +57,10 @@ function getVersion5CapiDefault({
 /** The version number of the current scenario defaults. New share links and files record it. */
 export const CURRENT_DEFAULTS_VERSION = LEGACY_DEFAULTS.length + 1;
 
-/** The dates on which defaults versions 1 and 2 were replaced. Their share links and files record no version. */
+/**
+ * The dates on which the first two versions of the scenario defaults were replaced. Their share links and files record
+ * no version, so users are shown these dates to tell which one applies.
+ */
 export const legacyVersionEndDates = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
 
 const version2Fields =
@@ -67,7 +70,10 @@ const version2Fields =
   seriesPerCluster upgradeWindowHours prismConcurrency prismCreateSeconds policyCap ipAddresses provisioningWindowHours priceBook
   commitment architecture managedControlPlane prices ownBook ownCosts regionRtt residency`.split(/\s+/);
 
-/** Returns whether a scenario is nonempty and uses only the fields that existed in defaults versions 1 and 2. */
+/**
+ * Returns whether a scenario could date from the first two versions of the defaults: it sets at least one field, and
+ * none that was added later.
+ */
 export function usesOnlyVersion2Fields(input: ScenarioInput): boolean {
   const keys = Object.keys(input);
   return keys.length > 0 && keys.every((key) => version2Fields.includes(key));

@@ -137,8 +137,8 @@ export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScena
 }
 
 /**
- * Parses the scenario fields in a share link's query string. It skips the `g.` growth parameters, which mean the same
- * in every Headroom release and so say nothing about which release wrote the link.
+ * Parses the scenario fields in a share link, and applies the defaults of the release that wrote it. Growth parameters
+ * (prefix `g.`) are skipped, because they mean the same in every release and cannot help to date the link.
  */
 function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
   const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");
@@ -178,7 +178,7 @@ export function hasSizingMethodParameter(query: string): boolean {
   return listQueryParameters(query).some(([name]) => findFieldKey(name) === "basis");
 }
 
-/** Applies the current defaults to a share link without `v` or `basis`, and offers version 1's as an alternative. */
+/** Handles a share link of unknown age: uses the current defaults, and offers the first release's as an alternative. */
 const interpretAsCurrentOrVersion1 = (original: ScenarioInput, catalog: Catalog) =>
   attachAlternativeInterpretations(original, listLegacyAlternatives(original, original, 1, catalog));
 
@@ -220,8 +220,8 @@ export function attachAlternativeInterpretations(
 const highImpactFields = ["basis", "platform", "headroomPercent", "hosts", "priceBook"] as const;
 
 /**
- * Returns the scenario with the defaults of version 1 or 2 as a one-item list. The list is empty if that version could
- * not have written the scenario, or if its defaults make no major difference.
+ * Builds the "Use the older defaults" option for a share link or file that records no version. Returns an empty list if
+ * the scenario uses fields added after version 2, or if the older defaults make no major difference.
  */
 function listLegacyAlternatives(
   original: ScenarioInput,
@@ -275,7 +275,7 @@ function resolveConflicts(input: ScenarioInput, problems: readonly string[], cat
   );
 }
 
-/** Returns whether a parameter belongs to a page instead of the scenario. Such names have a prefix, as in "w.nodes". */
+/** Returns whether a URL parameter has a one-letter prefix, as in "w.nodes", which marks it as specific to one page. */
 const isPageParameter = (name: string) => /^[a-z]\./.test(name);
 
 export const listQueryParameters = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];

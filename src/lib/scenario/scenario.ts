@@ -62,7 +62,7 @@ export const usesNewOnPremServers = (input: ScenarioInput): boolean =>
 export const usesBareMetalNodes = ({bareMetal, priceBook, hosts}: Scenario): boolean =>
   bareMetal && priceBook === "onprem" && hosts === "new";
 
-/** Resolves the fields whose "auto" value depends on the provider. */
+/** Replaces "auto" with a concrete Cluster API version, price book and choice of existing or new hosts. */
 function resolveDerivedChoices({
   provider = scenarioFields.provider.default,
   providerVersion = scenarioFields.providerVersion.default,
@@ -241,8 +241,8 @@ export function omitFieldsWithNoEffect(input: ScenarioInput): ScenarioInput {
 }
 
 /**
- * Removes settings that other fields override. References to unknown regions are kept, so that they survive while the
- * user is retyping a region's name.
+ * Removes the fleet-wide size settings if cluster profiles replace them, and the provider version if it is
+ * incompatible. References to unknown regions are kept, so that they survive while the user retypes a region's name.
  */
 export function omitFieldsSupersededByOthers(input: ScenarioInput): ScenarioInput {
   const remaining = input.classes?.length ? omitFields(input, uniformFleetFields) : input;
@@ -314,9 +314,10 @@ export function findCapiVersionProviderWasBuiltWith(provider: Provider, version:
 const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
 
 /**
- * Returns the default Cluster API version for a provider release, which is normally the version that the release was
- * built with. The latest Cluster API version is the default if that version is unknown, or if it is unmaintained and
- * the release is the provider's latest. This is safe because only the provider contract must match.
+ * Returns the default Cluster API version for a provider release: the version that it was built with. The latest
+ * Cluster API version is used instead in two cases, which is safe because only the provider contract must match:
+ * - The build version is unknown.
+ * - The release is the provider's latest, but its build version is no longer maintained.
  */
 export function getDefaultCapiVersion(provider: Provider, version: string): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;

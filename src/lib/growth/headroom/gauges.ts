@@ -37,15 +37,19 @@ export interface ResourceUsageAndCapacity {
   readonly id: string;
   /** A qualifier, such as a region name, that distinguishes measurements with the same `id`. */
   readonly scope: string;
-  /** The type of resource, which selects the message templates `room/KIND`, `room-note/KIND` and `room-lack/KIND`. */
+  /**
+   * The type of resource, which selects its wording in messages. "apart" is the hosts needed for anti-affinity,
+   * "objects" is object storage, and "machines" is a node pool. "quota" is etcd's storage quota, "account" is a
+   * provider quota, and "size" is the workload clusters per management cluster.
+   */
   readonly kind: "hosts" | "apart" | "servers" | "objects" | "machines" | "limit" | "quota" | "account" | "size";
   /** The values for the placeholders in the messages that describe this resource. */
   readonly params: MessageParams;
   readonly unit: string;
   readonly used: number;
   /**
-   * The usable capacity, or `undefined` if the resource has no fixed capacity, as with the nodes of a BOM tier. Callers
-   * then use the resource's usage at the largest fleet size that fits.
+   * The usable capacity in `unit`, or `undefined` if it is not known in advance, as for a node pool. In that case, the
+   * usage of the largest fleet that fits is shown as the capacity.
    */
   readonly capacity: number | undefined;
   readonly isExceeded: boolean;
@@ -158,12 +162,12 @@ export function measurePurchasedServerUsage(
   });
 }
 
-/** Returns the BOM tier that a node role belongs to. */
+/** Returns the BOM tier (a row of the BOM, such as "Platform workers") that includes a component role. */
 export const getBomTierIdForBomRole = (role: BomComponentRole): BomTierId => getBomTierContainingRole(role).id;
 
 /**
- * Returns the BOM tier whose nodes run a component such as etcd: its dedicated tier if that is in `installedTiers`, or
- * else an installed shared tier, such as the platform workers. Returns `undefined` if neither is installed.
+ * Returns the node pool (BOM tier) that runs a component such as etcd. This is its dedicated pool if installed, or else
+ * a shared pool such as the platform workers. Returns `undefined` if neither is installed.
  */
 function findHostingTier(role: BomComponentRole, installedTiers: ReadonlySet<BomTierId>): BomTierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
@@ -218,8 +222,8 @@ function createNodeGauge(
 }
 
 /**
- * Measures a plan's usage of each BOM tier's nodes. It applies to cloud instances and to VMs reserved on existing
- * hosts.
+ * Measures a plan's resource requests on each node pool (BOM tier), and marks the pools that outgrow `inventory`. It
+ * applies to cloud instances and to VMs reserved on existing hosts.
  */
 export function measureNodeUsagePerBomTier(
   planned: Plan,

@@ -24,8 +24,8 @@ import {
 } from "./gauges.js";
 
 /**
- * The hardware, management clusters or quota that is in place from one purchase or change until the next, with
- * functions that test whether a plan fits within it.
+ * One kind of capacity (hardware, management clusters or a quota) as it stands between two expansions. Its functions
+ * test whether a plan fits.
  */
 export interface InstalledCapacityPeriod {
   /** The month in which the capacity is installed, or `undefined` if it exists before the forecast starts. */
@@ -47,10 +47,7 @@ export interface InstalledCapacityPeriod {
 export const bottleneckCategories = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
 export type BottleneckCategory = (typeof bottleneckCategories)[number];
 
-/**
- * For each kind of capacity, such as hardware or provider quota, what is in place before the forecast starts and after
- * each later purchase or change.
- */
+/** The history of each kind of capacity, such as hardware: its initial state, then one entry per expansion. */
 export type InstalledCapacityTimelines = Readonly<Record<BottleneckCategory, readonly InstalledCapacityPeriod[]>>;
 
 function capacityFromGauges(gauges: InstalledCapacityPeriod["gauges"], since?: number): InstalledCapacityPeriod {
@@ -117,8 +114,8 @@ export function getInitialManagementClusters({scenario, management}: Plan, catal
 const gaugeUtilization = ({used, capacity = used}: ResourceUsageAndCapacity) => used / capacity;
 
 /**
- * Returns whether a limit's utilization is above the "nearly-full" threshold in data/rules.csv. Only such a limit is
- * reported as the reason for adding a management cluster.
+ * Returns whether a resource is full enough to be reported as the reason for adding a management cluster. The threshold
+ * is "nearly-full" in data/rules.csv, 99% by default.
  */
 export function isResourceNearlyFull(gauge: ResourceUsageAndCapacity, catalog: Catalog): boolean {
   return gaugeUtilization(gauge) > getModelParameterRow(catalog, "nearly-full").value / 100;

@@ -35,7 +35,7 @@ import {
 const FIRST_GUESS_FACTOR = 1.25;
 const FIRST_STEP_FACTOR = 0.5;
 
-/** The kinds of capacity that run out because of a scaling limit. */
+/** The bottleneck categories caused by scaling limits instead of hardware. "quota" is etcd's storage quota. */
 const LIMIT_CONSTRAINTS: readonly BottleneckCategory[] = ["management", "limits", "quota"];
 const HARDWARE_CONSTRAINTS = bottleneckCategories.filter((kind) => !LIMIT_CONSTRAINTS.includes(kind));
 
@@ -78,12 +78,9 @@ export interface CapacityAtForecastStart {
 
 /** Cached lookups of how many workload clusters a forecast's installed capacity supports, and when it runs out. */
 export interface FleetCapacityCalculator {
-  /** The capacity that is installed over time, for each kind. */
+  /** The initial state and later expansions of each kind of capacity, such as hardware or provider quota. */
   readonly timelines: InstalledCapacityTimelines;
-  /**
-   * The scenario of the forecast's first month. The search scales it to other cluster counts to find how many workload
-   * clusters fit at the start.
-   */
+  /** The first month's scenario. It is scaled up or down to find how many workload clusters fit at the start. */
   readonly initialTemplate: Scenario;
   /**
    * Returns the largest fleet that the initial capacity supports and its bottleneck, or `undefined` if even
@@ -97,8 +94,8 @@ export interface FleetCapacityCalculator {
    */
   readonly shortagesIn: (month: number) => readonly CapacityShortage[];
   /**
-   * Returns whether a resource is the one that runs out in any result of `shortagesIn(month)`. It is faster than that
-   * call, because it skips the kinds of capacity that the resource is not part of.
+   * Returns whether a resource or limit is the cause of a shortage in a forecast month. This is faster than listing all
+   * of that month's shortages.
    */
   readonly causesShortageIn: (resource: Pick<ResourceUsageAndCapacity, "id" | "kind">, month: number) => boolean;
   /**
@@ -117,7 +114,7 @@ interface SearchState {
    * cluster count that they test.
    */
   readonly templateFor: (month: GrowthForecastMonth) => Scenario;
-  /** Returns a memoized `CapacityProbe`, which tests how many workload clusters the installed capacity supports. */
+  /** Returns a cached tester for whether `installed` supports the `template` scenario at a given cluster count. */
   readonly probeFor: (
     kind: BottleneckCategory,
     installed: InstalledCapacityPeriod,
@@ -230,21 +227,21 @@ function createProbe(
   return probe;
 }
 
-/** Returns the `CapacityProbe` that tests what is installed before a month's purchases and changes. */
+/** Returns a tester for how many workload clusters one kind of capacity supports before a month's expansions. */
 function probeBeforeActions(state: SearchState, kind: BottleneckCategory, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since < month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacityPeriod, state.templateFor(month));
 }
 
-/** Returns the `CapacityProbe` that tests what is installed after a month's purchases and changes. */
+/** Returns a tester for how many workload clusters one kind of capacity supports after a month's expansions. */
 function probeAfterActions(state: SearchState, kind: BottleneckCategory, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since <= month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacityPeriod, state.templateFor(month));
 }
 
 /**
- * Returns the largest workload cluster count known to fit the capacity that `probe` tests, and the smallest known not
- * to. It tests only the fleets of the months from when that capacity is installed until it is replaced.
+ * Returns starting bounds for a capacity search: a workload cluster count that fits and one that does not. It tries
+ * only the forecast's monthly fleet sizes, from the capacity's installation until its next expansion.
  */
 function findForecastBounds(
   {forecast, timelines, templateFor}: SearchState,
@@ -276,9 +273,9 @@ function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
 }
 
 /**
- * Returns the workload cluster count at which both the management clusters and the hardware run out, or `undefined` if
- * they run out at different counts. It is a shortcut: if both run out in the same month, the counts usually match,
- * which makes the slow search for the hardware's own maximum unnecessary.
+ * Tries a shortcut for finding how many workload clusters the hardware supports, because the full search is slow. If
+ * the management clusters fill up in the same month, their maximum is usually the hardware's too. Returns that count
+ * after verifying it, or else `undefined`.
  */
 function findCoincidingCapacity(
   state: SearchState,
@@ -296,8 +293,8 @@ function findCoincidingCapacity(
 }
 
 /**
- * Finds the most workload clusters that fit the capacity that `probe` tests. It is for capacity that outlasts the
- * forecast, so it tests fleets larger than `fits`, a count that is known to fit.
+ * Finds the maximum workload cluster count for capacity that does not run out within the forecast.
+ * @param fits a count that is known to fit, from which the search goes upward
  */
 function searchBeyondForecast(state: SearchState, probe: CapacityProbe, fits: number): number {
   // Adding a management cluster spreads the load, so a larger fleet can fit where a smaller one did not. Test the point
@@ -322,7 +319,7 @@ interface LowestCapacity {
 }
 
 /**
- * Finds which of the capacities that `probes` test supports the fewest workload clusters. The first wins a tie. Returns
+ * Finds the bottleneck: the kind of capacity that supports the fewest workload clusters. The first wins a tie. Returns
  * `undefined` if none runs out.
  */
 function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthForecastMonth): LowestCapacity | undefined {
@@ -335,8 +332,8 @@ function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthForec
 }
 
 /**
- * Returns how many workload clusters fit the capacity that `probe` tests, but only if that is fewer than in `lowest`,
- * the tightest capacity found so far. Otherwise returns `undefined`.
+ * Returns the probe's maximum workload cluster count if it is below `lowest`, the tightest bottleneck so far. Otherwise
+ * returns `undefined`.
  */
 function findCapacityBelow(
   probe: CapacityProbe,
@@ -358,9 +355,9 @@ function findCapacityBelow(
 }
 
 /**
- * For a month that needs more management clusters, lists the IDs of the limits that cannot be the cause, because they
- * would be far from full even on the existing management clusters. Ruling limits out requires calculating one plan,
- * whereas finding the cause requires about a dozen.
+ * Lists the IDs of the limits that cannot be why month `index` adds a management cluster, because they still have
+ * headroom without it. The list is empty if that month adds none. Ruling limits out takes one plan, whereas finding the
+ * cause takes about a dozen.
  */
 function listLimitsWithRoomAtScaleOut(state: SearchState, index: number): string[] {
   const {months, catalog} = state.forecast;
@@ -391,8 +388,8 @@ function findShortage(state: SearchState, kind: BottleneckCategory, index: numbe
 }
 
 /**
- * Maps each `MaxSupportedFleet` to a function that names its bottleneck. The functions are kept here because a new
- * property on `MaxSupportedFleet` would appear in the public JSON output.
+ * The lazily computed bottleneck name of each capacity search result, such as "platform worker CPU". It is stored
+ * outside the result to keep it out of the public JSON output.
  */
 const bottlenecks = new WeakMap<MaxSupportedFleet, () => string>();
 
@@ -428,7 +425,10 @@ interface BottleneckDescription extends Pick<MaxSupportedFleet, "reason" | "lack
   readonly bottleneck: string;
 }
 
-/** Describes the most overloaded resource in the smallest plan that exceeds capacity. */
+/**
+ * Names the resource that runs out as a fleet grows from the `fitting` plan to the `exceeding` plan, and describes the
+ * shortfall. If several run out, it picks the most overloaded.
+ */
 function describeBottleneck(
   installed: InstalledCapacityPeriod,
   fitting: Plan,

@@ -30,15 +30,12 @@ import {
 const ARBITRARY_DATE = "2000-01-01";
 
 /**
- * A limit's usage per workload cluster is estimated by comparing the current fleet with one that is this many times as
- * large. A large factor reduces the error from rounding.
+ * The factor by which the fleet is scaled up to measure how fast a limit's usage grows per workload cluster. A large
+ * factor reduces rounding error.
  */
 const SLOPE_SAMPLE_FACTOR = 4;
 
-/**
- * The initial step size of the search for the most workload clusters that the hardware supports, as a fraction of the
- * cluster count that is known to fit. Later steps grow exponentially.
- */
+/** The first step of the exponential search for hardware capacity, as a fraction of a cluster count known to fit. */
 const HARDWARE_STEP_FRACTION = 0.25;
 
 /** One row of the headroom table: a resource or limit, its usage, and when it runs out if no capacity is added. */
@@ -116,8 +113,8 @@ interface ResourceCapacity {
 }
 
 /**
- * The maximum workload cluster counts that the capacity search (search.ts) has already found. The table of remaining
- * capacity reuses them, so that the two never disagree.
+ * Bottlenecks already found by the capacity search (search.ts), with the workload clusters that each supports. The
+ * headroom table reuses these counts so that it never disagrees with the search.
  */
 interface KnownCapacities {
   readonly currentClusters: number;

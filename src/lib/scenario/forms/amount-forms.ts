@@ -103,7 +103,10 @@ function listQuotaOptions({scenario, catalog}: ScenarioFormContext, byRegion: bo
 
 export const providerHasQuotas = (context: ScenarioFormContext): boolean => listQuotaOptions(context, false).length > 0;
 
-/** Lists each pair of regions once as a dropdown option, such as "us/eu". A pair with a saved RTT keeps its order. */
+/**
+ * Lists each pair of regions once, such as "us/eu", for the round-trip time dropdown. If the scenario already stores
+ * the pair as "eu/us", that spelling is used.
+ */
 function listRegionPairs({scenario: {regions, regionRtt}}: ScenarioFormContext): FormOption[] {
   const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
   return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);

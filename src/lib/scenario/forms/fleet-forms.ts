@@ -42,7 +42,7 @@ import {
 const asShareDrafts = (rows: readonly FormRowValues[]): RegionOrEnvironmentFormRow[] =>
   rows.map((row) => ({name: "", percent: "", ...row}));
 
-/** Rescales the rows' percentages to total 100%. A row without a percentage gets 100/n. */
+/** Rescales the rows' percentages to total 100%. A blank row gets an equal share, such as 25% of four rows. */
 const rebalance = (rows: readonly FormRowValues[]): FormRowValues[] =>
   rescaleTo100Percent(asShareDrafts(rows)).map((draft) => ({...draft}));
 

@@ -72,7 +72,10 @@ const replaceCells = memoize(
   (row, {column}, value) => [row, column, value]
 );
 
-/** Returns the value at `position` in the range that a column such as `vcpuLow` belongs to. */
+/**
+ * Interpolates between a row's low and high columns, such as `vcpuLow` (position 0) and `vcpuHigh` (position 1).
+ * `column` names either one. All results except overhead are rounded to whole numbers.
+ */
 function interpolateRange(row: OverridableRow, column: string, position: number): number {
   const stem = column.replace(/Low$|High$/, "");
   const low = Number(row[`${stem}Low`]);

@@ -17,7 +17,9 @@ interface ParameterFacts {
 /** A value that differs from the default by more than this factor was almost certainly entered in the wrong unit. */
 const MAX_FACTOR = 100;
 
-/** The maximum override for a parameter whose default is 0, where a multiple of the default cannot be the maximum. */
+/**
+ * The largest allowed override for a parameter whose default is 0. Others are capped at a multiple of their default.
+ */
 const UNSCALED_MAX = 10_000;
 
 const fraction = {min: 0, max: 1};

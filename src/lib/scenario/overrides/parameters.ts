@@ -124,10 +124,7 @@ function listReplacedColumns(row: OverridableRow, column: string): string[] {
   return stems.flatMap((stem) => [`${stem}Low`, stem, `${stem}High`]).filter((key) => typeof row[key] === "number");
 }
 
-/**
- * Returns the overridable parameter for the data table cell that an explained value comes from, or `undefined` if the
- * value cannot be overridden.
- */
+/** Finds the parameter that overrides a data table cell (file, row and column), or `undefined` if there is none. */
 export function findOverridableParameter(
   {cell}: Pick<Explanation, "cell">,
   catalog: Catalog

@@ -7,7 +7,7 @@ import {getAllowedRangeForMapKey} from "../parse.js";
 import type {OverrideBounds} from "./bounds.js";
 import {findOverridableParameter} from "./parameters.js";
 
-/** Where a scenario stores the user's override of a data table value: a field and an entry within it. */
+/** A built-in value that the user can override, with its allowed range. The override goes in `scenario[field][id]`. */
 export interface OverridableScenarioEntry extends OverrideBounds {
   readonly field: "overrides" | "prices" | "quota" | "quotaEach";
   readonly id: string;
@@ -17,8 +17,8 @@ export interface OverridableScenarioEntry extends OverrideBounds {
 }
 
 /**
- * Returns where the scenario stores an override of one value in a formula's explanation, or `undefined` if that value
- * cannot be overridden.
+ * Finds where to store the user's override of a number shown in a formula: the scenario field, such as `prices`, and
+ * the key within it. Returns `undefined` if the number cannot be overridden.
  */
 export function findOverridableScenarioEntry(
   term: Explanation,
