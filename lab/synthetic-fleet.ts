@@ -1,10 +1,10 @@
 // Generates the etcd objects and Prometheus series of a synthetic fleet, for load tests without real controllers.
 
 import {randomInt, randomLcg, range} from "d3";
-import type {EtcdObjectCountAndBytesRow, PrometheusSeriesPerObjectRow} from "../src/lib/catalog/demand-schemas.js";
-import type {objectCountMultiplierIds} from "../src/lib/catalog/vocabulary.js";
+import type {EtcdFootprintRow, PrometheusSeriesPerObjectRow} from "../src/lib/catalog/demand-schemas.js";
+import type {scalingUnitIds} from "../src/lib/catalog/vocabulary.js";
 
-type Unit = (typeof objectCountMultiplierIds)[number];
+type Unit = (typeof scalingUnitIds)[number];
 
 /** Each synthetic cluster has 20 machines: 3 control plane machines and 17 workers in one MachineDeployment. */
 export const syntheticClusterCounts: Readonly<Record<Unit, number>> = {
@@ -61,7 +61,7 @@ export interface SyntheticCustomResource {
 
 /** Lists the custom resources of a synthetic fleet by cluster. Secrets and other built-in kinds are excluded. */
 export function generateCustomResources(
-  kinds: readonly EtcdObjectCountAndBytesRow[],
+  kinds: readonly EtcdFootprintRow[],
   clusters: number
 ): SyntheticCustomResource[] {
   const stored = kinds.filter(({customResource}) => customResource);

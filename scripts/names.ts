@@ -29,16 +29,16 @@ export function generateNamesModule(read: DataFileReader, folders: readonly stri
   );
   const lists = {
     capiVersions: column("capi/versions.csv", "version"),
-    platformNames: Object.fromEntries(csvParse(read("platform/platforms.csv")).map(({id, label}) => [id, label])),
+    platformLabelsById: Object.fromEntries(csvParse(read("platform/platforms.csv")).map(({id, label}) => [id, label])),
     componentIds: column("platform/components.csv", "id"),
-    tenantIds: column("demand/tenants.csv", "id"),
-    hostedFlavours: column("demand/hosted-control-planes.csv", "flavour")
+    addOnOperatorIds: column("demand/tenants.csv", "id"),
+    hostedControlPlaneProductIds: column("demand/hosted-control-planes.csv", "flavour")
   };
 
   return [
     "// Written from data/ by `npm run names`.",
     ...Object.entries(lists).map(([name, list]) => `export const ${name} = ${JSON.stringify(list)} as const;`),
-    "export const providerFacts = {",
+    "export const generatedProviderMetadata = {",
     ...providers.map(([id, {rank: _, ...facts}]) => `  "${id}": ${JSON.stringify(facts)},`),
     "} as const;\n"
   ].join("\n");

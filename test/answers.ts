@@ -3,7 +3,7 @@
 import {stringify} from "yaml";
 import {selectOperationsPageTables} from "../src/lib/catalog/load.js";
 import type {priceBookIds} from "../src/lib/catalog/price-books.js";
-import {listScenarioWithBestOtherLayouts} from "../src/lib/compare/compare.js";
+import {shortlistLayoutScenarios} from "../src/lib/compare/compare.js";
 import {summarizePredictionAccuracy} from "../src/lib/compare/evidence.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../src/lib/compare/memo.js";
 import {buildCostTableRows, defineCostLineItemSheet} from "../src/lib/export/cost.js";
@@ -23,7 +23,7 @@ import {estimateCreationAndUpgradeTimes} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {compareCloudCommitmentCosts, comparePriceBooks} from "../src/lib/whatif/alternatives.js";
 import {
-  findBeyondTestedScaleWarnings,
+  listUntestedScaleWarnings,
   sizeWorkloadCluster,
   summarizeWorkloadCluster
 } from "../src/lib/workload/workload.js";
@@ -68,7 +68,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const layouts = planAllLayouts(input, priced);
   const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
   const letters = "abcdef";
-  const options = listScenarioWithBestOtherLayouts(input, priced).map((each, index) => ({
+  const options = shortlistLayoutScenarios(input, priced).map((each, index) => ({
     letter: letters[index] ?? "",
     name: "",
     plan: plan(each, priced),
@@ -106,6 +106,6 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
     books: comparePriceBooks(input, catalogs).map(toJsonLine),
     commitments: compareCloudCommitmentCosts(input, priced).map(toJsonLine),
     next: getPlanOutgrownLabel(findSmallestFleetOverCapacity(planned), planned),
-    workload: summarizeWorkloadCluster(today, findBeyondTestedScaleWarnings(today, {catalog, reference}), catalog)
+    workload: summarizeWorkloadCluster(today, listUntestedScaleWarnings(today, {catalog, reference}), catalog)
   };
 }

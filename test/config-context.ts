@@ -2,7 +2,11 @@
 
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadConfigTables} from "../src/lib/catalog/load.js";
-import {getProviderControllerId, getProviderMetadata, type Provider} from "../src/lib/catalog/vocabulary.js";
+import {
+  getProviderControllerId,
+  getProviderMetadata,
+  type InfrastructureProviderId
+} from "../src/lib/catalog/vocabulary.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import type {ConfigGenerationInputs, TargetComponentVersions} from "../src/lib/operations/config/context.js";
 import {
@@ -37,7 +41,8 @@ const etcdWith = (kubernetes: string) =>
 /** The newest Kubernetes version that the newest Cluster API supports. */
 const newestKubernetes = getDefaultComponentVersion(tables, "kubernetes", {});
 
-const newestProviderVersion = (provider: Provider) => getProviderMetadata(provider).versions.at(-1) ?? "";
+const newestProviderVersion = (provider: InfrastructureProviderId) =>
+  getProviderMetadata(provider).versions.at(-1) ?? "";
 
 export const newest: TargetComponentVersions = {
   capi: capiVersions.at(-1) ?? "",

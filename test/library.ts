@@ -5,10 +5,7 @@ import {loadCatalog} from "../src/lib/catalog/load.js";
 import {type PriceBook, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
-import {
-  type HealthCheckQueriesAndScripts,
-  loadHealthCheckQueriesAndScripts
-} from "../src/lib/operations/health-check/tables.js";
+import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../src/lib/operations/health-check/tables.js";
 import {measuredTables, type Reference} from "./measurements/tables.js";
 
 /** The tables in data/, loaded once per test file. */
@@ -16,10 +13,10 @@ export const library = await loadCatalog(readDataFile);
 export const {catalog, operations} = library;
 export const reference: Reference = {...library.reference, ...measuredTables};
 
-const verifyTables = loadHealthCheckQueriesAndScripts(readDataFile, catalog);
+const verifyTables = loadHealthCheckDefinitions(readDataFile, catalog);
 
 /** Returns the tables that the health check uses. */
-export const verify = (): HealthCheckQueriesAndScripts => verifyTables;
+export const verify = (): HealthCheckDefinitions => verifyTables;
 
 const books = new Map<PriceBookId, Promise<PriceBook>>();
 

@@ -133,7 +133,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
         {loadCustomPriceBook},
         {findSuspiciousPrices},
         {decodeTableFile},
-        {buildPriceSheetDetectionRules, mayBeVendorQuote},
+        {buildPriceTableParseOptions, mayBeVendorQuote},
         builtInBook
       ] = await Promise.all([
         import("../lib/cost/custom-price-book.js"),
@@ -145,7 +145,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
 
       // The file is either a vendor's server quote or a price book.
       const tables = await loadInventoryImportTables();
-      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), buildPriceSheetDetectionRules(tables));
+      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), buildPriceTableParseOptions(tables));
       if (mayBeVendorQuote(text, tables)) {
         const {openVendorQuoteImportPreview} = await import("./cost/quote-preview.js");
         report();

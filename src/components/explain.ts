@@ -28,12 +28,7 @@ const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: 
  * @param name identifies an additional plan on the page. Wrap its numbers in `data-plan="<name>"`. Download buttons
  *   always export the unnamed plan.
  */
-export function setPlanForFormulaPanelAndDownloads(
-  plan: Plan,
-  catalog: Catalog,
-  name = "",
-  explainPath = explain
-): Plan {
+export function registerDisplayedPlan(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
   registeredPlans.set(name, {plan, catalog, explain: explainPath});
   if (panel.open && name === activePlanName) refresh();
   return plan;
@@ -45,9 +40,9 @@ const readOnlyPlans = new WeakSet<Plan>();
  * Lets users click a plan's numbers to see their formulas, but not override the parameters in them. Use it for plans
  * that the page's inputs do not control, such as the sample health check. Returns the plan.
  */
-export function setReadOnlyPlanForFormulaPanel(...args: Parameters<typeof setPlanForFormulaPanelAndDownloads>): Plan {
+export function registerReadOnlyPlan(...args: Parameters<typeof registerDisplayedPlan>): Plan {
   readOnlyPlans.add(args[0]);
-  return setPlanForFormulaPanelAndDownloads(...args);
+  return registerDisplayedPlan(...args);
 }
 
 let scenarioStore: ScenarioStore | undefined;
@@ -63,7 +58,7 @@ export function enableOverrideEditingInFormulaPanel(store: ScenarioStore): void 
  * Creates a button that downloads the file from `buildContent`, which receives the displayed plan and a link to it.
  * Errors appear beside the button.
  *
- * The button does nothing until the page has passed its plan to `setPlanForFormulaPanelAndDownloads()`.
+ * The button does nothing until the page has passed its plan to `registerDisplayedPlan()`.
  */
 export function createPlanDownloadButton(
   title: string,

@@ -5,7 +5,7 @@ import {
   type FieldIdByColumnHeading,
   IGNORE_COLUMN,
   type InventoryFileKind,
-  importFieldsByFileKind
+  inventoryFieldsByFileKind
 } from "../lib/lists/fields.js";
 import type {DetectedFormatAndColumnMapping} from "../lib/lists/list.js";
 import {upperFirst} from "../lib/text/format.js";
@@ -102,7 +102,7 @@ function renderColumnMapping(
   list: InventoryFileKind,
   onChange: (heading: string, field: string) => void
 ): HTMLElement {
-  const choices = Object.entries({[IGNORE_COLUMN]: {label: "Ignored"}, ...importFieldsByFileKind[list]});
+  const choices = Object.entries({[IGNORE_COLUMN]: {label: "Ignored"}, ...inventoryFieldsByFileKind[list]});
   const mappedFirst = [...columns].sort(
     (a, b) => Number(a.field === IGNORE_COLUMN) - Number(b.field === IGNORE_COLUMN)
   );

@@ -5,9 +5,9 @@ import {formatTcoLabel} from "../lib/cost/cost.js";
 import type {
   BlastRadiusAndRecoveryTime,
   ClusterLayoutComparison,
-  LayoutCostAndBlastRadiusColumn
+  LayoutCostAndBlastRadius
 } from "../lib/queries/layout-forecast.js";
-import type {OverviewPageDeferredData} from "../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../lib/queries/overview.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {renderMoneyDeltaFromBaseline} from "./delta.js";
@@ -40,7 +40,7 @@ export function renderLayoutComparison({
     hardware,
     infeasibleReason,
     isCurrent
-  }: LayoutCostAndBlastRadiusColumn): ElementChild => {
+  }: LayoutCostAndBlastRadius): ElementChild => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
     const monthly = monthlyUsd === undefined ? "" : `${formatUsdInCurrency(monthlyUsd, currency)}/month`;
     return [
@@ -59,7 +59,7 @@ export function renderLayoutComparison({
     ];
   };
 
-  const renderRow = (layout: LayoutCostAndBlastRadiusColumn) => {
+  const renderRow = (layout: LayoutCostAndBlastRadius) => {
     const cells = [
       renderCost(layout),
       renderBlastRadius(layout.clusterFailure, clusters),
@@ -105,7 +105,7 @@ export function renderLayoutComparison({
 export function createAddCanaryClusterButton({
   value: {canary},
   currency
-}: BackgroundCalculationResult<OverviewPageDeferredData>): HTMLElement | string {
+}: BackgroundCalculationResult<OverviewPageDetails>): HTMLElement | string {
   if (!canary) return "";
   return dimElementWhenStale(
     createScenarioChangeButton(
@@ -132,7 +132,7 @@ function renderBlastRadius(
   ];
 }
 
-function renderIcon({regions}: LayoutCostAndBlastRadiusColumn): HTMLElement {
+function renderIcon({regions}: LayoutCostAndBlastRadius): HTMLElement {
   const region = (count: number) =>
     el(
       "span",
@@ -142,10 +142,7 @@ function renderIcon({regions}: LayoutCostAndBlastRadiusColumn): HTMLElement {
   return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, ICON_LIMITS.regions).map(region));
 }
 
-function renderSelection(
-  {isCurrent, name, changes}: LayoutCostAndBlastRadiusColumn,
-  isOtherSizing: boolean
-): HTMLElement {
+function renderSelection({isCurrent, name, changes}: LayoutCostAndBlastRadius, isOtherSizing: boolean): HTMLElement {
   if (isCurrent) return el("span", "tag", "This plan");
   const text = isOtherSizing ? "Show design" : "Use layout";
   return Object.assign(createScenarioChangeButton(text, changes, `Switched to: ${name}.`), {

@@ -30,7 +30,7 @@ export function addFileImportButton(
   const importFile = async (file: File) => {
     try {
       const [
-        {getSheetDetectionRulesForField, importScenarioFieldFromFile},
+        {getTableParseOptionsForField, importScenarioFieldFromFile},
         {detectInventoryFormatAndColumns},
         {decodeTableFile},
         {openImportPreview},
@@ -42,10 +42,7 @@ export function addFileImportButton(
         import("./import-preview.js"),
         loadInventoryImportTables()
       ]);
-      const contents = await decodeTableFile(
-        await readUploadedBytes(file),
-        getSheetDetectionRulesForField(key, tables)
-      );
+      const contents = await decodeTableFile(await readUploadedBytes(file), getTableParseOptionsForField(key, tables));
       const list = key === "milestones" ? undefined : key;
 
       message.replaceChildren();

@@ -30,12 +30,12 @@ function canReuse(current: Node, next: Node): boolean {
   if (current.nodeName !== next.nodeName) return false;
   return (
     current.nodeName !== "BUTTON" ||
-    getStableFormControlKey(current as HTMLElement) === getStableFormControlKey(next as HTMLElement)
+    getReconciliationKey(current as HTMLElement) === getReconciliationKey(next as HTMLElement)
   );
 }
 
 /** Returns a key that identifies a control across renders: its ID, `data-explain` value, ARIA label or text. */
-export function getStableFormControlKey(control: HTMLElement): string | null {
+export function getReconciliationKey(control: HTMLElement): string | null {
   return control.id || control.getAttribute("data-explain") || control.ariaLabel || control.textContent;
 }
 

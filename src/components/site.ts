@@ -2,7 +2,7 @@
 // the focus and reports data that failed to load.
 
 import {insertNonBreakingCharacters} from "../lib/text/unbroken.js";
-import {getStableFormControlKey} from "./patch.js";
+import {getReconciliationKey} from "./patch.js";
 
 const FOLLOW_HASH_MS = 10_000;
 
@@ -75,9 +75,9 @@ document.addEventListener("focusin", ({target}) => {
 new MutationObserver(() => {
   if (!focused || focused.isConnected || document.activeElement !== document.body) return;
   const {tagName} = focused;
-  const name = getStableFormControlKey(focused);
+  const name = getReconciliationKey(focused);
   const next = [...document.querySelectorAll<HTMLElement>(`#observablehq-main ${tagName}`)].find(
-    (control) => getStableFormControlKey(control) === name
+    (control) => getReconciliationKey(control) === name
   );
   next?.focus({preventScroll: true});
 }).observe(document.body, {childList: true, subtree: true});

@@ -11,7 +11,7 @@ import {
 } from "../lib/operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
 import type {NamedTextFile} from "../lib/operations/health-check/snapshot-history.js";
-import type {HealthCheckQueriesAndScripts} from "../lib/operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioFile} from "../lib/scenario/file.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../lib/scenario/link.js";
@@ -58,10 +58,7 @@ export interface HealthCheckFileInput extends HTMLElement {
  * them anywhere on the page, and the scenario is updated to match the measured cluster. If the URL has no scenario, it
  * is restored from the files loaded earlier in the same browser tab.
  */
-export function createHealthCheckFileInput(
-  tables: HealthCheckQueriesAndScripts,
-  catalog: Catalog
-): HealthCheckFileInput {
+export function createHealthCheckFileInput(tables: HealthCheckDefinitions, catalog: Catalog): HealthCheckFileInput {
   let files: readonly NamedTextFile[] = JSON.parse(readBrowserStorage(STORAGE_KEY, "sessionStorage") || "[]");
   const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
   const status = html`<p role="status"></p>`;

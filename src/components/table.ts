@@ -4,7 +4,7 @@ import {html} from "htl";
 import type {LowPlanHigh} from "../lib/engine/estimates.js";
 import {
   type ColumnDefinitions,
-  collapseRangeCellToPlanValue,
+  getPlannedCellValue,
   isLowPlanHighCell,
   keyColumnsByTitle
 } from "../lib/text/columns.js";
@@ -53,7 +53,7 @@ export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item)
   const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
-    const cell = collapseRangeCellToPlanValue(value);
+    const cell = getPlannedCellValue(value);
     if (!path) return [title, typeof cell === "number" ? write(cell) : String(cell ?? "")];
     const shown = typeof cell === "number" && (cell || !isLowPlanHighCell(value)) ? cell : null;
     return [title, renderExplainableNumber(shown, isLowPlanHighCell(value) ? `${path(row)}.plan` : path(row), write)];

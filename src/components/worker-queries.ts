@@ -78,7 +78,7 @@ export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<Pl
   sendWebWorkerQuery(forecaster, "export", input, {type: "forecast", today: getTodayIsoDate()});
 
 /** Requests resource utilization, failure tolerance and the cost of optional components from a Web Worker. */
-export const requestUtilizationAndOptionCosts = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
+export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
 /** Requests the scenario's payments over the planning horizon from a Web Worker. */

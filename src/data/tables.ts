@@ -5,10 +5,7 @@ import {type LoadedDataTables, loadCatalog, loadConfigTables} from "../lib/catal
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import {loadPriceBook} from "../lib/catalog/price-tables.js";
 import type {Catalog, DeploymentConfigTables} from "../lib/catalog/tables.js";
-import {
-  type HealthCheckQueriesAndScripts,
-  loadHealthCheckQueriesAndScripts
-} from "../lib/operations/health-check/tables.js";
+import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
 import {listDataTemplates, readDataFile} from "./read-data.js";
 
 let cachedTables: Promise<LoadedDataTables> | undefined;
@@ -26,8 +23,8 @@ export function loadBuiltInTables(): Promise<LoadedDataTables> {
 export const loadBuiltInPriceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readDataFile);
 
 /** Loads the queries, scripts and messages with which the health check measures a running cluster. */
-export const loadBuiltInHealthCheckTables = (catalog: Catalog): HealthCheckQueriesAndScripts =>
-  loadHealthCheckQueriesAndScripts(readDataFile, catalog);
+export const loadBuiltInHealthCheckTables = (catalog: Catalog): HealthCheckDefinitions =>
+  loadHealthCheckDefinitions(readDataFile, catalog);
 
 /** Loads the component flags and templates from which configuration is generated. */
 export const loadBuiltInConfigTables = (library: LoadedDataTables): DeploymentConfigTables =>

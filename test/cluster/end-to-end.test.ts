@@ -20,7 +20,7 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
-import {computePendingConfigFolderWrites} from "../../src/lib/operations/config/user-values/update-folder.js";
+import {prepareConfigFolderUpdate} from "../../src/lib/operations/config/user-values/update-folder.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {CAPH_MISSING} from "../crds/hetzner-source.js";
@@ -81,10 +81,7 @@ const EXTRA_SETTINGS: Partial<Record<ShippingProvider, ScenarioInput>> = {
 function createFleet(name: string, input: ScenarioInput, wanted: string[] = []) {
   const folder = join(workspace.folder, name);
   const fleet = {clusters: 20, machines: 400, platform: "argo-cd", capiVersion: "v1.14", ...input} as const;
-  writeFilesToDirectory(
-    folder,
-    computePendingConfigFolderWrites(fleetContextFor(fleet), wanted, () => undefined).files
-  );
+  writeFilesToDirectory(folder, prepareConfigFolderUpdate(fleetContextFor(fleet), wanted, () => undefined).files);
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
   const secrets: Record<string, string> = {};
   const needed: string[] = /^needed_here=\(([^)]*)\)/m.exec(read("variables.sh"))?.[1]?.match(/\w+/g) ?? [];

@@ -1,7 +1,7 @@
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
-import type {Provider} from "../../src/lib/catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../src/lib/catalog/vocabulary.js";
 import type {TargetComponentVersions} from "../../src/lib/operations/config/context.js";
 import {providers} from "../../src/lib/scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../src/lib/scenario/scenario.js";
@@ -18,7 +18,7 @@ const older = {capi: "v1.10", kubernetes: "v1.33"} as const;
  * Each provider is tested at the newest versions, with an older Kubernetes, and with an older Cluster API that still
  * uses v1beta1.
  */
-const fleetsByProvider = providers.map((provider): [Provider, readonly Fleet[]] => {
+const fleetsByProvider = providers.map((provider): [InfrastructureProviderId, readonly Fleet[]] => {
   const fleet = {clusters: 60, machines: 1_200, provider};
   return [
     provider,

@@ -1,7 +1,7 @@
 // Generates scenarios with extreme values, for property tests.
 
 import fc from "fast-check";
-import {minOnPremCostAssumptionValuesById} from "../../src/lib/catalog/price-books.js";
+import {onPremCostInputMinimums} from "../../src/lib/catalog/price-books.js";
 import type {FieldDefinition} from "../../src/lib/scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../../src/lib/scenario/fields.js";
 import type {onprem} from "../price-books.js";
@@ -25,7 +25,7 @@ export const extremeScenario = (book: typeof onprem): fc.Arbitrary<ScenarioInput
   const prices = fc.dictionary(fc.constantFrom(...ids), fc.constantFrom(0, 0.5, 1, 3.7, 1_000_000), {maxKeys: 4});
   return fc.tuple(scenario, extremes, prices).map(([all, extremeFields, drawn]): ScenarioInput => {
     const prices = Object.fromEntries(
-      Object.entries(drawn).map(([id, value]) => [id, Math.max(value, minOnPremCostAssumptionValuesById[id] ?? 0)])
+      Object.entries(drawn).map(([id, value]) => [id, Math.max(value, onPremCostInputMinimums[id] ?? 0)])
     );
     const {machines, ...input} = {...all, ...extremeFields, prices};
     return machines === undefined ? input : {...input, machines: Math.max(machines, input.clusters ?? 0)};

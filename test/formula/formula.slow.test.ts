@@ -182,7 +182,7 @@ describe("explanation formulas", () => {
         "rollout/scale-out.ts creationTimeLinearCoefficientFormula: fitted",
         "rollout/scale-out.ts creationTimeQuadraticCoefficientFormula: fitted",
         "sizing/nodes/node-sizes.ts createEtcdHardwareGuideVcpuFormula: looked-up",
-        "sizing/fleet/management-headroom.ts wrapCapacitySearchResultAsFormula: searched",
+        "sizing/fleet/management-headroom.ts createMaxClusterCountFormula: searched",
         "workload/figures.ts hpaScalingMinutesFormula: searched"
       ].sort()
     );

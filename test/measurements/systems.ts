@@ -2,7 +2,7 @@
 
 import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {CapiControllerManagerId, ProviderHelperControllerId} from "../../src/lib/catalog/vocabulary.js";
+import type {AuxiliaryControllerId, CapiControllerManagerId} from "../../src/lib/catalog/vocabulary.js";
 import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
 import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
@@ -168,7 +168,7 @@ const coefficient = (id: string, rows: Catalog["acmObservability"]) =>
     id
   ).value;
 
-const findOperator = ({operators}: ManagementClusterDemand, operator: ProviderHelperControllerId) =>
+const findOperator = ({operators}: ManagementClusterDemand, operator: AuxiliaryControllerId) =>
   requireDefined(
     operators.find(({id}) => id === operator),
     operator
@@ -212,7 +212,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
     const {restMemoryGiB, cores} = findController(demand, id);
     return [figure(`${name}-memory`, component, restMemoryGiB), figure(`${name}-cpu`, component, cores)];
   };
-  const operator = (id: ProviderHelperControllerId, component: string) => {
+  const operator = (id: AuxiliaryControllerId, component: string) => {
     const {memoryGiB, cores} = findOperator(demand, id);
     return [figure(`${id}-memory`, component, memoryGiB), figure(`${id}-cpu`, component, cores)];
   };
@@ -255,7 +255,7 @@ function predictReport(
 ): LowLikelyHigh {
   const bySeries = (program: string) => memoryBySeries(program, series ?? 0, seriesChurn ?? 1, catalog);
   const planned = () => plan(parseScenarioQuery(scenario, catalog).input, catalog);
-  const operator = (id: ProviderHelperControllerId) => findOperator(demandIn(planned()), id);
+  const operator = (id: AuxiliaryControllerId) => findOperator(demandIn(planned()), id);
   switch (figure) {
     case "prometheus-memory":
       return bySeries("prometheus");

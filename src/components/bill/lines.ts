@@ -6,13 +6,13 @@ import {describeRegionsUsingDefaultPrices} from "../../lib/cost/notices.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";
 import {createSegmentedControl, el} from "../dom.js";
-import {setPlanForFormulaPanelAndDownloads} from "../explain.js";
+import {registerDisplayedPlan} from "../explain.js";
 import {dimIfGrowthBomIsStale} from "./headline.js";
 import {type DisplayedBom, updateBomDisplayOptions} from "./selection.js";
 
 const PLAN_NAME = "bom";
 
-export function createTodayOrGrowthBomToggle({scope, reserveLabel}: DisplayedBom): HTMLElement {
+export function createBomTimeframeToggle({scope, reserveLabel}: DisplayedBom): HTMLElement {
   if (!reserveLabel) return el("span", "");
   const options = {today: "Required today", reserve: reserveLabel};
   return createSegmentedControl("Hardware to show", options, scope, (next) => updateBomDisplayOptions({scope: next}));
@@ -27,7 +27,7 @@ export function createBomGroupingControl({grouping}: DisplayedBom): HTMLElement 
 export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
   const {view, scope, grouping} = shown;
   const {plan, catalog, currency} = view.live;
-  setPlanForFormulaPanelAndDownloads(plan, catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
+  registerDisplayedPlan(plan, catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
   const notes = [

@@ -11,11 +11,11 @@ import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.
 import {createGeneratorFromScenarioStore} from "../scenario.js";
 
 /** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
-export type TodayOrGrowthBomChoice = "today" | "reserve";
+export type BomTimeframe = "today" | "reserve";
 
 /** The user's choices on the BOM page: which hardware to show, and how to group the rows. */
 export interface BomDisplayOptions {
-  readonly scope: TodayOrGrowthBomChoice;
+  readonly scope: BomTimeframe;
   readonly grouping: BomGrouping;
 }
 

@@ -1,6 +1,6 @@
 // Compares on-demand prices with each commitment, per year and over the planning horizon.
 
-import {cloudCommitmentTermLabels, priceBookNames} from "../../lib/catalog/price-books.js";
+import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/catalog/price-books.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
@@ -81,7 +81,7 @@ export function renderCommitmentComparisonSection(
 }
 
 function describeCommitmentKind({plan: {cost, scenario}, catalog}: PlanRenderContext): string {
-  if (cost?.ownBook) return `${priceBookNames[scenario.priceBook]} commitments, with prices from "${cost.ownBook}"`;
+  if (cost?.ownBook) return `${priceBookLabels[scenario.priceBook]} commitments, with prices from "${cost.ownBook}"`;
   return formatMessage(catalog, `commitment-kind/${scenario.priceBook}`);
 }
 

@@ -1,6 +1,6 @@
 // Renders the Cost page's heading, and the lead paragraph that states what the figures exclude.
 
-import {getProviderPriceBookId, priceBookNames} from "../../lib/catalog/price-books.js";
+import {getProviderPriceBookId, priceBookLabels} from "../../lib/catalog/price-books.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
 import {describePlanCost, hasAmortizedCost} from "../../lib/plan/headline.js";
 import {describeInfeasibilityOrExceededLimit} from "../../lib/plan/summary.js";
@@ -14,7 +14,7 @@ import type {PlanRenderContext} from "../live-plan.js";
  */
 export function formatCostPageHeading({plan: {cost, scenario}, currency}: PlanRenderContext): string {
   const isOnPremises = scenario.priceBook === "onprem";
-  const hosting = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
+  const hosting = isOnPremises ? "on-premises" : `on ${priceBookLabels[scenario.priceBook]}`;
   if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan could not be priced ${hosting}`;
 
   const included = hasAmortizedCost(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";

@@ -35,7 +35,7 @@ export function createPriceTableFilterInput(): HTMLElement & {readonly value: Pr
   return Object.defineProperty(root, "value", {get: read}) as typeof root & {readonly value: PriceTableFilter};
 }
 
-export function createPlanPriceImportExportButtons({input, catalog: {prices}}: PlanRenderContext): HTMLElement {
+export function createPriceBookToolbar({input, catalog: {prices}}: PlanRenderContext): HTMLElement {
   return prices ? createPriceBookImportExportButtons(input, prices) : el("div", "");
 }
 

@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
-import {cloudCommitmentTermLabels, priceBookNames} from "../../lib/catalog/price-books.js";
+import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/catalog/price-books.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts, tcoComponentIds} from "../../lib/growth/annual-cost.js";
 import {
@@ -76,7 +76,7 @@ function describeAssumptions({
       const amount = formatUsdInCurrency(residualValue, currency);
       return book === "onprem"
         ? `The on-premises TCO includes the full server price, of which ${amount} is undepreciated at the end of the period.`
-        : `The ${priceBookNames[book]} TCO includes ${amount} prepaid for usage after the planning horizon.`;
+        : `The ${priceBookLabels[book]} TCO includes ${amount} prepaid for usage after the planning horizon.`;
     });
   const notes = [
     "All rows assume the same fleet and growth. On-premises costs include hardware.",
@@ -88,7 +88,7 @@ function describeAssumptions({
   return notes.filter(Boolean).join(" ");
 }
 
-const getProviderName = ({book}: ProviderCostForecast): string => upperFirst(priceBookNames[book]);
+const getProviderName = ({book}: ProviderCostForecast): string => upperFirst(priceBookLabels[book]);
 
 function describeTerms(option: ProviderCostForecast, current: ProviderCostForecast): string {
   const {book, commitment, unpriced, money} = option;

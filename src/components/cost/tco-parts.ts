@@ -3,7 +3,7 @@
 import type {TcoComponentId} from "../../lib/growth/annual-cost.js";
 import {el} from "../dom.js";
 
-export const tcoComponentNames: Readonly<Record<TcoComponentId, string>> = {
+export const tcoComponentLabels: Readonly<Record<TcoComponentId, string>> = {
   upfront: "Upfront (CapEx)",
   later: "Later purchases and prepayments",
   recurring: "Recurring payments (OpEx)",
@@ -22,6 +22,6 @@ export function renderTcoComponentLegendLabel(part: TcoComponentId): HTMLElement
     "span",
     "",
     el("i", {class: "swatch", style: `background: ${tcoComponentColors[part]}`}),
-    tcoComponentNames[part]
+    tcoComponentLabels[part]
   );
 }

@@ -18,7 +18,7 @@ import type {BackgroundCalculationResult} from "../live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import {createTableCsvExportButton} from "./export-button.js";
 import type {NetAndListPriceForecasts} from "./forecasts.js";
-import {renderTcoComponentLegendLabel, tcoComponentNames} from "./tco-parts.js";
+import {renderTcoComponentLegendLabel, tcoComponentLabels} from "./tco-parts.js";
 
 interface AnnualCostRow extends RoundedYearlyCosts {
   readonly name: string;
@@ -33,7 +33,7 @@ export function renderCostByYearSection(result: BackgroundCalculationResult<NetA
 
   const costs = roundAnnualCosts(net, currency);
   const componentRows = tcoComponentIds.flatMap((part): AnnualCostRow[] =>
-    costs[part].total ? [{...costs[part], name: tcoComponentNames[part], part}] : []
+    costs[part].total ? [{...costs[part], name: tcoComponentLabels[part], part}] : []
   );
   const totals: AnnualCostRow[] = [{...costs.tco, name: "Total", kind: "total"}];
   if (list) {

@@ -3,7 +3,7 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import type {ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
 import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
-import type {HealthCheckQueriesAndScripts} from "../../lib/operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
 import {downloadFile} from "../files.js";
 import type {PlanRenderContext} from "../live-plan.js";
@@ -56,13 +56,13 @@ function scriptButton(text: string, name: string, buildScript: () => string): HT
   return createButton(text, () => downloadFile(name, buildScript(), "text/x-shellscript"));
 }
 
-export function createSnapshotScriptDownloadButton({clusterScript}: HealthCheckQueriesAndScripts): HTMLElement {
+export function createSnapshotScriptDownloadButton({clusterScript}: HealthCheckDefinitions): HTMLElement {
   return scriptButton("Download script", "headroom-cluster.sh", () => clusterScript);
 }
 
 export function createMetricsScriptDownloadButtons(
   {plan, catalog}: PlanRenderContext,
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): HTMLElement {
   return el(
     "div",

@@ -8,17 +8,17 @@ import {
 import {describeAssumedScenarioSettings} from "../../lib/operations/health-check/assumptions.js";
 import {parseMeasurementFiles, runHealthCheck} from "../../lib/operations/health-check/measurements.js";
 import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js";
-import type {HealthCheckQueriesAndScripts} from "../../lib/operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/operations/health-check/verdict.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {setPlanForFormulaPanelAndDownloads, setReadOnlyPlanForFormulaPanel} from "../explain.js";
+import {registerDisplayedPlan, registerReadOnlyPlan} from "../explain.js";
 import {loadPricesAndComputePlan, type PlanRenderContext} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
 
 export interface HealthCheckPageReferenceData {
   readonly catalog: Catalog;
-  readonly verify: HealthCheckQueriesAndScripts;
+  readonly verify: HealthCheckDefinitions;
   readonly flags: DeploymentConfigTables;
 }
 
@@ -68,7 +68,7 @@ async function checkFiles(
     : [];
 
   const review = files.snapshot && (await reviewSnapshots(files, live, results, tables));
-  setPlanForFormulaPanelAndDownloads(plan, catalog);
+  registerDisplayedPlan(plan, catalog);
   return {
     ...live,
     isSample: false,
@@ -89,7 +89,7 @@ async function checkSample(tables: HealthCheckPageReferenceData): Promise<Comple
     inferScenarioFromHealthCheckFiles(files, tables.verify, tables.catalog),
     tables
   );
-  if (check) setReadOnlyPlanForFormulaPanel(check.plan, check.catalog);
+  if (check) registerReadOnlyPlan(check.plan, check.catalog);
   return check && {...check, isSample: true};
 }
 

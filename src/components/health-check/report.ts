@@ -9,7 +9,7 @@ import {renderCopyableCode} from "../files.js";
 import {renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 import {renderMeasurementTables} from "./measurements.js";
-import {isSettingUndetectedAndUnset} from "./summary.js";
+import {isSettingDefaulted} from "./summary.js";
 
 export async function renderHealthCheckReportBody(check: CompletedHealthCheck | undefined): Promise<HTMLElement> {
   if (!check) return el("div", "");
@@ -66,9 +66,8 @@ const machineCountLimitIds = ["prism-vms", "nodes-per-workload-cluster"];
 function markAssumptions(row: ResourceHeadroomRow, check: CompletedHealthCheck): ResourceHeadroomRow {
   const limit = check.catalog.limits.find(({id}) => id === row.id);
   const isProviderLimit = limit && "provider" in limit && Boolean(limit.provider);
-  if (isProviderLimit && isSettingUndetectedAndUnset("provider", check))
-    return {...row, name: `${row.name} (assumed provider)`};
-  if (machineCountLimitIds.includes(row.id) && isSettingUndetectedAndUnset("machines", check))
+  if (isProviderLimit && isSettingDefaulted("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
+  if (machineCountLimitIds.includes(row.id) && isSettingDefaulted("machines", check))
     return {...row, name: `${row.name} (assumed count)`};
   return row;
 }

@@ -41,10 +41,7 @@ function listResultSentences({review, verdict, currency}: CompletedHealthCheck):
 /**
  * Returns whether the plan uses a setting's default, because neither the loaded files nor the user supplied a value.
  */
-export function isSettingUndetectedAndUnset(
-  key: "machines" | "provider",
-  {detected, input}: CompletedHealthCheck
-): boolean {
+export function isSettingDefaulted(key: "machines" | "provider", {detected, input}: CompletedHealthCheck): boolean {
   if (key === "machines" && input.classes?.length) return false;
   return detected[key] === undefined && input[key] === undefined;
 }
@@ -62,7 +59,7 @@ function snapshotFigures(check: CompletedHealthCheck): ElementChild {
   const {scenario} = plan;
   const fromSnapshot = isSample ? "Synthetic" : "From the snapshot";
   const describeOrigin = (key: "clusters" | "machines" | "provider"): ElementChild => {
-    if (key !== "clusters" && isSettingUndetectedAndUnset(key, check)) return el("span", "tag assumed", "Assumed");
+    if (key !== "clusters" && isSettingDefaulted(key, check)) return el("span", "tag assumed", "Assumed");
     return scenario[key] === detected[key] ? fromSnapshot : "From your settings";
   };
   const figure = (name: string, value: string, note: ElementChild) =>
@@ -90,8 +87,8 @@ function assumptionNote(check: CompletedHealthCheck): ElementChild {
   const actions = el(
     "span",
     "row",
-    isSettingUndetectedAndUnset("provider", check) && editButton("Set provider", "provider"),
-    isSettingUndetectedAndUnset("machines", check) && editButton("Enter machine count", "machines")
+    isSettingDefaulted("provider", check) && editButton("Set provider", "provider"),
+    isSettingDefaulted("machines", check) && editButton("Enter machine count", "machines")
   );
   return el(
     "div",

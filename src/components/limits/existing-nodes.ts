@@ -1,6 +1,6 @@
 // Answers how many workload clusters the nodes of an existing management cluster support.
 
-import {computeExistingNodeFleetCapacity} from "../../lib/growth/existing-node-check.js";
+import {checkExistingNodeCapacity} from "../../lib/growth/existing-node-check.js";
 import {plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import {renderRemainingCapacityTable} from "../headroom-table.js";
@@ -42,7 +42,7 @@ export function renderExistingNodesCapacityReport(
   nodes: NodeSizes | null
 ): HTMLElement {
   if (!nodes) return el("p", "message", "A highlighted field is empty or out of range. Enter a number such as 4.");
-  const {sentence, room} = computeExistingNodeFleetCapacity(
+  const {sentence, room} = checkExistingNodeCapacity(
     plan({...scenario, ownNodes: {...scenario.ownNodes, ...nodes}}, catalog),
     catalog
   );

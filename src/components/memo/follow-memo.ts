@@ -1,7 +1,7 @@
 // Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {listScenarioWithBestOtherLayouts} from "../../lib/compare/compare.js";
+import {shortlistLayoutScenarios} from "../../lib/compare/compare.js";
 import {comparedScenarioLetters} from "../../lib/compare/comparison.js";
 import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/compare/memo.js";
 import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/compare/options.js";
@@ -111,7 +111,7 @@ async function buildState({catalog: tables, value: current, baseline}: ScenarioS
   const alternatives = readComparedScenarios(tables).comparison.scenarios;
   const arranged = orderDecisionMemoScenarios({baseline, alternatives, current}, tables, getTodayIsoDate());
   const live = await loadPricesAndComputePlan(tables, current);
-  const layouts = arranged.inputs.length === 1 ? listScenarioWithBestOtherLayouts(current, live.catalog) : [];
+  const layouts = arranged.inputs.length === 1 ? shortlistLayoutScenarios(current, live.catalog) : [];
   const inputs = layouts.length && isLayoutComparisonEnabled() ? layouts : arranged.inputs;
 
   const livePlans = await Promise.all(

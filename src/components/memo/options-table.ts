@@ -11,7 +11,7 @@ import {
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {setReadOnlyPlanForFormulaPanel} from "../explain.js";
+import {registerReadOnlyPlan} from "../explain.js";
 import {isCurrentScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {type DecisionMemoState, switchToComparedScenario} from "./follow-memo.js";
@@ -40,7 +40,7 @@ function optionsTable(state: DecisionMemoState): HTMLElement {
   const {options, selected} = state.memo;
   const {currency, catalog} = state.forecast;
   for (const option of options)
-    setReadOnlyPlanForFormulaPanel(option.plan, option.catalog, option.letter, explainPlanOrBomNumberAtPath);
+    registerReadOnlyPlan(option.plan, option.catalog, option.letter, explainPlanOrBomNumberAtPath);
 
   const selection = (index: number, letter: string) =>
     index === selected

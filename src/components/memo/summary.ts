@@ -1,7 +1,7 @@
 // Renders the top of the decision memo: its title, summary, key figures and rationale.
 
 import {formatMachineCount, sumBomLines} from "../../lib/bom/groups.js";
-import {MAX_SCENARIO_CHOICE_REASON_CHARS} from "../../lib/compare/comparison.js";
+import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/compare/comparison.js";
 import {summarizeSelectedPlan} from "../../lib/compare/memo.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
@@ -115,7 +115,7 @@ export function createDecisionRationaleInput(): HTMLElement & {readonly value: s
   const attributes = {
     id: "rationale",
     rows: "2",
-    maxlength: String(MAX_SCENARIO_CHOICE_REASON_CHARS),
+    maxlength: String(MAX_DECISION_RATIONALE_LENGTH),
     placeholder: "Why did you select this option?"
   };
   const box = syncInputWithUrl("d.reason", el("textarea", attributes));

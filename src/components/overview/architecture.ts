@@ -13,7 +13,7 @@ import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/bom/groups.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/bom/switches.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import type {OverviewPageDeferredData} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
@@ -40,14 +40,14 @@ import {changeScenario} from "../scenario.js";
 export interface ArchitectureDiagramInputPlans {
   readonly live: PlanRenderContext;
   readonly baseline: PlanRenderContext;
-  readonly details: BackgroundCalculationResult<OverviewPageDeferredData> | undefined;
+  readonly details: BackgroundCalculationResult<OverviewPageDetails> | undefined;
 }
 
 interface Diagram {
   readonly live: PlanRenderContext;
   readonly bom: Bom;
   readonly before: Bom;
-  readonly details: BackgroundCalculationResult<OverviewPageDeferredData> | undefined;
+  readonly details: BackgroundCalculationResult<OverviewPageDetails> | undefined;
   readonly blastRadius: RegionBlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }

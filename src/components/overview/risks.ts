@@ -1,7 +1,7 @@
 // Renders the Overview's list of risks and assumptions.
 
 import {noticeCodesDuplicatingForecastActions} from "../../lib/plan/notices.js";
-import type {OverviewPageDeferredData} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
@@ -26,7 +26,7 @@ export function renderPlanWarningsAndNotes({
   plan,
   currency,
   value
-}: BackgroundCalculationResult<OverviewPageDeferredData>): HTMLElement {
+}: BackgroundCalculationResult<OverviewPageDetails>): HTMLElement {
   const {platform, resilience, managed} = value;
   const renderEntry = (message: string, level = "info", code?: string, action?: ElementChild) => {
     const [title = "", ...details] = splitSentences(convertDollarAmountsInText(message, currency));

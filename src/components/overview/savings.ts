@@ -1,7 +1,7 @@
 // Renders the row below the Overview's key figures that offers lower-cost designs.
 
 import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
-import type {OverviewPageDeferredData} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview.js";
 import {listCostSavings} from "../../lib/queries/savings.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {dimElementWhenStale, el} from "../dom.js";
@@ -10,7 +10,7 @@ import {createScenarioChangeButton, isCurrentScenario} from "../scenario.js";
 
 /** Renders a button for each lower-cost design. The row is always present, so that the page does not jump. */
 export function renderCostSavings(
-  details: BackgroundCalculationResult<OverviewPageDeferredData> | undefined,
+  details: BackgroundCalculationResult<OverviewPageDetails> | undefined,
   layouts: BackgroundCalculationResult<ClusterLayoutComparison> | undefined
 ): HTMLElement {
   const heading = el("b", "", "Lower-cost options");

@@ -2,7 +2,7 @@
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import {formatResourceHeadroomRow} from "../../lib/growth/headroom/table.js";
-import type {OverviewPageDeferredData} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview.js";
 import {formatPercent} from "../../lib/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {BackgroundCalculationResult} from "../live-plan.js";
@@ -10,9 +10,7 @@ import {renderInlineStackedBar} from "../meter.js";
 import {renderTable} from "../table.js";
 
 /** Renders each resource's current utilization, and the fleet size and date at which it runs out. */
-export function renderResourceUtilizationTable({
-  value
-}: BackgroundCalculationResult<OverviewPageDeferredData>): HTMLElement {
+export function renderResourceUtilizationTable({value}: BackgroundCalculationResult<OverviewPageDetails>): HTMLElement {
   const cells = value.utilization.map((row) => {
     const {now, enough} = formatResourceHeadroomRow(row);
     const share = row.used / row.capacity || 0;

@@ -7,8 +7,8 @@ import {
   createManagementClusterCountClassifier,
   createMostUtilizedLimitClassifier,
   getScaleMapCellStyleKey,
-  type PlanToLegendCategoryMapper,
-  type ScaleMapColorByOption,
+  type ScaleMapClassifier,
+  type ScaleMapColorMode,
   type ScaleMapLegendCategory
 } from "../../lib/sweep/map-areas.js";
 import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../lib/sweep/map-axes.js";
@@ -55,7 +55,7 @@ export function createEmptyScaleMaps({plan}: PlanRenderContext, baseline: ScaleM
  * Returns whether a low-resolution scale map can be drawn immediately, without computing more plans. As a side effect,
  * it caches the build-time results in `precomputed` if they match the scenario.
  */
-export function isCoarseMapPrecomputed(live: PlanRenderContext, precomputed: PrecomputedScaleMap): boolean {
+export function canDrawScaleMapFromCache(live: PlanRenderContext, precomputed: PrecomputedScaleMap): boolean {
   const planner = getPlanSummaryCache(live);
   planner.addPrecomputed(precomputed, live.catalog);
   const axes = computeFullMapAxes(projectMonthlyFleets(live.plan.scenario, getTodayIsoDate()));
@@ -69,7 +69,7 @@ export function isCoarseMapPrecomputed(live: PlanRenderContext, precomputed: Pre
 export async function* calculateScaleMaps(
   live: PlanRenderContext,
   baseline: ScaleMapFleetSize,
-  mode: ScaleMapColorByOption,
+  mode: ScaleMapColorMode,
   precomputed: PrecomputedScaleMap,
   signal: AbortSignal
 ): AsyncGenerator<CalculatedScaleMaps> {
@@ -103,10 +103,10 @@ export async function* calculateScaleMaps(
 }
 
 function createAreaClassifiers(
-  mode: ScaleMapColorByOption,
+  mode: ScaleMapColorMode,
   samples: readonly ScaleMapPlanSummary[],
   {plan, currency}: PlanRenderContext
-): Record<"whole" | "closeUp", PlanToLegendCategoryMapper> {
+): Record<"whole" | "closeUp", ScaleMapClassifier> {
   const regions = plan.scenario.regions.length;
   if (mode === "count")
     return {
@@ -122,8 +122,8 @@ function createAreaClassifiers(
 function fillAreas(
   axes: ScaleMapAxes,
   lookUp: (fleet: ScaleMapFleetSize) => ScaleMapPlanSummary | undefined,
-  classifyArea: PlanToLegendCategoryMapper,
-  mode: ScaleMapColorByOption
+  classifyArea: ScaleMapClassifier,
+  mode: ScaleMapColorMode
 ): ScaleMapGrid & {readonly missing: readonly ScaleMapFleetSize[]} {
   const classify = (summary: ScaleMapPlanSummary) => getScaleMapCellStyleKey(summary, classifyArea);
 

@@ -21,7 +21,7 @@ import {formatClusterAndMachineCounts} from "./readout.js";
 
 export type MonthlySizingForecastResult = BackgroundCalculationResult<readonly MonthlyManagementPlaneSize[]>;
 
-export interface LetteredSizingChange extends GrowthTimelineEntry {
+export interface GrowthTimelineMarker extends GrowthTimelineEntry {
   readonly letter: string;
 }
 
@@ -32,7 +32,7 @@ const LETTERS = "ABCDEF";
  * Between them come the earliest months in which the fleet changes size class, needs a different number of management
  * clusters or starts to exceed a limit.
  */
-export function listLetteredSizingChanges(months: readonly MonthlyManagementPlaneSize[]): LetteredSizingChange[] {
+export function listGrowthTimelineMarkers(months: readonly MonthlyManagementPlaneSize[]): GrowthTimelineMarker[] {
   const events = buildGrowthTimeline(months);
   const listedEvents =
     events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
@@ -63,7 +63,7 @@ export function renderScaleLeadParagraph({plan, catalog, currency}: PlanRenderCo
 }
 
 export function renderSizingChangeList({value: months, input}: MonthlySizingForecastResult): HTMLElement {
-  const events = listLetteredSizingChanges(months);
+  const events = listGrowthTimelineMarkers(months);
   const omitted = buildGrowthTimeline(months).length - events.length;
   const items = events.map((event) =>
     el(

@@ -4,7 +4,7 @@
 import {formatPlansByFleetSizeCsv} from "../../lib/export/scale-map.js";
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {PrecomputedScaleMap, ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
-import type {ScaleMapColorByOption} from "../../lib/sweep/map-areas.js";
+import type {ScaleMapColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
@@ -15,11 +15,11 @@ import {getTodayIsoDate} from "../today.js";
 import {
   type CalculatedScaleMaps,
   calculateScaleMaps,
-  createEmptyScaleMaps,
-  isCoarseMapPrecomputed
+  canDrawScaleMapFromCache,
+  createEmptyScaleMaps
 } from "./calculate-maps.js";
 import {getPlanSummaryCache, type PlanSummaryCacheByFleetSize} from "./fleet-planner.js";
-import {listLetteredSizingChanges, type MonthlySizingForecastResult} from "./growth-events.js";
+import {listGrowthTimelineMarkers, type MonthlySizingForecastResult} from "./growth-events.js";
 import {createScaleMapPalette, renderScaleMapLegend} from "./legend.js";
 import {createInteractiveScaleMap} from "./map-view.js";
 import {formatClusterAndMachineCounts, renderFleetSummaryPanel} from "./readout.js";
@@ -33,18 +33,18 @@ export interface ScalePageState {
 
 interface RenderedMaps {
   readonly maps: CalculatedScaleMaps;
-  readonly mode: ScaleMapColorByOption;
+  readonly mode: ScaleMapColorMode;
   /** The cache of sizing results that the maps were drawn from, or `undefined` while the maps are empty. */
   readonly planner: PlanSummaryCacheByFleetSize | undefined;
 }
 
-const modeNames: Readonly<Record<ScaleMapColorByOption, string>> = {
+const modeNames: Readonly<Record<ScaleMapColorMode, string>> = {
   count: "Management clusters",
   limit: "Closest limit",
   cost: "Cost"
 };
 
-const figureNames: Readonly<Record<ScaleMapColorByOption, string>> = {...modeNames, cost: "Amortized monthly cost"};
+const figureNames: Readonly<Record<ScaleMapColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
 
 export class ScaleMapController {
   readonly legend = el("div", "map-legend");
@@ -65,7 +65,7 @@ export class ScaleMapController {
   });
 
   #state: ScalePageState | undefined;
-  #mode: ScaleMapColorByOption = "count";
+  #mode: ScaleMapColorMode = "count";
   #pointed: ScaleMapFleetSize | undefined;
   #calculation = new AbortController();
   #drawn: RenderedMaps | undefined;
@@ -80,7 +80,7 @@ export class ScaleMapController {
 
     this.readout.replaceChildren(renderFleetSummaryPanel(live, this.#pointed));
     // Empty maps reserve the space while the workers calculate the cells.
-    if (!this.#drawn && !isCoarseMapPrecomputed(live, state.precomputed))
+    if (!this.#drawn && !canDrawScaleMapFromCache(live, state.precomputed))
       this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
     if (this.#drawn?.planner !== getPlanSummaryCache(live) || this.#drawn.mode !== this.#mode) {
       this.#calculation.abort();
@@ -135,7 +135,7 @@ export class ScaleMapController {
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
     this.closeUp.showOverlay({
       ...overlay,
-      events: path?.input === live.input ? listLetteredSizingChanges(path.value) : []
+      events: path?.input === live.input ? listGrowthTimelineMarkers(path.value) : []
     });
   }
 
@@ -152,7 +152,7 @@ export class ScaleMapController {
     if (text !== undefined) this.status.textContent = text;
   }
 
-  #setMode(mode: ScaleMapColorByOption): void {
+  #setMode(mode: ScaleMapColorMode): void {
     this.#mode = mode;
     for (const option of this.modeControl.querySelectorAll("button"))
       option.ariaPressed = String(option.value === mode);

@@ -16,7 +16,7 @@ import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
-import {setReadOnlyPlanForFormulaPanel} from "../explain.js";
+import {registerReadOnlyPlan} from "../explain.js";
 import type {PlanRenderContext} from "../live-plan.js";
 import {replaceScenarioAndResetBaseline} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
@@ -151,7 +151,7 @@ function explainableFigure(
   const name = `${sizing.tier}-${sizing.method}`;
   const element = el("span", {"data-plan": name}, renderExplainableNumber(sizing[key], path, format));
   element.addEventListener("click", () =>
-    setReadOnlyPlanForFormulaPanel(
+    registerReadOnlyPlan(
       plan({...preset.input, basis: sizing.method}, catalog),
       catalog,
       name,

@@ -5,7 +5,7 @@ import {omitSettingsInheritedFromExample} from "../../lib/scenario/scale-tiers.j
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {formatCount} from "../../lib/text/format.js";
 import {createButton, el, setText} from "../dom.js";
-import {createOverrideList} from "./override-list.js";
+import {createOverridesPopover} from "./override-list.js";
 import type {ScenarioStore} from "./store.js";
 
 const HINTS = {
@@ -65,6 +65,6 @@ export function createChangesFromBaselineBar(store: ScenarioStore): HTMLElement 
     "baseline-strip",
     baseline,
     changes,
-    el("span", "actions", createOverrideList(store), start, reset, pin)
+    el("span", "actions", createOverridesPopover(store), start, reset, pin)
   );
 }

@@ -9,7 +9,7 @@ import type {ScenarioStore} from "./store.js";
  * Creates a button that shows how many built-in values the user has overridden, and opens a list of them. The button is
  * hidden if there are none.
  */
-export function createOverrideList(store: ScenarioStore): HTMLElement {
+export function createOverridesPopover(store: ScenarioStore): HTMLElement {
   const toggle = el("button", {type: "button", popovertarget: "override-list"});
   const list = el("ul", "");
   const resetAll = createButton("Reset all", () => store.set({overrides: undefined}, "Reset all overrides."));

@@ -3,7 +3,7 @@
 import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
 import {type Scenario, scenarioFields} from "../../lib/scenario/fields.js";
 import type {FormOption, ScenarioChanges} from "../../lib/scenario/forms/form.js";
-import {type GrowthModel, getGrowthModel, growthModelNames} from "../../lib/scenario/forms/growth-model.js";
+import {type GrowthModel, getGrowthModel, growthModelLabels} from "../../lib/scenario/forms/growth-model.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption, infrastructureOptions} from "../../lib/scenario/runs-on.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
@@ -112,7 +112,7 @@ const controlPlaneType: ScenarioDropdownDefinition = {
 const growthModel: ScenarioDropdownDefinition = {
   label: scenarioFields.mode.label,
   help: "How the fleet grows: by a percentage, to a target cluster count, by a fixed number of clusters, or through dated milestones.",
-  state: ({scenario}) => ({options: Object.entries(growthModelNames), value: getGrowthModel(scenario)}),
+  state: ({scenario}) => ({options: Object.entries(growthModelLabels), value: getGrowthModel(scenario)}),
   toChanges(value, {scenario}) {
     const model = value as GrowthModel;
     const reset = {to: undefined, growthPercent: undefined, mode: undefined};

@@ -17,7 +17,7 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {setPlanForFormulaPanelAndDownloads} from "../explain.js";
+import {registerDisplayedPlan} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
@@ -48,7 +48,7 @@ export function renderScalingGuideComparison(
   forecasts: Forecasts
 ): HTMLElement {
   const comparison = compareWithScalingGuide(live.input, live.catalog, evidence);
-  for (const method of sizingMethods) setPlanForFormulaPanelAndDownloads(comparison[method].plan, live.catalog, method);
+  for (const method of sizingMethods) registerDisplayedPlan(comparison[method].plan, live.catalog, method);
 
   const [result, ...details] = comparison.summary;
   return el(

@@ -6,12 +6,12 @@ import type {WorkloadClusterDataTables} from "../../lib/workload/figures.js";
 import {findProfileOrLargest, withProfileNodeCount} from "../../lib/workload/profiles.js";
 import {
   explainWorkloadClusterValue,
-  findBeyondTestedScaleWarnings,
+  listUntestedScaleWarnings,
   sizeWorkloadCluster,
   summarizeWorkloadCluster,
   type WorkloadClusterSizing
 } from "../../lib/workload/workload.js";
-import {setPlanForFormulaPanelAndDownloads} from "../explain.js";
+import {registerDisplayedPlan} from "../explain.js";
 import type {PlanRenderContext} from "../live-plan.js";
 import type {WorkloadClusterFormValue} from "./form.js";
 
@@ -31,13 +31,13 @@ export function buildWorkloadClusterSizingReport(
     selection.settings,
     findProfileOrLargest(plan.scenario.classes, selection.profile)
   );
-  setPlanForFormulaPanelAndDownloads(plan, catalog, "", (currentPlan, _, path) =>
+  registerDisplayedPlan(plan, catalog, "", (currentPlan, _, path) =>
     explainWorkloadClusterValue(currentPlan, settings, tables, path)
   );
 
   const cluster = sizeWorkloadCluster(plan, settings, tables);
   const [heading = "", ...rest] = splitSentences(
-    summarizeWorkloadCluster(cluster, findBeyondTestedScaleWarnings(cluster, tables), catalog)
+    summarizeWorkloadCluster(cluster, listUntestedScaleWarnings(cluster, tables), catalog)
   );
   return {...cluster, input, heading: heading.replace(/\.$/, ""), lead: rest.join(" ")};
 }

@@ -1,7 +1,7 @@
 // Sums the lines of a BOM by tier, by region or line by line.
 
 import {group, groups, max, min, sum} from "d3-array";
-import {bomTierDefinitions} from "../catalog/vocabulary.js";
+import {bomTiersWithRoleIds} from "../catalog/vocabulary.js";
 import {formatBomLineFilterQuery} from "../model/bill.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatCount, formatNumber} from "../text/format.js";
@@ -61,7 +61,7 @@ export function groupBom({lines}: Bom, by: BomGrouping): BomGroup[] {
 const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomGroup[]>> = {
   tier(lines) {
     const byTier = group(lines, ({tier}) => tier);
-    return bomTierDefinitions.flatMap(({id, name, roles}) => {
+    return bomTiersWithRoleIds.flatMap(({id, name, roles}) => {
       const groupLines = byTier.get(id);
       return groupLines ? createGroup(id, name, groupLines, formatBomLineFilterQuery({role: roles}), id) : [];
     });

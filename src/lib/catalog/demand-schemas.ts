@@ -15,23 +15,23 @@ import {
   yesNoCellSchema
 } from "./read-table.js";
 import {
+  addOnOperatorIds,
+  auxiliaryControllerIds,
   capacityLimitSeverities,
   capiControllerManagerIds,
   hostedFlavours,
-  objectCountMultiplierIds,
-  providerHelperControllerIds,
   providers,
-  tenantIds
+  scalingUnitIds
 } from "./vocabulary.js";
 
 /**
  * A table row for one kind of Kubernetes object in etcd: each cluster, worker or other `per` unit adds `count` objects
  * of `bytes` each. A row with a `provider` applies only to that infrastructure provider.
  */
-export const etcdObjectCountAndBytesRowSchema = createRowSchemaWithCitation({
+export const etcdFootprintRowSchema = createRowSchemaWithCitation({
   type: textCellSchema,
   provider: enumCellSchema(providers).nullable().default(null),
-  per: enumCellSchema(objectCountMultiplierIds),
+  per: enumCellSchema(scalingUnitIds),
   count: integerCellSchema,
   customResource: yesNoCellSchema,
   bytes: integerCellSchema,
@@ -69,7 +69,7 @@ export const kindCachedByInfraControllerRowSchema = createRowSchemaWithCitation(
 /** A table row for a resource type: its kube-state-metrics series per object, and its number of status conditions. */
 export const prometheusSeriesPerObjectRowSchema = createRowSchemaWithCitation({
   type: textCellSchema,
-  per: enumCellSchema(objectCountMultiplierIds),
+  per: enumCellSchema(scalingUnitIds),
   series: integerCellSchema,
   conditions: integerCellSchema,
   why: optionalTextCellSchema
@@ -79,7 +79,7 @@ export const prometheusSeriesPerObjectRowSchema = createRowSchemaWithCitation({
  * A table row for a model parameter with low, likely and high estimates. `measuredFrom` and `measuredTo` give the range
  * that benchmarks covered, such as 100 to 1,000 clusters. `fittedTo` lists the IDs of those measurements.
  */
-export const lowLikelyHighParameterRowSchema = createRowSchemaWithCitation({
+export const uncertainParameterRowSchema = createRowSchemaWithCitation({
   provider: providerCellSchema,
   label: textCellSchema,
   low: nonNegativeNumberCellSchema,
@@ -130,8 +130,8 @@ export const hostedControlPlaneUsageRowSchema = createRowSchemaWithCitation({
  * A table row for an extra controller, such as Ironic or Kamaji, that runs next to the Cluster API controllers.
  * `installedWith` names the provider or hosted control plane product that requires it.
  */
-export const providerHelperControllerRowSchema = createRowSchemaWithCitation({
-  id: enumCellSchema(providerHelperControllerIds),
+export const auxiliaryControllerRowSchema = createRowSchemaWithCitation({
+  id: enumCellSchema(auxiliaryControllerIds),
   installedWith: enumCellSchema([...providers, ...hostedFlavours]),
   /** Whether the controller's CPU and memory grow with the number of clusters, machines or hosts. */
   per: enumCellSchema(["cluster", "machine", "host"]),
@@ -151,7 +151,7 @@ export const providerHelperControllerRowSchema = createRowSchemaWithCitation({
  * components table, under the same ID.
  */
 export const addonOperatorApiLoadSchema = createRowSchemaWithCitation({
-  id: enumCellSchema(tenantIds),
+  id: enumCellSchema(addOnOperatorIds),
   label: textCellSchema,
   meanKB: nonNegativeNumberCellSchema,
   crds: integerCellSchema,
@@ -168,7 +168,7 @@ export const addonOperatorApiLoadSchema = createRowSchemaWithCitation({
  * all of it. If `whole` is false, only an API server was tested, and a plan keeps a safety margin below the count.
  */
 export const maxTestedObjectCountSchema = createRowSchemaWithCitation({
-  id: enumCellSchema(["machine", ...tenantIds]),
+  id: enumCellSchema(["machine", ...addOnOperatorIds]),
   label: textCellSchema,
   /** The resource name as it appears in API server metrics. */
   resource: textCellSchema,
@@ -239,11 +239,11 @@ export const workloadClusterLimitSchema = z.strictObject({
   capacity: textCellSchema
 });
 
-export type EtcdObjectCountAndBytesRow = z.infer<typeof etcdObjectCountAndBytesRowSchema>;
-export type ProviderHelperControllerRow = z.infer<typeof providerHelperControllerRowSchema>;
+export type EtcdFootprintRow = z.infer<typeof etcdFootprintRowSchema>;
+export type AuxiliaryControllerRow = z.infer<typeof auxiliaryControllerRowSchema>;
 export type HostedControlPlaneUsageRow = z.infer<typeof hostedControlPlaneUsageRowSchema>;
 export type AddonOperatorApiLoadRow = z.infer<typeof addonOperatorApiLoadSchema>;
 export type PrometheusSeriesPerObjectRow = z.infer<typeof prometheusSeriesPerObjectRowSchema>;
-export type LowLikelyHighParameterRow = z.infer<typeof lowLikelyHighParameterRowSchema>;
+export type UncertainParameterRow = z.infer<typeof uncertainParameterRowSchema>;
 export type ManagementClusterLimitRow = z.infer<typeof managementClusterLimitRowSchema>;
 export type CapiReconcilerConcurrencyFlagRow = z.infer<typeof capiReconcilerConcurrencyFlagSchema>;

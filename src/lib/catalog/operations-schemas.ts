@@ -11,7 +11,7 @@ import {
   textCellSchema
 } from "./read-table.js";
 import {
-  capiObjectCountScenarioFieldKeys,
+  fleetSizeFieldKeys,
   predictedLoadMetricKeys,
   providers,
   recommendedControlPlaneSettingIds
@@ -154,7 +154,7 @@ export const healthCheckQuerySchema = createRowSchemaWithCitation({
   take: enumCellSchema(["max", "min", "sum"]),
   /** The label that distinguishes the series of a result. */
   by: optionalTextCellSchema,
-  figure: enumCellSchema(["", ...capiObjectCountScenarioFieldKeys, ...predictedLoadMetricKeys]),
+  figure: enumCellSchema(["", ...fleetSizeFieldKeys, ...predictedLoadMetricKeys]),
   limit: optionalTextCellSchema,
   target: enumCellSchema(["", ...recommendedControlPlaneSettingIds]),
   check: optionalTextCellSchema,

@@ -173,7 +173,7 @@ export const prismCentralSizeSchema = createRowSchemaWithCitation({
  * A table row that records why some benchmark results have no model prediction to compare with. `table` and `rows`
  * (IDs, with * as a wildcard) identify the results. `rows` is empty if the reason applies to columns instead.
  */
-export const reasonMeasurementIsNotPredictedSchema = z.strictObject({
+export const excludedMeasurementSchema = z.strictObject({
   id: textCellSchema,
   table: textCellSchema,
   rows: idListCellSchema,
@@ -240,7 +240,7 @@ export const rolloutBatchSizeSchema = createRowSchemaWithCitation({
 });
 
 /** A table row for a check to run after each rollout batch, with its metric and its strict and lenient thresholds. */
-export const postRolloutBatchMetricThresholdSchema = createRowSchemaWithCitation({
+export const rolloutHealthGateSchema = createRowSchemaWithCitation({
   label: textCellSchema,
   unit: textCellSchema,
   tight: nonNegativeNumberCellSchema,

@@ -7,19 +7,29 @@ import {
   getBomComponentRoleDefinition,
   listBomTierRoles
 } from "../tiers/registry.js";
-import {componentIds, hostedFlavours, platformNames, providerFacts, tenantIds} from "./names.js";
+import {
+  addOnOperatorIds,
+  componentIds,
+  generatedProviderMetadata,
+  hostedControlPlaneProductIds,
+  platformLabelsById
+} from "./names.js";
 import type {ProviderMetadata} from "./provider-schema.js";
 
 const listKeys = <Id extends string>(record: Readonly<Record<Id, unknown>>) => Object.keys(record) as [Id, ...Id[]];
 
-export {componentIds, hostedFlavours, tenantIds};
+export {addOnOperatorIds, componentIds, hostedControlPlaneProductIds as hostedFlavours};
 
-export const providers = listKeys(providerFacts);
-export type Provider = keyof typeof providerFacts;
+export const providers = listKeys(generatedProviderMetadata);
+export type InfrastructureProviderId = keyof typeof generatedProviderMetadata;
 
-export const getProviderMetadata = (provider: Provider): ProviderMetadata => providerFacts[provider];
+export const getProviderMetadata = (provider: InfrastructureProviderId): ProviderMetadata =>
+  generatedProviderMetadata[provider];
 
-type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: string}>["manager"];
+type ProviderManager = Extract<
+  (typeof generatedProviderMetadata)[InfrastructureProviderId],
+  {manager: string}
+>["manager"];
 
 /**
  * The providers that have their own controller manager and releases. This excludes the in-memory provider, which ships
@@ -27,17 +37,17 @@ type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: strin
  */
 export const providersWithOwnController = providers.filter((id) => getProviderMetadata(id).manager);
 /** Returns the ID of a provider's controller manager, such as "capa", or `undefined` if it has none. */
-export const getProviderControllerId = (provider: Provider): ProviderManager | undefined =>
+export const getProviderControllerId = (provider: InfrastructureProviderId): ProviderManager | undefined =>
   getProviderMetadata(provider).manager as ProviderManager | undefined;
 export const providerControllerIds = providers.flatMap((id) => getProviderControllerId(id) ?? []);
 
 /** Maps each alias of a provider, such as "pve" or the resource kind prefix "hcloud", to the provider's ID. */
-export const providersByAlias: ReadonlyMap<string, Provider> = new Map(
+export const providersByAlias: ReadonlyMap<string, InfrastructureProviderId> = new Map(
   providers.flatMap((id) =>
     [id.replace("-", ""), ...(getProviderMetadata(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
   )
 );
-export const genericProviderId = "other" satisfies Provider;
+export const genericProviderId = "other" satisfies InfrastructureProviderId;
 
 /** Finds a provider's metadata by its ID or its controller manager's ID. Returns `undefined` if none matches. */
 export function findProviderMetadata(name: string): ProviderMetadata | undefined {
@@ -51,12 +61,12 @@ export const parameterProvenanceKinds = ["measured", "published", "guide", "esti
 export const scalingGuideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
 
 /** The parts of the BOM, such as Control plane or Thanos, each with its types of BOM line (`roles`). */
-export const bomTierDefinitions: readonly {
+export const bomTiersWithRoleIds: readonly {
   readonly id: BomTierId;
   readonly name: string;
   readonly roles: readonly BomComponentRole[];
 }[] = bomTiers.map((tier) => ({id: tier.id, name: tier.name, roles: listBomTierRoles(tier)}));
-export const bomLineRoleIds = bomTierDefinitions.flatMap(({roles}) => roles);
+export const bomLineRoleIds = bomTiersWithRoleIds.flatMap(({roles}) => roles);
 
 /** Returns the capitalized display name for the `role` of a BOM line. */
 export const getBomRoleDisplayName = (role: BomComponentRole): string => getBomComponentRoleDefinition(role).name;
@@ -105,8 +115,8 @@ export function getDataFilePathForRow(table: string, row: object): string {
   return "provider" in row && row.provider ? table.replace(/^(.*\/)?/, `providers/${row.provider}/`) : table;
 }
 
-export const platformIds = listKeys(platformNames);
-export type PlatformId = keyof typeof platformNames;
+export const platformIds = listKeys(platformLabelsById);
+export type PlatformId = keyof typeof platformLabelsById;
 /** The categories, such as "gitops" and "logs", under which reports group a platform's small components. */
 export const platformComponentCategories = [
   "console",
@@ -129,7 +139,7 @@ export const capiWorkerPoolResourceTypes = [
   "managed-pools"
 ] as const;
 /** The display names of the units that object counts scale with, as in "3 objects per control plane machine". */
-export const objectCountMultiplierLabels = {
+export const scalingUnitLabels = {
   cluster: "cluster",
   machineDeployment: "MachineDeployment",
   controlPlaneMachine: "control plane machine",
@@ -138,7 +148,7 @@ export const objectCountMultiplierLabels = {
   managedPool: "managed node pool",
   poolMachine: "pool machine"
 } as const;
-export const objectCountMultiplierIds = listKeys(objectCountMultiplierLabels);
+export const scalingUnitIds = listKeys(scalingUnitLabels);
 /**
  * The kinds of capacity limit: "hard" causes failures, "advice" is a published soft limit, and "policy" is user-set.
  */
@@ -167,7 +177,7 @@ export function getLimitSubjectDisplayName(subject: string): string {
  * The display names of the additional controllers, such as Ironic and Kamaji, that some providers and hosted control
  * plane types install.
  */
-export const providerHelperControllerDisplayNames = {
+export const auxiliaryControllerLabels = {
   ironic: "Ironic",
   bmo: "Bare Metal Operator",
   ipam: "IPAM controller",
@@ -180,8 +190,8 @@ export const providerHelperControllerDisplayNames = {
   orc: "OpenStack Resource Controller",
   "in-cluster-ipam": "In-cluster IPAM provider"
 } as const;
-export type ProviderHelperControllerId = keyof typeof providerHelperControllerDisplayNames;
-export const providerHelperControllerIds = listKeys(providerHelperControllerDisplayNames);
+export type AuxiliaryControllerId = keyof typeof auxiliaryControllerLabels;
+export const auxiliaryControllerIds = listKeys(auxiliaryControllerLabels);
 
 export type LimitSeverity = (typeof capacityLimitSeverities)[number];
 
@@ -294,12 +304,7 @@ export const metricKeysMeasurableWithoutPrometheus = [
 ] as const satisfies readonly PredictedLoadMetricKey[];
 
 /** The scenario fields, such as `clusters` and `machines`, whose real values can be counted on a running cluster. */
-export const capiObjectCountScenarioFieldKeys = [
-  "clusters",
-  "machines",
-  "machineDeployments",
-  "controlPlaneMachines"
-] as const;
+export const fleetSizeFieldKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
 
 export const commitmentTerms = ["on-demand", "1yr", "3yr"] as const;
 export const cpuArchitectures = ["x86", "arm"] as const;

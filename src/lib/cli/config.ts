@@ -19,9 +19,9 @@ import {
   formatFlagValidationReport
 } from "../operations/config/terminal-report.js";
 import {
-  computePendingConfigFolderWrites,
+  type ConfigFolderUpdate,
   type OutputFileReader,
-  type PendingConfigFolderWrites
+  prepareConfigFolderUpdate
 } from "../operations/config/user-values/update-folder.js";
 import {
   parseComponentVersion,
@@ -94,10 +94,7 @@ const listNotices = ({only}: ParsedCommand, context: ConfigAndAlertGenerationInp
  * Returns the files that `--only sizing` writes. Throws if the output directory already holds a full deployment
  * configuration, because they would overwrite some of its files.
  */
-function computeSizingUpdate(
-  context: ConfigAndAlertGenerationInputs,
-  read: OutputFileReader
-): PendingConfigFolderWrites {
+function computeSizingUpdate(context: ConfigAndAlertGenerationInputs, read: OutputFileReader): ConfigFolderUpdate {
   if (read("up.sh") !== undefined)
     throw new Error("contains a full configuration. Use another directory for --only sizing");
   return {files: generateSizingOnlyConfigFiles(context), keptPaths: [], notices: []};
@@ -116,7 +113,7 @@ async function diffFolder(
 
   const read: OutputFileReader = (path) => io.readIfPresent(directory, path);
   const {files, keptPaths, notices} = await readWithErrorPrefix(flag, () =>
-    command.only ? computeSizingUpdate(context, read) : computePendingConfigFolderWrites(context, optionalParts, read)
+    command.only ? computeSizingUpdate(context, read) : prepareConfigFolderUpdate(context, optionalParts, read)
   );
   const changes = diffConfigFiles(new Map([...before].filter(([path]) => !keptPaths.includes(path))), files);
 
@@ -136,7 +133,7 @@ async function writeFolder(
   const force = command.force ?? false;
   const read: OutputFileReader = (path) => (force ? io.readIfPresent(directory, path) : undefined);
   const update = await readWithErrorPrefix(`--out ${directory}`, () =>
-    command.only ? computeSizingUpdate(context, read) : computePendingConfigFolderWrites(context, optionalParts, read)
+    command.only ? computeSizingUpdate(context, read) : prepareConfigFolderUpdate(context, optionalParts, read)
   );
 
   const backup = io.write(directory, update.files, force);

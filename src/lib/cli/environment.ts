@@ -7,7 +7,7 @@ import type {DeploymentConfigTables, OperationsTables} from "../catalog/tables.j
 import type {CommitmentTerm} from "../catalog/vocabulary.js";
 import type {InventoryImportLookupTables} from "../lists/list.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
-import type {HealthCheckQueriesAndScripts} from "../operations/health-check/tables.js";
+import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
 import type {SweepFormat, SweepOutputStream, SweepRunInputs} from "../sweep/rows.js";
 import type {DecodedTableText} from "../text/files.js";
 import type {TableParseOptions} from "../text/tables.js";
@@ -41,7 +41,7 @@ export interface CliEnvironment {
   /** Loads the client for a cloud's public price list. */
   readonly priceList: (cloud: CloudWithPublicPriceList) => Promise<PriceListClient>;
   /** Loads the queries, scripts and messages of the health check. */
-  readonly loadHealthCheckTables: () => HealthCheckQueriesAndScripts;
+  readonly loadHealthCheckTables: () => HealthCheckDefinitions;
   /** Serves the built site until the process exits, and returns its URL. */
   readonly serve: (address: {readonly port: number; readonly host: string}) => Promise<string>;
   readonly runSweep: ParameterSweepRunner;

@@ -80,7 +80,7 @@ const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as c
  * The names of the simulated quantities that `headroom risk --outcome` can select. The flag also accepts `limit/ID`,
  * which selects a capacity limit's utilization.
  */
-export const riskCommandOutcomeFlagValues = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
+export const riskOutcomeChoices = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
 const readDraws = (given: string) => unwrapParseResult(parseSimulationSetting("draws", given));
 const readSeed = (given: string) => unwrapParseResult(parseSimulationSetting("seed", given));
@@ -261,8 +261,8 @@ function readAddress(given: string): string {
 
 function readOutcome(given: string) {
   if (given.startsWith("limit/")) return given as `limit/${string}`;
-  const expectation = `must be one of ${riskCommandOutcomeFlagValues.join(", ")} or limit/ID, such as limit/etcd-db`;
-  return findChoiceByIdOrLabel(given, riskCommandOutcomeFlagValues) ?? throwInvalidValue(expectation, given);
+  const expectation = `must be one of ${riskOutcomeChoices.join(", ")} or limit/ID, such as limit/etcd-db`;
+  return findChoiceByIdOrLabel(given, riskOutcomeChoices) ?? throwInvalidValue(expectation, given);
 }
 
 /**

@@ -108,6 +108,6 @@ export async function printWhetherExistingNodesSuffice(
   forecast = specifiesGrowth(currentPlan.scenario) ? forecastGrowth(currentPlan.scenario, catalog, today) : undefined
 ): Promise<void> {
   if (!listExistingNodeGroups(currentPlan.scenario).length) return;
-  const {computeExistingNodeFleetCapacity: nodesVerdict} = await import("../growth/existing-node-check.js");
+  const {checkExistingNodeCapacity: nodesVerdict} = await import("../growth/existing-node-check.js");
   log(nodesVerdict(currentPlan, catalog, forecast && forecastRemainingCapacity(forecast)).sentence);
 }

@@ -29,7 +29,7 @@ import {
   cliCommandNames,
   cliFlagDefinitions,
   getDefaultOutputFormatForTty,
-  riskCommandOutcomeFlagValues
+  riskOutcomeChoices
 } from "./flags.js";
 
 type Key = CliFlagKey | FieldKey;
@@ -78,7 +78,7 @@ const placeholders = {
   parts: ["", "all: All optional files.", ...OPTIONAL_FILE_GROUPS.map(({name, about}) => `${name}: ${about}.`)].join(
     "\n"
   ),
-  riskOutcomes: riskCommandOutcomeFlagValues.join(", "),
+  riskOutcomes: riskOutcomeChoices.join(", "),
   mostCompared: MAX_COMPARED_SCENARIOS,
   draws: defaultSimulationSettings.draws,
   seed: defaultSimulationSettings.seed,

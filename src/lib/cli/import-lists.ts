@@ -3,7 +3,7 @@
 import {normalizeColumnHeading} from "../lists/column-mapping.js";
 import {describeInventoryFormatAndColumns} from "../lists/list.js";
 import {
-  getSheetDetectionRulesForField,
+  getTableParseOptionsForField,
   type ImportableScenarioFieldKey,
   importScenarioFieldFromFile
 } from "../lists/lists.js";
@@ -30,7 +30,7 @@ export async function importScenarioListsFromFiles(
   for (const [key, file] of Object.entries(lists) as [ImportableScenarioFieldKey, string][]) {
     const label = `${formatFlagAsTyped(key, command)} ${file}`;
     try {
-      const contents = await files.readTable(file, getSheetDetectionRulesForField(key, files.operations, options));
+      const contents = await files.readTable(file, getTableParseOptionsForField(key, files.operations, options));
       const {
         input: imported,
         layout,

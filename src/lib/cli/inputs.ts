@@ -248,9 +248,9 @@ async function readCustomBook(
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {readTable: table, log} = files;
-  const {buildPriceSheetDetectionRules, parseVendorQuote} = await import("../lists/quote.js");
+  const {buildPriceTableParseOptions, parseVendorQuote} = await import("../lists/quote.js");
   const {describeInventoryFormatAndColumns} = await import("../lists/list.js");
-  const {text, notes} = await table(file, buildPriceSheetDetectionRules(files.operations, options));
+  const {text, notes} = await table(file, buildPriceTableParseOptions(files.operations, options));
 
   const quote = parseVendorQuote(text, builtIn, files.operations, options);
   for (const line of quote ? [...describeInventoryFormatAndColumns(quote.layout), ...notes] : [])

@@ -42,7 +42,7 @@ export interface NamedPlanToCompare {
 }
 
 /** The label and unit of each metric on which plans can be compared, in display order. */
-export const planComparisonMetricLabelsAndUnits = {
+export const planComparisonMetrics = {
   managementClusters: {label: "Management clusters", unit: ""},
   hosts: {label: hardwareTotalLabels.hosts, unit: ""},
   virtualMachines: {label: hardwareTotalLabels.nodes, unit: ""},
@@ -68,7 +68,7 @@ export const planComparisonMetricLabelsAndUnits = {
 } as const;
 
 /** The key of a metric on which plans can be compared, such as "vcpu". */
-export type PlanComparisonMetricKey = keyof typeof planComparisonMetricLabelsAndUnits;
+export type PlanComparisonMetricKey = keyof typeof planComparisonMetrics;
 
 type FigureReaders<Source> = {
   readonly [Figure in PlanComparisonMetricKey]?: (source: Source) => LowPlanHigh | number | undefined;
@@ -233,8 +233,7 @@ export function roundComparisonCostsToWholeUsd(rows: readonly PlanComparisonRow[
   });
 }
 
-const isUsd = (figure: PlanComparisonMetricKey): boolean =>
-  planComparisonMetricLabelsAndUnits[figure].unit.startsWith("USD");
+const isUsd = (figure: PlanComparisonMetricKey): boolean => planComparisonMetrics[figure].unit.startsWith("USD");
 
 /**
  * Compares the hardware totals, costs and TCO of several plans for display, with costs rounded to whole USD. If a plan
@@ -248,7 +247,7 @@ export function buildHardwareAndTcoComparisonRows(compared: readonly NamedPlanTo
   const hasDepreciation = rows.some(({figure}) => figure === "usdDepreciation");
   const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
 
-  const order = Object.keys(planComparisonMetricLabelsAndUnits);
+  const order = Object.keys(planComparisonMetrics);
   return roundComparisonCostsToWholeUsd(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
 }
 
@@ -267,7 +266,7 @@ export function formatComparisonMetricLabel(
   compared: readonly Pick<NamedPlanToCompare, "money">[]
 ): string {
   if (figure === "usdTco") return formatTcoLabelForComparedPlans(compared);
-  const {label, unit} = planComparisonMetricLabelsAndUnits[figure];
+  const {label, unit} = planComparisonMetrics[figure];
   return unit && !isUsd(figure) ? `${label} (${unit})` : label;
 }
 
@@ -325,7 +324,7 @@ const MAX_LAYOUT_OPTIONS = 3;
  * Returns the given scenario, followed by up to two copies that use the best alternative management cluster layouts. A
  * layout is skipped if another is at least as good in both cost and blast radius.
  */
-export function listScenarioWithBestOtherLayouts(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
+export function shortlistLayoutScenarios(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = planAllLayouts(input, catalog);
   const others = options.filter(
     ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !explainWhyLayoutIsRuledOut(plan)

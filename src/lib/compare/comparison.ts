@@ -6,7 +6,7 @@ import {getOptionLabel} from "../scenario/link.js";
 import {formatCount} from "../text/format.js";
 
 /** A set of scenarios to compare, with the user's selection and the reason for it. */
-export interface ComparedScenariosAndUserChoice {
+export interface ScenarioComparison {
   readonly scenarios: readonly ScenarioInput[];
   /** The index of the selected scenario, or `undefined` if none is selected. */
   readonly pick?: number | undefined;
@@ -19,7 +19,7 @@ export const comparedScenarioLetters = ["a", "b", "c", "d", "e"] as const;
 export const MAX_COMPARED_SCENARIOS = comparedScenarioLetters.length;
 
 /** The maximum length, in characters, of the user's stated reason for selecting a scenario. */
-export const MAX_SCENARIO_CHOICE_REASON_CHARS = 600;
+export const MAX_DECISION_RATIONALE_LENGTH = 600;
 
 /** Returns the name under which a scenario is saved: its own name, or else its size and layout. */
 export function formatScenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {

@@ -3,7 +3,7 @@
 import {type Bom, type BomTierId, buildBom} from "../bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {bomTierDefinitions} from "../catalog/vocabulary.js";
+import {bomTiersWithRoleIds} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {getDisplayCurrency} from "../text/currency.js";
@@ -55,7 +55,7 @@ export function pairGuideAndCalculatedBomTiers(
   const guideGroups = groupBom(designs.guide.bom, "tier");
   const calculatedGroups = groupBom(designs.calculated.bom, "tier");
   const keys = new Set([
-    ...bomTierDefinitions.map(({id}) => id),
+    ...bomTiersWithRoleIds.map(({id}) => id),
     ...[...guideGroups, ...calculatedGroups].map(({key}) => key)
   ]);
 

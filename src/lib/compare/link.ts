@@ -5,20 +5,17 @@ import type {AlternativeScenarioInterpretation} from "../scenario/link.js";
 import {formatScenarioQuery, hasSizingMethodParameter, parseSavedScenarioQuery} from "../scenario/link.js";
 import {quoteForMessage} from "../text/parse.js";
 import {
-  type ComparedScenariosAndUserChoice,
   comparedScenarioLetters,
   MAX_COMPARED_SCENARIOS,
-  MAX_SCENARIO_CHOICE_REASON_CHARS
+  MAX_DECISION_RATIONALE_LENGTH,
+  type ScenarioComparison
 } from "./comparison.js";
 
 /**
  * Formats a comparison as a URL query, such as "?a=clusters=300&b=clusters=300;layout=multi". Each lettered parameter
  * holds one scenario's own URL query, with semicolons in place of ampersands.
  */
-export function formatComparisonQuery(
-  {scenarios, pick, reason}: ComparedScenariosAndUserChoice,
-  catalog: Catalog
-): string {
+export function formatComparisonQuery({scenarios, pick, reason}: ScenarioComparison, catalog: Catalog): string {
   const parts = scenarios.map(
     (input, index) => `${comparedScenarioLetters[index]}=${escapeLink(formatScenarioQuery(input, catalog))}`
   );
@@ -36,7 +33,7 @@ function escapeLink(link: string): string {
 
 /** The result of parsing the URL query of a scenario comparison. */
 export interface ParsedComparisonQuery {
-  readonly comparison: ComparedScenariosAndUserChoice;
+  readonly comparison: ScenarioComparison;
   /** A message for each part of the query that was ignored or changed. */
   readonly problems: readonly string[];
   /** For each scenario, other possible meanings of ambiguous values in the link, to offer to the user. */
@@ -74,9 +71,9 @@ export function parseComparisonQuery(query: string, catalog: Catalog): ParsedCom
       .map((extra) => `scenario ${extra} was ignored: at most ${MAX_COMPARED_SCENARIOS} scenarios can be compared`),
     ...unknown.map((name) => `${quoteForMessage(name, 40)} is not part of a comparison and was ignored`)
   ];
-  if (reason.length > MAX_SCENARIO_CHOICE_REASON_CHARS)
+  if (reason.length > MAX_DECISION_RATIONALE_LENGTH)
     problems.push(
-      `reason must be at most ${MAX_SCENARIO_CHOICE_REASON_CHARS} characters long, got ${reason.length}; the text was truncated`
+      `reason must be at most ${MAX_DECISION_RATIONALE_LENGTH} characters long, got ${reason.length}; the text was truncated`
     );
   if (letter !== undefined && pick === undefined)
     problems.push(
@@ -85,7 +82,7 @@ export function parseComparisonQuery(query: string, catalog: Catalog): ParsedCom
   const comparison = {
     scenarios: parsed.map(({input}) => input),
     pick,
-    reason: reason.slice(0, MAX_SCENARIO_CHOICE_REASON_CHARS)
+    reason: reason.slice(0, MAX_DECISION_RATIONALE_LENGTH)
   };
   return {comparison, problems, readings: parsed.map(({readings = []}) => readings)};
 }

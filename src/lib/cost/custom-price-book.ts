@@ -1,6 +1,6 @@
 // Exports a price book as CSV and applies the user's edited CSV over a built-in book.
 
-import {findVolumeDiscountTierBoundMismatches, type PriceBook} from "../catalog/price-books.js";
+import {findPriceTierGapsAndOverlaps, type PriceBook} from "../catalog/price-books.js";
 import type {CostAssumptionRow, PriceRow} from "../catalog/price-schemas.js";
 import {confidenceLevels} from "../catalog/vocabulary.js";
 import {scenarioFields} from "../scenario/fields.js";
@@ -83,7 +83,7 @@ export function loadCustomPriceBook(
 
   const book = buildPriceBook(draft);
   if (!problems.length)
-    for (const {id, upTo, due} of findVolumeDiscountTierBoundMismatches(book.services))
+    for (const {id, upTo, due} of findPriceTierGapsAndOverlaps(book.services))
       problems.push(`${id}, column up_to: must be ${due ?? "empty"}, got ${upTo ?? "nothing"}`);
   if (problems.length) throw new Error(truncateErrorMessageList(problems).join("\n"));
 

@@ -47,7 +47,7 @@ export const priceCsvColumnNames = Object.keys(columnKinds) as PriceCsvColumnNam
 const numberColumns = priceCsvColumnNames.filter((column) => columnKinds[column] === "number");
 
 /** The rules that recognize the header row of a price book CSV. */
-export const priceBookCsvHeaderDetectionRules: TableParseOptions = {
+export const priceCsvParseOptions: TableParseOptions = {
   columns: "id and usd, or id and likely",
   isHeader: (names) => names.includes("id") && (names.includes("usd") || names.includes("likely")),
   dates: "as_of"
@@ -197,7 +197,7 @@ export function parsePriceCsv(text: string, problems: string[]): ParsedPriceCsv 
   if (text.length > MAX_CHARACTERS)
     throw new Error(`must be at most ${MAX_CHARACTERS} characters long, got ${text.length}`);
 
-  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceBookCsvHeaderDetectionRules);
+  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceCsvParseOptions);
   if (!header) throw new Error(describeMissingHeader(rows, separator));
   const names = header.cells;
   const columns = matchColumns(names, header.number);

@@ -11,6 +11,7 @@ import {memoize} from "../engine/memoize.js";
 import {createValueCitingTableCell, figure, type ModelValue} from "../engine/value.js";
 import {getNodeOrInstanceCount, type TraceableBomLine} from "../model/bill.js";
 import {
+  type CloudRegionOfferings,
   computeMinVolumeGiBForIops,
   computeQuantityInPriceTier,
   getBootDiskGB,
@@ -18,13 +19,12 @@ import {
   type PricedInstanceType,
   type PricedInstanceWithDisks,
   type PricedVolume,
-  type RegionInstanceAndVolumeTypes,
   type SelectedCloudDisk
 } from "./instances.js";
 import {
+  attributeCostToBomLine,
   type CostCategory,
   createCostLine,
-  createCostOwnerFieldsForBomLine,
   getEffectivePriceWithCitation,
   type PricingContext,
   type TraceableCostLine
@@ -79,7 +79,7 @@ export const formatGbToVolumeGiBExpression = (minGiB: number, gb: string): strin
 function findPurchases(
   candidate: PricedInstanceWithDisks,
   need: InstanceRequirements,
-  market: RegionInstanceAndVolumeTypes
+  market: CloudRegionOfferings
 ): CloudInstanceCharge[] {
   const offer = market.offers.find(({shape}) => shape.instance === candidate.instance);
   if (!offer) return [];
@@ -217,7 +217,7 @@ function pricePurchase(
 ): TraceableCostLine {
   const {part: itemName, kind, row} = bought.plan;
   const identity = {
-    ...createCostOwnerFieldsForBomLine(line, itemName, kind),
+    ...attributeCostToBomLine(line, itemName, kind),
     item: row.item,
     priceId: row.id,
     unit: row.unit.replace("USD/", "")

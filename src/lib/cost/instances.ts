@@ -123,7 +123,7 @@ function getRequirementsKey({
  * Finds the cheapest instance on offer for a node. If none is large enough and the node is `divisible`, the node is
  * split across the fewest equal instances that fit.
  */
-function searchOfferings(need: InstanceRequirements, market: RegionInstanceAndVolumeTypes): InstanceSearchResult {
+function searchOfferings(need: InstanceRequirements, market: CloudRegionOfferings): InstanceSearchResult {
   for (let parts = 1; parts <= (need.divisible ? MAX_PARTS : 1); parts++) {
     const perInstance = divideRequirements(need, parts);
     const [chosen, ...runnersUp] = findCandidates(perInstance, market, parts);
@@ -141,7 +141,7 @@ function divideRequirements(need: InstanceRequirements, parts: number): Instance
 /** Returns the few cheapest combinations of instance type and disks that meet the requirements, cheapest first. */
 function findCandidates(
   need: InstanceRequirements,
-  market: RegionInstanceAndVolumeTypes,
+  market: CloudRegionOfferings,
   parts: number,
   similarTo?: PricedInstanceWithDisks
 ): PricedInstanceWithDisks[] {
@@ -188,7 +188,7 @@ function isSimilar({shape, row}: PricedInstanceType, {vcpu, memoryGiB, allUpfron
  * Returns a key that is equal for interchangeable volume types. All types that are sold in fixed sizes share the key
  * "fixed". Any other type's key is its name.
  */
-function getVolumeFamily(name: string, {volumes}: RegionInstanceAndVolumeTypes): string {
+function getVolumeFamily(name: string, {volumes}: CloudRegionOfferings): string {
   return volumes.some((priced) => priced.name === name && priced.disk.length) ? "fixed" : name;
 }
 
@@ -199,7 +199,7 @@ function getVolumeFamily(name: string, {volumes}: RegionInstanceAndVolumeTypes):
 export function findSimilarLargerInstance(
   candidate: PricedInstanceWithDisks,
   need: InstanceRequirements,
-  market: RegionInstanceAndVolumeTypes
+  market: CloudRegionOfferings
 ): PricedInstanceWithDisks | undefined {
   const {parts} = candidate;
   return findCandidates(divideRequirements(need, parts), market, parts, candidate)[0];
@@ -211,7 +211,7 @@ export function findSimilarLargerInstance(
 export function shrinkInstanceDataDisk(
   candidate: PricedInstanceWithDisks,
   need: InstanceRequirements,
-  {volumes}: RegionInstanceAndVolumeTypes
+  {volumes}: CloudRegionOfferings
 ): PricedInstanceWithDisks {
   const {disk, parts, usdPerMonth} = candidate;
   const volume = volumes.find(({name}) => name === disk.volume);
@@ -232,7 +232,7 @@ export interface PricedInstanceType {
 }
 
 /** The instance types and volume types on sale in one cloud region, with the scenario's commitment and discount. */
-export interface RegionInstanceAndVolumeTypes {
+export interface CloudRegionOfferings {
   readonly book: PriceBook;
   readonly region: string;
   readonly scenario: Scenario;
@@ -247,7 +247,7 @@ export interface RegionInstanceAndVolumeTypes {
  * Returns the instance types and volume types on sale in a cloud region, with their prices. The result is cached,
  * because the site replans on every input change.
  */
-export const getRegionInstanceAndVolumeTypes = memoize(
+export const getCloudRegionOfferings = memoize(
   buildRegionOfferings,
   (book, region, {commitment, architecture, discountPercent, prices}) => [
     book,
@@ -256,7 +256,7 @@ export const getRegionInstanceAndVolumeTypes = memoize(
   64
 );
 
-function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenario): RegionInstanceAndVolumeTypes {
+function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenario): CloudRegionOfferings {
   const volumes = listPricedVolumes(book, region, scenario);
   return {
     book,
@@ -478,7 +478,7 @@ const MAX_REJECTIONS = 5;
  */
 function listRejections(
   need: InstanceRequirements,
-  market: RegionInstanceAndVolumeTypes,
+  market: CloudRegionOfferings,
   chosen?: PricedInstanceWithDisks
 ): Rejection[] {
   const suitableVolumes = market.volumes.filter((priced) => sizeDisk(need, priced)).map(({name}) => name);
@@ -519,7 +519,7 @@ function describeRejection(
   need: InstanceRequirements,
   shape: InstanceTypeRow,
   suitableVolumes: readonly string[],
-  market: RegionInstanceAndVolumeTypes
+  market: CloudRegionOfferings
 ): string {
   const {vcpu, memoryGiB, critical} = need;
   if (shape.memoryGiB < memoryGiB) return `${shape.memoryGiB} GiB < ${formatNumber(memoryGiB)} GiB`;
@@ -544,7 +544,7 @@ function describeLocalDiskRejection(
 
 function describeMissingVolume(
   {storageGB, iops, latencyMs}: InstanceRequirements,
-  {unpricedVolumes, volumes}: RegionInstanceAndVolumeTypes
+  {unpricedVolumes, volumes}: CloudRegionOfferings
 ): string {
   const [unpriced] = unpricedVolumes;
   if (!volumes.length) return `no priced volume type${unpriced ? ` (such as ${unpriced.label})` : ""}`;
@@ -562,7 +562,7 @@ export interface NoMatchingInstanceReason {
   readonly params: MessageParams;
 }
 
-function diagnoseNoFit(need: InstanceRequirements, market: RegionInstanceAndVolumeTypes): NoMatchingInstanceReason {
+function diagnoseNoFit(need: InstanceRequirements, market: CloudRegionOfferings): NoMatchingInstanceReason {
   const {offers, scenario, region: place} = market;
   const {vcpu, memoryGiB, critical} = need;
   const architecture = scenario.architecture !== "any" && scenario.architecture;

@@ -79,7 +79,7 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
       };
     }),
     regions: regions.map((lines) => lines.map(pickBomLineHardwareNeeds)),
-    drives: {...getObjectStorageCopiesAndSpareHosts(pricing), usd: computeHardDriveMonthlyCost(pricing)},
+    drives: {...getObjectStorageRedundancy(pricing), usd: computeHardDriveMonthlyCost(pricing)},
     standard: {fromHosts: rule("standard-server-from"), premiumPercent: rule("standard-server-premium")}
   };
 
@@ -208,7 +208,7 @@ function monthlyServerCost(
  * Returns the settings for object storage on hard drives: the number of copies of each object, and the number of spare
  * servers.
  */
-export function getObjectStorageCopiesAndSpareHosts(
+export function getObjectStorageRedundancy(
   pricing: PricingContext
 ): Readonly<Record<"copies" | "reserve", ModelValue>> {
   return {

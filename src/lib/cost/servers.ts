@@ -3,7 +3,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {
-  partDividedByTotalFormula,
+  fractionOfTotalFormula,
   priceTimesQuantityFormula,
   productFormula,
   sumFormula
@@ -199,7 +199,7 @@ export function computeDepreciationShareOfHostCost(pricing: PricingContext): Mod
   return figure(
     "Depreciation share of host cost",
     "ratio",
-    partDividedByTotalFormula,
+    fractionOfTotalFormula,
     share,
     computeServerMonthlyCost(computeHostCapacityAndWatts(pricing), "", pricing)
   );

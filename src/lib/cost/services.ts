@@ -9,14 +9,14 @@ import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {countFleetMachines, createSizingContext} from "../sizing/base/context.js";
 import {estimateWorkloadClusterSeries} from "../sizing/demand/demand.js";
-import {countHostedControlPlanes, getResourcePerHostedControlPlane} from "../sizing/demand/hosted-control-planes.js";
+import {countHostedControlPlanes, getHostedControlPlaneRequirement} from "../sizing/demand/hosted-control-planes.js";
 import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../tiers/definition.js";
 import {getBomTierContainingRole} from "../tiers/registry.js";
 import {
+  attributeCostToBomLine,
+  attributeCostToRegion,
   type CostCategory,
   type CostLinesAndUnpricedItems,
-  createCostOwnerFieldsForBomLine,
-  createFleetWideCostOwnerFields,
   findPriceRegion,
   findPriceTiers,
   getTrafficCostParameterRange,
@@ -43,7 +43,7 @@ const priceService = (
 ) =>
   priceTieredUsage(
     findPriceTiers(pricing.book, place, item),
-    createCostOwnerFieldsForBomLine(line, idSuffix, kind),
+    attributeCostToBomLine(line, idSuffix, kind),
     used,
     pricing
   );
@@ -61,7 +61,7 @@ export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: LowPlanHi
   return [
     ...priceTieredUsage(
       capacity,
-      createCostOwnerFieldsForBomLine(line, "", "object"),
+      attributeCostToBomLine(line, "", "object"),
       gib,
       pricing,
       (_, tier) => `${line.id}/tier-${tier}`
@@ -130,7 +130,7 @@ export function priceCloudNetworking(usage: ServiceUsage): TraceableCostLine[] {
       (load && countHostedControlPlanes(load, context)) ??
       createValueCitingScenarioField("classes", "No hosted control planes", "clusters", 0);
     const balancers = figure("Load balancers for hosted control planes", "load balancers")`
-      max(1, ceil({load balancers per control plane}${getResourcePerHostedControlPlane("balancers", context)} × {control planes}${hosted}))`;
+      max(1, ceil({load balancers per control plane}${getHostedControlPlaneRequirement("balancers", context)} × {control planes}${hosted}))`;
     return priceHourly("load-balancer", balancers);
   }
 
@@ -158,12 +158,7 @@ export function priceManagedMetrics(pricing: PricingContext): CostLinesAndUnpric
     {series}${estimateWorkloadClusterSeries(countFleetMachines(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
     × 2628000 / 1,000,000`;
   return {
-    lines: priceTieredUsage(
-      tiers,
-      createFleetWideCostOwnerFields("metrics", "metrics", GLOBAL_REGION),
-      samples,
-      pricing
-    ),
+    lines: priceTieredUsage(tiers, attributeCostToRegion("metrics", "metrics", GLOBAL_REGION), samples, pricing),
     unpriced: []
   };
 }

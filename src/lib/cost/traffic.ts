@@ -9,12 +9,12 @@ import {formatMessage} from "../model/messages.js";
 import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../sizing/base/context.js";
 import {estimateMetricSeriesBySource, type TraceableManagementClusterDemand} from "../sizing/demand/demand.js";
 import {getAssumedManagementNodeCount} from "../sizing/nodes/node-groups.js";
-import {listManagedRegions} from "../sizing/placement/placement.js";
+import {listRegionsAcrossEnvironments} from "../sizing/placement/placement.js";
 import type {MessageParams} from "../text/message-template.js";
 import {includesBomTier} from "../tiers/registry.js";
 import {
+  attributeCostToRegion,
   type CostLinesAndUnpricedItems,
-  createFleetWideCostOwnerFields,
   findPriceRegion,
   findPriceTiers,
   getTrafficCostParameterRange,
@@ -142,7 +142,7 @@ function listCrossZoneTraffic(site: RegionContext): Traffic[] {
 /** Lists the API watch and metrics traffic from a region's workload clusters to the regions that manage them. */
 function listWorkloadTraffic(site: RegionContext): Traffic[] {
   const {plan, region, scenario} = site;
-  const byManagingRegion = groups(listManagedRegions(plan.management), ({managedFrom}) => managedFrom);
+  const byManagingRegion = groups(listRegionsAcrossEnvironments(plan.management), ({managedFrom}) => managedFrom);
   const managingRegions = byManagingRegion.filter(([, managed]) => managed.some(({name}) => name === region));
   return managingRegions.flatMap(([to, managed], index): Traffic[] => {
     const count = (where: string, regions: typeof managed) =>
@@ -241,7 +241,7 @@ function priceFlow(flow: Flow, pricing: PricingContext): CostLinesAndUnpricedIte
     ? figure("Billed traffic", "GiB")`2 × {GiB}${flow.gib}, billed to both sender and receiver`
     : flow.gib;
   return {
-    lines: priceTieredUsage(tiers, createFleetWideCostOwnerFields(flow.id, "transfer", flow.from), gib, pricing),
+    lines: priceTieredUsage(tiers, attributeCostToRegion(flow.id, "transfer", flow.from), gib, pricing),
     unpriced: []
   };
 }
@@ -251,7 +251,7 @@ function priceNatProcessing({id, from, gib}: Flow, pricing: PricingContext): Cos
   const region = findPriceRegion(from, pricing);
   const tiers = region === undefined ? [] : findPriceTiers(pricing.book, region, "transfer/nat");
   return {
-    lines: priceTieredUsage(tiers, createFleetWideCostOwnerFields(id, "transfer", from), gib, pricing),
+    lines: priceTieredUsage(tiers, attributeCostToRegion(id, "transfer", from), gib, pricing),
     unpriced: []
   };
 }

@@ -78,7 +78,7 @@ export const exactCostSumFormula: Formula = {
   apply: (...terms) => terms.reduce((total, term) => total + Math.round(term * 100), 0) / 100
 };
 
-export const partDividedByTotalFormula = formula("{part} / {total}, or 0 if the total is 0");
+export const fractionOfTotalFormula = formula("{part} / {total}, or 0 if the total is 0");
 
 /** Returns the sum of the values under a new label. A single value is returned as is, with its own label. */
 export function sumValues<T extends Operand>(

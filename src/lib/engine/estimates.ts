@@ -43,7 +43,7 @@ export function createExactLowPlanHigh<V>(value: V): LowPlanHigh<V> {
   return {low: value, plan: value, high: value};
 }
 
-export const lowPlanHighToLowLikelyHighKey: Readonly<Record<keyof LowPlanHigh, LowLikelyHighKey>> = {
+export const estimateLevelByRangeKey: Readonly<Record<keyof LowPlanHigh, LowLikelyHighKey>> = {
   low: "low",
   plan: "likely",
   high: "high"

@@ -4,10 +4,10 @@
 import {
   buildLowLikelyHigh,
   buildLowPlanHigh,
+  estimateLevelByRangeKey,
   type LowLikelyHigh,
   type LowLikelyHighKey,
-  type LowPlanHigh,
-  lowPlanHighToLowLikelyHighKey
+  type LowPlanHigh
 } from "./estimates.js";
 import {defineFormulaFromTemplate, type Formula} from "./formula.js";
 import {type CompiledFormula, evaluateFormula, executeCompiledFormulaInstructions} from "./formula-compiler.js";
@@ -178,7 +178,7 @@ export const toLowLikelyHigh = (term: Operand): LowLikelyHigh<ModelValue> =>
 
 /** Converts an operand to a low/plan/high range. A single value is used for all three. */
 export const toLowPlanHigh = (term: Operand): LowPlanHigh<ModelValue> =>
-  buildLowPlanHigh((bound) => selectValueAtLevel(term, lowPlanHighToLowLikelyHighKey[bound]));
+  buildLowPlanHigh((bound) => selectValueAtLevel(term, estimateLevelByRangeKey[bound]));
 
 function hasBounds(term: Operand): term is LowLikelyHigh<ModelValue> | LowPlanHigh<ModelValue> {
   return typeof term === "object" && "low" in term;

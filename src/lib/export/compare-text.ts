@@ -7,7 +7,7 @@ import {
   compareOutageImpact,
   formatTcoLabelForComparedPlans,
   type NamedPlanToCompare,
-  planComparisonMetricLabelsAndUnits
+  planComparisonMetrics
 } from "../compare/compare.js";
 import type {FailureScope} from "../failure/losses.js";
 import {buildCostSummaryRows, findExtraHostPurchase} from "../growth/money.js";
@@ -151,7 +151,7 @@ function tierMetrics(boms: readonly Bom[]): Metric[] {
 
 function failureMetrics(compared: readonly NamedPlanToCompare[], {rate}: Currency): Metric[] {
   return compareOutageImpact(compared).map(({id, figure, values}) => {
-    const {label, unit} = planComparisonMetricLabelsAndUnits[figure];
+    const {label, unit} = planComparisonMetrics[figure];
     const isMoney = unit.startsWith("USD");
     return {
       group: failureTitles[id as FailureScope],

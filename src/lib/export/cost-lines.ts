@@ -52,7 +52,7 @@ export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefin
         return merged && merged.count > 1
           ? getCostItemLabel(line.item).replace("/", ", ")
           : describeItem(line, plan, catalog);
-      return formatAmortizedUpfrontCostNote(plan, catalog, ["Cost a month"]);
+      return formatAmortizationNote(plan, catalog, ["Cost a month"]);
     }),
     Quantity: defineColumn(
       {title: "Quantity", path: explanationPath("quantity"), write: (value) => formatDecimal(value, 0, 4)},
@@ -86,11 +86,7 @@ export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefin
  * depreciation. Returns "" if the plan has neither.
  * @param headings the amortized cost columns to name in the warning
  */
-export function formatAmortizedUpfrontCostNote(
-  {cost}: Plan,
-  catalog: Catalog,
-  headings: readonly string[] = []
-): string {
+export function formatAmortizationNote({cost}: Plan, catalog: Catalog, headings: readonly string[] = []): string {
   if (!cost || !hasAmortizedCost(cost)) return "";
   const columns = headings.map((heading) => `"${heading}"`);
   return formatMessage(catalog, "cost-contained", {columns, isOnExistingHosts: isOnExistingHosts(cost)});

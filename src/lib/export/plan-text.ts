@@ -18,7 +18,7 @@ import {listOmittedCostNames} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../cost/existing-hosts.js";
 import {formatBomRegion} from "../cost/pricing.js";
-import {buildForecastHeadingAndLeadText, describeFleetGrowth} from "../growth/headline.js";
+import {buildForecastHeadline, describeFleetGrowth} from "../growth/headline.js";
 import {forecastRemainingCapacity} from "../growth/headroom/table.js";
 import {findExtraHostPurchase} from "../growth/money.js";
 import type {PlanBomLine} from "../model/bill.js";
@@ -134,7 +134,7 @@ export function formatPlanReport(
 
 function formatSummary(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP90Budget | undefined): string {
   if (!forecast) return formatPlanHeadline(plan, catalog);
-  const {heading, lead} = buildForecastHeadingAndLeadText(forecast);
+  const {heading, lead} = buildForecastHeadline(forecast);
   return `${heading} ${lead}`;
 }
 

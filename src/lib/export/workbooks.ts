@@ -8,7 +8,7 @@ import {listOmittedCostNames} from "../cost/cost.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
 import {findExtraHostPurchase} from "../growth/money.js";
 import type {Plan} from "../plan/plan.js";
-import {wrapEachBomLineInOwnGroup} from "../plan/roll-up.js";
+import {listUnmergedBomRows} from "../plan/roll-up.js";
 import {describeOverrides} from "../scenario/overrides/describe.js";
 import {type ColumnDefinitions, keyColumnsByTitle} from "../text/columns.js";
 import {USD} from "../text/currency.js";
@@ -72,7 +72,7 @@ export function buildPurchaseOrderWorkbook(
   const later = buildExcelRows(futurePurchasesSheetDefinition, rowsInList("later"));
   const lines = buildExcelRows(
     {columns: keyColumnsByTitle(displayedColumns, "title"), numberFormats: {}},
-    wrapEachBomLineInOwnGroup(plan)
+    listUnmergedBomRows(plan)
   );
   const bom = buildBom(plan, {currency: USD, addedPurchase: findExtraHostPurchase(plan, forecast.money)});
   const bomRows = buildExcelRows({columns: buildBomColumns(USD), numberFormats: {}}, bom.lines);

@@ -6,7 +6,7 @@ import type {BomComponentRole, LimitSeverity} from "../catalog/vocabulary.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../cost/purchase-summary.js";
 import {
   exactCostSumFormula,
-  partDividedByTotalFormula,
+  fractionOfTotalFormula,
   priceTimesQuantityFormula,
   productFormula,
   sumValues,
@@ -149,7 +149,7 @@ export function computeZoneFailureShortfall(region: string, plan: TraceablePlan,
     machines.push(...toInstanceChanges(line, plan, toNumberBranchingOnSamples(lost)));
     const shortfall = (amount: Amount, unit: string) => {
       if (amount === "nodes") return lost;
-      const perNode = figure("Per node", unit, partDividedByTotalFormula, getLineAmount(amount, line, plan), nodes);
+      const perNode = figure("Per node", unit, fractionOfTotalFormula, getLineAmount(amount, line, plan), nodes);
       const missing = `Shortfall: ${line.role}`;
       return amount === "month"
         ? figure(missing, unit, priceTimesQuantityFormula, perNode, lost)

@@ -3,7 +3,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {partDividedByTotalFormula, sumValues, sumValuesBy} from "../engine/common-formulas.js";
+import {fractionOfTotalFormula, sumValues, sumValuesBy} from "../engine/common-formulas.js";
 import {
   createValueCitingScenarioField,
   figure,
@@ -170,7 +170,7 @@ function buildLoss(
   const clusterShare = figure(
     "Blast radius (share of workload clusters)",
     "ratio",
-    partDividedByTotalFormula,
+    fractionOfTotalFormula,
     affected,
     total
   );

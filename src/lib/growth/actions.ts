@@ -27,7 +27,7 @@ import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import {describePurchase, isOutgrownBeforeDelivery} from "./headline.js";
 import {type CapacityShortage, getFleetCapacityCalculator} from "./headroom/search.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./headroom/table.js";
-import {type GrowthForecastMonth, roundUsdToCents} from "./inventory.js";
+import {type GrowthForecastMonth, roundToNearestCent} from "./inventory.js";
 import type {ForecastCostTotals} from "./money.js";
 import {computePurchaseDeadline, isDueWithinOneMonth, type ScheduledHardwarePurchase} from "./purchases.js";
 import {describeRebalancing} from "./rebalancing.js";
@@ -102,7 +102,7 @@ export function buildHardwareAndCostForecast(
     months: months.map((month) => summarizeMonth(month, reservedIn(month), catalog)),
     years: rollups(
       monthlyCosts,
-      (yearMonths) => ({months: yearMonths.length, usd: roundUsdToCents(sum(yearMonths, ({usd}) => usd))}),
+      (yearMonths) => ({months: yearMonths.length, usd: roundToNearestCent(sum(yearMonths, ({usd}) => usd))}),
       ({year}) => Number(year)
     ).map(([year, sums]) => ({year, ...sums})),
     total: months.at(-1)?.spent?.plan,

@@ -5,7 +5,7 @@ import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {roundPreservingTotal} from "../cost/cost.js";
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {Currency} from "../text/currency.js";
-import {computeMonthlyDepreciation} from "./depreciation.js";
+import {computeExistingHostDepreciation} from "./depreciation.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./inventory.js";
 import {computeDepreciationInWholeUsd, type ForecastCostTotals, findExtraHostPurchase} from "./money.js";
@@ -51,7 +51,7 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
       upfront: index === 0 ? money.atStart : 0,
       later: payment.bought + payment.renewed,
       recurring: payment.byMonth,
-      depreciation: sum(inYear, ({plan}) => computeMonthlyDepreciation(plan, catalog))
+      depreciation: sum(inYear, ({plan}) => computeExistingHostDepreciation(plan, catalog))
     };
   });
 

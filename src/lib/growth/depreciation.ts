@@ -8,7 +8,7 @@ import type {Plan} from "../plan/plan.js";
 /**
  * Returns one month's depreciation, in USD, of the existing hosts that a plan uses. It is 0 for clouds and new servers.
  */
-export function computeMonthlyDepreciation(plan: Plan, catalog: Catalog): number {
+export function computeExistingHostDepreciation(plan: Plan, catalog: Catalog): number {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem" || scenario.hosts !== "existing") return 0;
 

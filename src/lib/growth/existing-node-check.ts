@@ -8,7 +8,7 @@ import {
   describeNodePoolResize,
   findRequiredNodePoolResizes,
   type NodePoolResize,
-  nodePoolCpuAndMemoryLimitIds
+  nodePoolResourceLimits
 } from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {type Scenario, scenarioFields} from "../scenario/fields.js";
@@ -80,7 +80,7 @@ export interface FleetSizeSupportedByExistingNodes {
  * etcd quota that can be raised does not limit the count, because it does not depend on the nodes. If a capacity
  * forecast is passed, the result also has the date on which the fleet outgrows the nodes.
  */
-export function computeExistingNodeFleetCapacity(
+export function checkExistingNodeCapacity(
   plan: Plan,
   catalog: Catalog,
   {rows}: RemainingCapacityForecast = computeCurrentRemainingCapacity(plan.scenario, catalog)
@@ -125,7 +125,7 @@ export function recommendNodeUpgrades(
     ])
   );
 
-  for (const {nodes: poolName, resource, limit: id} of nodePoolCpuAndMemoryLimitIds) {
+  for (const {nodes: poolName, resource, limit: id} of nodePoolResourceLimits) {
     const limit = limits.find((candidate) => candidate.id === id && candidate.status !== "ok");
     const pool = nodes.find(({role}) => (role === "worker") === (poolName === "others"));
     if (!limit || !pool) continue;

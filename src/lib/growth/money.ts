@@ -9,8 +9,8 @@ import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
-import {computeMonthlyDepreciation} from "./depreciation.js";
-import {type GrowthForecastMonth, roundUsdToCents, type ServerOrCloudCommitment} from "./inventory.js";
+import {computeExistingHostDepreciation} from "./depreciation.js";
+import {type GrowthForecastMonth, roundToNearestCent, type ServerOrCloudCommitment} from "./inventory.js";
 import {buildPaymentScheduleRows, type PaymentTotalsForPeriod} from "./purchases.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
@@ -78,9 +78,11 @@ export function summarizeForecastCosts(
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
 
   const sumUsd = (paid: readonly PaymentTotalsForPeriod[], getAmount: (payment: PaymentTotalsForPeriod) => number) =>
-    roundUsdToCents(sum(paid, getAmount));
+    roundToNearestCent(sum(paid, getAmount));
   const total = sumUsd(payments, (payment) => payment.total);
-  const depreciation = roundUsdToCents(sum(months.slice(0, -1), ({plan}) => computeMonthlyDepreciation(plan, catalog)));
+  const depreciation = roundToNearestCent(
+    sum(months.slice(0, -1), ({plan}) => computeExistingHostDepreciation(plan, catalog))
+  );
   const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
   return {
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
@@ -94,7 +96,7 @@ export function summarizeForecastCosts(
     later: sumUsd(years, ({bought, renewed}) => bought + renewed),
     total,
     depreciation,
-    tco: roundUsdToCents(total + depreciation),
+    tco: roundToNearestCent(total + depreciation),
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
@@ -102,7 +104,7 @@ export function summarizeForecastCosts(
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicenseCosts(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && countServers(listSurplusHardwarePurchases(first))
+    forGrowth: first.plan.cost.hosts.length && countServers(listHardwareBoughtForGrowth(first))
   };
 }
 
@@ -110,10 +112,7 @@ const countServers = (assets: readonly ServerOrCloudCommitment[]) =>
   sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
 /** Lists the servers and drives bought in a month in excess of that month's total need, such as for future growth. */
-export function listSurplusHardwarePurchases({
-  newAssets,
-  plan: {cost}
-}: GrowthForecastMonth): ServerOrCloudCommitment[] {
+export function listHardwareBoughtForGrowth({newAssets, plan: {cost}}: GrowthForecastMonth): ServerOrCloudCommitment[] {
   return (cost?.priceBook === "onprem" ? newAssets : []).flatMap((asset) => {
     const planned = cost?.hosts.find(({region}) => region === asset.region);
     const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);

@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {describeRecoveryTimeSteps} from "../failure/failure.js";
+import {describeRtoAssumptions} from "../failure/failure.js";
 import {getManagementLayoutParameter, getModelParameterRow, getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../plan/headline.js";
@@ -79,7 +79,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
     const recoveryParams = {
       likely: formatDuration(recovery.likely),
       high: formatDuration(recovery.high),
-      counted: describeRecoveryTimeSteps(scenario, catalog)
+      counted: describeRtoAssumptions(scenario, catalog)
     };
     return [...new Set([...DEFAULT_OUTAGE_MINUTES, scenario.outageMinutes])].map((outageMinutes) => {
       const minutes = outageMinutes === "none" ? Infinity : outageMinutes;

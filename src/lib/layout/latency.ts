@@ -18,7 +18,7 @@ import {formatMessage} from "../model/messages.js";
 import type {TraceablePlan} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
 import {getFleetControllerKind} from "../sizing/cluster/shared-services.js";
-import {listManagedRegions} from "../sizing/placement/placement.js";
+import {listRegionsAcrossEnvironments} from "../sizing/placement/placement.js";
 import {formatToAboutThreeDigits} from "../text/format.js";
 
 /** The round-trip time between two regions, and whether it was entered, estimated from distance or is a default. */
@@ -139,7 +139,7 @@ function listGlobalTierPairs({management, scenario, bill}: TraceablePlan): [stri
 }
 
 function listRemoteManagementPairs({management}: TraceablePlan): [string, string][] {
-  const remote = listManagedRegions(management).filter(({name, managedFrom}) => name !== managedFrom);
+  const remote = listRegionsAcrossEnvironments(management).filter(({name, managedFrom}) => name !== managedFrom);
   const byManager = groups(remote, ({managedFrom}) => managedFrom);
   return byManager.flatMap(([from, managed]) =>
     Array.from(new Set(managed.map(({name}) => name)), (to): [string, string] => [from, to])

@@ -7,8 +7,8 @@ import {
   type FieldIdByColumnHeading,
   IGNORE_COLUMN,
   type InventoryFileKind,
-  importFieldsByFileKind,
-  requiredImportFieldsByFileKind
+  inventoryFieldsByFileKind,
+  requiredInventoryFieldsByFileKind
 } from "./fields.js";
 import {stripCurrencyCodesAndSymbols} from "./quote-currency.js";
 import {type InventoryToolOutputFormat, toolOutputFormatsByFileKind} from "./tool-formats.js";
@@ -41,8 +41,8 @@ const toLooseKey = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%
  * Returns the ID of the field that holds the same quantity in Headroom's standard unit: "memoryMiB" gives "memoryGiB".
  * A field that needs no conversion keeps its ID.
  */
-export const getUnitConversionTargetFieldId = (list: InventoryFileKind, field: string): string =>
-  importFieldsByFileKind[list][field]?.convertsTo ?? field;
+export const toStandardUnitFieldId = (list: InventoryFileKind, field: string): string =>
+  inventoryFieldsByFileKind[list][field]?.convertsTo ?? field;
 
 const USER_RANK = -2;
 const TOOL_RANK = -1;
@@ -60,7 +60,7 @@ export function createHeadingToFieldMapper(
   const indexMapping = (mapping: FieldIdByColumnHeading, rank: number) =>
     new Map(
       Object.entries(mapping)
-        .filter(([, field]) => field === IGNORE_COLUMN || field in importFieldsByFileKind[list])
+        .filter(([, field]) => field === IGNORE_COLUMN || field in inventoryFieldsByFileKind[list])
         .map(([heading, field]) => [normalizeColumnHeading(heading), {field, rank}])
     );
   const corrected = indexMapping(corrections, USER_RANK);
@@ -92,10 +92,10 @@ export function createHeadingToFieldMapper(
     });
 
     const columns = matches.map(({heading, index, field, rank}): ColumnToFieldMapping => {
-      if (field === IGNORE_COLUMN || importFieldsByFileKind[list][field]?.type === "filter")
+      if (field === IGNORE_COLUMN || inventoryFieldsByFileKind[list][field]?.type === "filter")
         return {heading, index, field};
       const rivals = matches.filter(
-        (other) => getUnitConversionTargetFieldId(list, other.field) === getUnitConversionTargetFieldId(list, field)
+        (other) => toStandardUnitFieldId(list, other.field) === toStandardUnitFieldId(list, field)
       );
       const best = least(rivals, (rival) => rival.rank);
       if (!best || best.index === index) return {heading, index, field};
@@ -103,8 +103,8 @@ export function createHeadingToFieldMapper(
       return {heading, index, field: IGNORE_COLUMN, supersededBy};
     });
 
-    const fields = new Set(columns.map(({field}) => getUnitConversionTargetFieldId(list, field)));
-    const hasRequiredFields = requiredImportFieldsByFileKind[list].some((set) =>
+    const fields = new Set(columns.map(({field}) => toStandardUnitFieldId(list, field)));
+    const hasRequiredFields = requiredInventoryFieldsByFileKind[list].some((set) =>
       set.every((field) => fields.has(field))
     );
     return {tool, columns, hasRequiredFields};

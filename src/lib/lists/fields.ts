@@ -24,7 +24,7 @@ export interface InventoryColumnDefinition {
 }
 
 /** The fields, by ID, that the columns of an imported cluster list, host list or vendor quote can map to. */
-export const importFieldsByFileKind: Readonly<
+export const inventoryFieldsByFileKind: Readonly<
   Record<InventoryFileKind, Readonly<Record<string, InventoryColumnDefinition>>>
 > = {
   classes: {
@@ -79,7 +79,7 @@ export const importFieldsByFileKind: Readonly<
  * The fields that an imported cluster list, host list or vendor quote requires, as alternative sets. The file must have
  * a column for every field in at least one set.
  */
-export const requiredImportFieldsByFileKind: Readonly<Record<InventoryFileKind, readonly (readonly string[])[]>> = {
+export const requiredInventoryFieldsByFileKind: Readonly<Record<InventoryFileKind, readonly (readonly string[])[]>> = {
   classes: [
     ["name", "machines"],
     ["name", "workers"],
@@ -95,7 +95,7 @@ export const requiredImportFieldsByFileKind: Readonly<Record<InventoryFileKind, 
 
 /** Parses comma-separated HEADING=FIELD pairs. A heading can contain commas. Throws if a pair or field is invalid. */
 export function parseColumnMapping(text: string): FieldIdByColumnHeading {
-  const ids = [...new Set(Object.values(importFieldsByFileKind).flatMap(Object.keys)), IGNORE_COLUMN];
+  const ids = [...new Set(Object.values(inventoryFieldsByFileKind).flatMap(Object.keys)), IGNORE_COLUMN];
   const pairs = [...text.matchAll(/([^=]+)=([^,=]+)(?:,|$)/gy)];
   if (!text || pairs.map(([pair]) => pair).join("") !== text)
     throwInvalidValue('must be HEADING=FIELD pairs, such as "Site=name,Size=workers"', text);

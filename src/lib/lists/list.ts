@@ -12,11 +12,16 @@ import {detectNumberFormat, removeTotalRows, type TableParseOptions} from "../te
 import {
   type ColumnToFieldMapping,
   createHeadingToFieldMapper,
-  getUnitConversionTargetFieldId,
   type HeaderRowFieldMapping,
-  normalizeColumnHeading
+  normalizeColumnHeading,
+  toStandardUnitFieldId
 } from "./column-mapping.js";
-import {type FieldIdByColumnHeading, IGNORE_COLUMN, type InventoryFileKind, importFieldsByFileKind} from "./fields.js";
+import {
+  type FieldIdByColumnHeading,
+  IGNORE_COLUMN,
+  type InventoryFileKind,
+  inventoryFieldsByFileKind
+} from "./fields.js";
 import {stripCurrencyCodesAndSymbols} from "./quote-currency.js";
 import {
   MAX_IMPORTED_LIST_ROWS,
@@ -90,7 +95,7 @@ export const formatInventoryImportMessage = (
  * Returns the options for parsing a cluster list, host list or vendor quote: the row limit, and a test that recognizes
  * the header row by its required columns.
  */
-export function buildHeaderRowDetectionRules(
+export function buildInventoryParseOptions(
   list: InventoryFileKind,
   tables: InventoryImportLookupTables,
   {columns}: InventoryImportOptions = {}
@@ -144,8 +149,8 @@ export function parseInventoryTable(
   const notes = [...source.notes, ...checkCompetingColumns(inventory, list, tables)];
 
   const mapped = inventory.columns.filter(({field}) => field !== IGNORE_COLUMN);
-  const columns = new Map(mapped.map((column) => [getUnitConversionTargetFieldId(list, column.field), column]));
-  const numberIndexes = mapped.flatMap(({field, index}) => (importFieldsByFileKind[list][field]?.type ? [] : index));
+  const columns = new Map(mapped.map((column) => [toStandardUnitFieldId(list, column.field), column]));
+  const numberIndexes = mapped.flatMap(({field, index}) => (inventoryFieldsByFileKind[list][field]?.type ? [] : index));
   const nameColumn = columns.get("name") ?? columns.get("nodePool");
   const {dataRows, notes: totalNotes} = removeTotalRows(source.rows, nameColumn?.index ?? 0, numberIndexes);
   const parseCell = createNumberParser(inventory, list, numberIndexes);
@@ -160,7 +165,7 @@ export function parseInventoryTable(
   });
 
   notes.push(...totalNotes);
-  for (const column of mapped.filter(({field}) => importFieldsByFileKind[list][field]?.type === "filter")) {
+  for (const column of mapped.filter(({field}) => inventoryFieldsByFileKind[list][field]?.type === "filter")) {
     const filtered = filterRows(rows, column, tables);
     rows = filtered.rows;
     notes.push(...filtered.notes);
@@ -200,7 +205,7 @@ function checkCompetingColumns(
     const field = columns.find((column) => column.index === used.index)?.field ?? "";
     const params = {used: used.heading, other: heading, field};
     if (used.isTie) throw new Error(formatInventoryImportMessage(tables, "tied-columns", params));
-    return importFieldsByFileKind[list][field]?.type
+    return inventoryFieldsByFileKind[list][field]?.type
       ? []
       : formatInventoryImportMessage(tables, "competing-columns", params);
   });
@@ -235,7 +240,7 @@ function createNumberParser(
       throw createError(`${quoteForMessage(text)} is ambiguous. Enter a single number`);
 
     // A unit in the cell takes precedence over the column's unit.
-    const {unitGiB} = importFieldsByFileKind[list][field] ?? {};
+    const {unitGiB} = inventoryFieldsByFileKind[list][field] ?? {};
     const prefix = unitGiB && MEMORY_UNIT.exec(text)?.[1]?.toUpperCase();
     const scale = prefix ? 1024 ** ("KMGT".indexOf(prefix) - 2) : (unitGiB ?? 1);
     const hasDecimals = tool?.hasDecimalMemory && unitGiB && /^\d+[.,]\d+$/.test(text);

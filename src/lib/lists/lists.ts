@@ -10,7 +10,7 @@ import type {TableParseOptions} from "../text/tables.js";
 import {parseClusterList} from "./clusters.js";
 import {parseHostList} from "./hosts.js";
 import {
-  buildHeaderRowDetectionRules,
+  buildInventoryParseOptions,
   type InventoryImportLookupTables,
   type InventoryImportOptions,
   type InventoryImportResult
@@ -32,12 +32,12 @@ export interface ScenarioFieldImportResult extends Omit<InventoryImportResult<un
  * Returns the options that recognize a table of clusters, hosts or growth milestones by its header row. They are used
  * to pick the right sheet of an Excel workbook.
  */
-export function getSheetDetectionRulesForField(
+export function getTableParseOptionsForField(
   key: ImportableScenarioFieldKey,
   tables: InventoryImportLookupTables,
   options?: InventoryImportOptions
 ): TableParseOptions {
-  return key === "milestones" ? milestonesImportRules : buildHeaderRowDetectionRules(key, tables, options);
+  return key === "milestones" ? milestonesImportRules : buildInventoryParseOptions(key, tables, options);
 }
 
 /**

@@ -2,12 +2,12 @@
 
 import {greatest, rollup, sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import {priceBookCsvHeaderDetectionRules} from "../cost/custom-price-rows.js";
+import {priceCsvParseOptions} from "../cost/custom-price-rows.js";
 import {getDisplayCurrency} from "../text/currency.js";
 import {normalizePastedText, quoteForMessage, withErrorPrefix} from "../text/parse.js";
 import {readTextTable, type TableParseOptions} from "../text/tables.js";
 import {
-  buildHeaderRowDetectionRules,
+  buildInventoryParseOptions,
   type DetectedFormatAndColumnMapping,
   formatInventoryImportMessage,
   type InventoryImportLookupTables,
@@ -55,14 +55,14 @@ interface QuoteItem {
  * Returns the options that recognize a price book or a vendor quote by its header row. They are used to pick the right
  * sheet of an Excel workbook.
  */
-export function buildPriceSheetDetectionRules(
+export function buildPriceTableParseOptions(
   tables: InventoryImportLookupTables,
   options?: InventoryImportOptions
 ): TableParseOptions {
-  const quoteRules = buildHeaderRowDetectionRules("quote", tables, options);
+  const quoteRules = buildInventoryParseOptions("quote", tables, options);
   return {
-    ...priceBookCsvHeaderDetectionRules,
-    isHeader: (names) => priceBookCsvHeaderDetectionRules.isHeader(names) || quoteRules.isHeader(names)
+    ...priceCsvParseOptions,
+    isHeader: (names) => priceCsvParseOptions.isHeader(names) || quoteRules.isHeader(names)
   };
 }
 
@@ -72,10 +72,7 @@ export function buildPriceSheetDetectionRules(
  */
 export function mayBeVendorQuote(text: string, tables: InventoryImportLookupTables): boolean {
   if (!hasHeaderRow(text, {isHeader: (names) => names.includes("id")})) return true;
-  return (
-    !hasHeaderRow(text, priceBookCsvHeaderDetectionRules) &&
-    hasHeaderRow(text, buildHeaderRowDetectionRules("quote", tables))
-  );
+  return !hasHeaderRow(text, priceCsvParseOptions) && hasHeaderRow(text, buildInventoryParseOptions("quote", tables));
 }
 
 function hasHeaderRow(text: string, {isHeader}: Pick<TableParseOptions, "isHeader">): boolean {
@@ -95,8 +92,8 @@ export function parseVendorQuote(
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions = {}
 ): PriceOverridesFromVendorQuote | undefined {
-  const quoteRules = buildHeaderRowDetectionRules("quote", tables, options);
-  if (hasHeaderRow(text, priceBookCsvHeaderDetectionRules) || !hasHeaderRow(text, quoteRules)) return undefined;
+  const quoteRules = buildInventoryParseOptions("quote", tables, options);
+  if (hasHeaderRow(text, priceCsvParseOptions) || !hasHeaderRow(text, quoteRules)) return undefined;
 
   // Rows without a name are subtotals.
   const table = parseInventoryTable(text, "quote", tables, options);

@@ -2,7 +2,7 @@
 
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {computeExistingNodeFleetCapacity, describeDifferingNodePools} from "../growth/existing-node-check.js";
+import {checkExistingNodeCapacity, describeDifferingNodePools} from "../growth/existing-node-check.js";
 import {formatMessage} from "../model/messages.js";
 import {plan} from "../plan/plan.js";
 import {formatPercent, roundToThreeDigits} from "../text/format.js";
@@ -14,7 +14,7 @@ import {
   inferScenarioFromSnapshot,
   type ManagementClusterSnapshot
 } from "./health-check/snapshot.js";
-import type {HealthCheckQueriesAndScripts} from "./health-check/tables.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {getMetricValueFromSnapshot} from "./observed-growth.js";
 
 /**
@@ -25,7 +25,7 @@ export function describeChangesBetweenSnapshots(
   before: ManagementClusterSnapshot,
   now: ManagementClusterSnapshot,
   catalog: Catalog,
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): string[] {
   const compare = <T>(read: (snapshot: ManagementClusterSnapshot) => T) => ({from: read(before), to: read(now)});
   const compareMetric = (id: string) =>
@@ -78,7 +78,7 @@ export function describeChangesBetweenSnapshots(
   const isResized = from && to && from !== to;
   const scenario = isResized ? inferScenarioFromSnapshot(now, tables.queries, catalog) : undefined;
   const clusterCapacity = ({nodes}: ManagementClusterSnapshot) =>
-    computeExistingNodeFleetCapacity(
+    checkExistingNodeCapacity(
       plan({...scenario, ownNodes: computeNodeCountAndMeanSizeByRole(nodes, catalog)}, catalog),
       catalog
     ).clusters;

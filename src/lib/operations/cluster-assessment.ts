@@ -6,14 +6,14 @@ import type {Catalog, DeploymentConfigTables} from "../catalog/tables.js";
 import {compareVersions, toMinorVersion} from "../catalog/versions.js";
 import type {CapiControllerId} from "../catalog/vocabulary.js";
 import {
-  computeExistingNodeFleetCapacity,
+  checkExistingNodeCapacity,
   describeEtcdQuotaAlarm,
   recommendNodeUpgrades
 } from "../growth/existing-node-check.js";
 import type {ResourceHeadroomRow} from "../growth/headroom/table.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {nodePoolCpuAndMemoryLimitIds} from "../plan/capacity.js";
+import {nodePoolResourceLimits} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
 import {type EvaluatedCapacityLimit, formatLimitUsage} from "../sizing/base/limits.js";
@@ -135,8 +135,7 @@ function remediateLimits(
   catalog: Catalog,
   texts: Tables
 ): ClusterRemediation[] {
-  const needsOtherRemedy = (id: string) =>
-    id !== "etcd-db" && nodePoolCpuAndMemoryLimitIds.every(({limit}) => limit !== id);
+  const needsOtherRemedy = (id: string) => id !== "etcd-db" && nodePoolResourceLimits.every(({limit}) => limit !== id);
   const uses = [
     ...limits
       .filter(({id, status}) => status !== "ok" && needsOtherRemedy(id))
@@ -393,7 +392,7 @@ export function assessRunningCluster(
     listExistingNodeGroups({ownNodes}).length > 0 &&
     planOf({...plan.scenario, ownNodes: {...plan.scenario.ownNodes, ...ownNodes}}, catalog);
   const verdict = planOnCurrentNodes
-    ? computeExistingNodeFleetCapacity(planOnCurrentNodes, catalog)
+    ? checkExistingNodeCapacity(planOnCurrentNodes, catalog)
     : {
         enough: null,
         clusters: null,

@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {ParsedHealthCheckFiles} from "./health-check/measurements.js";
 import {inferScenarioFromPrometheusResults, inferScenarioFromSnapshot} from "./health-check/snapshot.js";
-import type {HealthCheckQueriesAndScripts} from "./health-check/tables.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {fitMetricTrendsToSnapshots, toLinearGrowthSettings} from "./observed-growth.js";
 
 export type {ParsedHealthCheckFiles};
@@ -15,7 +15,7 @@ export type {ParsedHealthCheckFiles};
  */
 export function inferScenarioFromHealthCheckFiles(
   files: ParsedHealthCheckFiles,
-  tables: HealthCheckQueriesAndScripts,
+  tables: HealthCheckDefinitions,
   catalog: Catalog
 ): ScenarioInput {
   const {snapshot, snapshots, answers = []} = files;

@@ -17,7 +17,7 @@ import {
   inferScenarioFromSnapshot,
   type ManagementClusterSnapshot
 } from "./health-check/snapshot.js";
-import type {HealthCheckQueriesAndScripts} from "./health-check/tables.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {getClusterReviewParameter} from "./observed-growth.js";
 
 /**
@@ -28,7 +28,7 @@ export function describeDriftFromDeployedPlan(
   snapshot: ManagementClusterSnapshot,
   baseline: Plan,
   catalog: Catalog,
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): string[] {
   // Resource usage is compared with the estimate for the actual fleet, so that a change in fleet size does not count
   // twice.

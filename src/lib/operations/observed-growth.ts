@@ -9,7 +9,7 @@ import {formatLongDate} from "../text/dates.js";
 import {roundToThreeDigits} from "../text/format.js";
 import {computeHealthCheckQueryReadings, findReadingValueByQueryId} from "./health-check/limits.js";
 import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
-import type {HealthCheckQueriesAndScripts} from "./health-check/tables.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 
 const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
@@ -18,7 +18,7 @@ const DAYS_PER_MONTH = 365.25 / 12;
  * Returns a number from data/verify/rules.csv, which configures the growth analysis of cluster snapshots. For example,
  * "least-span" is the minimum number of days that the snapshots must cover.
  */
-export const getClusterReviewParameter = ({reviewRules}: HealthCheckQueriesAndScripts, id: string): number =>
+export const getClusterReviewParameter = ({reviewRules}: HealthCheckDefinitions, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
 export const formatSnapshotDate = ({collectedAt}: ManagementClusterSnapshot): string =>
@@ -28,7 +28,7 @@ export const formatSnapshotDate = ({collectedAt}: ManagementClusterSnapshot): st
 export const getMetricValueFromSnapshot = (
   {answers}: ManagementClusterSnapshot,
   id: string,
-  {queries}: HealthCheckQueriesAndScripts
+  {queries}: HealthCheckDefinitions
 ): number =>
   findReadingValueByQueryId(
     computeHealthCheckQueryReadings([getRowById(queries, id, "verify/queries.csv")], [answers]),
@@ -38,7 +38,7 @@ export const getMetricValueFromSnapshot = (
 function listIntervals(
   snapshots: readonly ManagementClusterSnapshot[],
   id: string,
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): Interval[] {
   const known = snapshots
     .map((snapshot) => ({look: snapshot, value: getMetricValueFromSnapshot(snapshot, id, tables)}))
@@ -69,7 +69,7 @@ interface Interval {
  * Returns the intervals between snapshots in which many clusters were added or removed at once, as in a migration. At
  * least three intervals are needed to tell such a jump from typical growth.
  */
-function findJumps(intervals: readonly Interval[], tables: HealthCheckQueriesAndScripts): Interval[] {
+function findJumps(intervals: readonly Interval[], tables: HealthCheckDefinitions): Interval[] {
   const typicalRate = intervals.length > 2 ? (median(intervals, ({change, months}) => change / months) ?? 0) : 0;
   const outliers = intervals.filter(({change, months, before}) => {
     const minJump = Math.max(
@@ -96,7 +96,7 @@ const t90 = (degrees: number) => 1.2816 + 0.8466 / degrees + 0.5709 / degrees **
  * walk with drift, plus measurement noise in each snapshot.
  */
 function fitTrend(
-  {id, label, unit, noisePercent}: HealthCheckQueriesAndScripts["trends"][number],
+  {id, label, unit, noisePercent}: HealthCheckDefinitions["trends"][number],
   intervals: readonly Interval[],
   now: number
 ): MetricTrend {
@@ -150,7 +150,7 @@ export interface MetricTrendsAcrossSnapshots {
  */
 export function fitMetricTrendsToSnapshots(
   history: readonly ManagementClusterSnapshot[],
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): MetricTrendsAcrossSnapshots {
   const last = history.at(-1) as ManagementClusterSnapshot;
   const since =
@@ -243,7 +243,7 @@ export function findTrendsOutgrowingFleet(growth: MetricTrendsAcrossSnapshots): 
 /** Describes the monthly growth of a metric, such as etcd size, that is growing faster than the fleet. */
 export const describeGrowthOutpacingFleet = (
   {id, unit, perMonth}: MetricTrend,
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): string => formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
 
 /** The scenario's growth settings for a fixed number of new clusters and machines per month. */

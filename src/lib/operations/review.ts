@@ -19,7 +19,7 @@ import {describeChangesBetweenSnapshots} from "./changes.js";
 import {assessRunningCluster, type ClusterCapacityAssessment, type ClusterRemediation} from "./cluster-assessment.js";
 import {describeDriftFromDeployedPlan} from "./differences.js";
 import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
-import type {HealthCheckQueriesAndScripts} from "./health-check/tables.js";
+import type {HealthCheckDefinitions} from "./health-check/tables.js";
 import {
   computeMonthlyGrowthFraction,
   countDaysBetween,
@@ -36,7 +36,7 @@ import {
 
 interface ReviewContext {
   readonly catalog: Catalog;
-  readonly tables: DeploymentConfigTables & HealthCheckQueriesAndScripts;
+  readonly tables: DeploymentConfigTables & HealthCheckDefinitions;
   readonly today: string;
   /** The plan's capacity limits, evaluated with the usage in the newest snapshot. */
   readonly limits?: readonly EvaluatedCapacityLimit[] | undefined;
@@ -165,7 +165,7 @@ const nextShortage = (forecast: GrowthForecast) =>
 function describeOutlook(
   forecast: GrowthForecast,
   observed: MetricTrendsAcrossSnapshots | undefined,
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): string[] {
   const {growth, months} = forecast;
   const {mode, clustersPercent, per} = growth.settings;
@@ -214,7 +214,7 @@ function findGrowthOutliers(
   taken: string,
   until: string,
   limits: readonly EvaluatedCapacityLimit[],
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): GrowthOutlier[] {
   const found = findTrendsOutgrowingFleet(observed).flatMap((trend) => {
     const {id} = trend;
@@ -295,7 +295,7 @@ function scheduleSteps(
   remediations: readonly ClusterRemediation[],
   forecast: GrowthForecast,
   outliers: readonly GrowthOutlier[],
-  tables: HealthCheckQueriesAndScripts
+  tables: HealthCheckDefinitions
 ): ReviewStep[] {
   const {today, start} = forecast.growth;
   // Without known nodes, the forecast's hardware orders would be for a new cluster.

@@ -163,7 +163,7 @@ export function findRequiredNodePoolResizes(
 
   return [...nodes, ...emptyPools].flatMap((pool): NodePoolResize | [] => {
     const isWorker = pool.role === "worker";
-    const resources = nodePoolCpuAndMemoryLimitIds.filter((resource) => (resource.nodes === "others") === isWorker);
+    const resources = nodePoolResourceLimits.filter((resource) => (resource.nodes === "others") === isWorker);
     const requirements = resources.map((resource) => {
       const requiredFor = createRequirementEstimator(scenario, hardware, resource, catalog);
       const required = requiredFor(clusters);
@@ -237,7 +237,7 @@ const withExistingWorkerSize = memoize(
 );
 
 /** Pairs each node pool resource, such as control plane memory, with the ID of the capacity limit that checks it. */
-export const nodePoolCpuAndMemoryLimitIds: readonly NodePoolCapacityLimit[] = [
+export const nodePoolResourceLimits: readonly NodePoolCapacityLimit[] = [
   {nodes: "control plane", resource: "vcpu", limit: "api-cpu"},
   {nodes: "control plane", resource: "memoryGiB", limit: "api-memory"},
   {nodes: "others", resource: "vcpu", limit: "controller-cpu"},

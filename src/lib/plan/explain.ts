@@ -2,7 +2,7 @@
 
 import type {ScalingGuideBomRow, ScalingGuideHardwareTotalRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {findLinesWithSameItemPriceAndQuantity} from "../cost/cost.js";
+import {findIdenticalCostLines} from "../cost/cost.js";
 import {sumProvisionedHardware} from "../cost/purchase-summary.js";
 import {exactCostSumFormula, productFormula, sumValues} from "../engine/common-formulas.js";
 import {memoize} from "../engine/memoize.js";
@@ -48,7 +48,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
   if (keys[0]?.startsWith("with:")) return explainWithChangedField(scenario, catalog, keys, path);
   if (keys[0] === "cost" && keys[1] === "lines" && keys[2]?.startsWith("like=")) {
-    const matchingLines = findLinesWithSameItemPriceAndQuantity(
+    const matchingLines = findIdenticalCostLines(
       explained.cost?.lines ?? [],
       unescapeDottedPathSegment(keys[2].slice("like=".length))
     );

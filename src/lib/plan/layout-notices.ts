@@ -11,7 +11,7 @@ import type {TraceableUnpricedPlan, UnpricedPlanWithSizingDetails} from "../sizi
 import {
   hasResidencyOutsideFirstRegion,
   isSingleRegionLayout,
-  listManagedRegions,
+  listRegionsAcrossEnvironments,
   type ManagementClusterPlacement,
   needsRedundantManagementClusters,
   type RegionManagementAssignment,
@@ -41,7 +41,7 @@ const checks: readonly Check[] = [
 ];
 
 const listRemoteRegions = ({management}: {readonly management: ManagementClusterPlacement}) =>
-  listManagedRegions(management).filter(
+  listRegionsAcrossEnvironments(management).filter(
     ({name, managedFrom, workloadClusters}) => name !== managedFrom && toNumberBranchingOnSamples(workloadClusters) > 0
   );
 

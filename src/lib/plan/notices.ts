@@ -1,7 +1,7 @@
 // Collects all notices of a plan, and builds those about the NKP scaling guide, NKP editions and upgrades.
 
 import type {Catalog} from "../catalog/tables.js";
-import {getProviderMetadata, providerHelperControllerDisplayNames} from "../catalog/vocabulary.js";
+import {auxiliaryControllerLabels, getProviderMetadata} from "../catalog/vocabulary.js";
 import {
   evaluateAsNumbers,
   type ModelValuesAsNumbers,
@@ -104,7 +104,7 @@ const checks: readonly Check[] = [
 function checkControllerMemoryLimits({plan: {demand}, catalog}: NoticeInput) {
   return findControllersOverMemoryLimit(demand.managementClusters, catalog).map(({row, limitMiB, memoryMiB}) => {
     const params = {
-      name: providerHelperControllerDisplayNames[row.id],
+      name: auxiliaryControllerLabels[row.id],
       limit: limitMiB,
       ...memoryMiB,
       isRaised: row.selector !== ""

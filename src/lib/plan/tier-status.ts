@@ -23,7 +23,7 @@ import {
 import {findLargestManagementClusterDemand, isProvidedByManagedService, type Plan} from "./plan.js";
 
 /** Why a BOM tier is on or off, and how to enable it. */
-export interface BomTierEnablementExplanation {
+export interface BomTierStatus {
   /** A sentence that explains why the tier is enabled or disabled. */
   readonly why: string;
   /** The scenario change that enables the tier, or null if it is already enabled or cannot be. */
@@ -40,7 +40,7 @@ export interface BomTierEnablementExplanation {
  * Returns why a BOM tier is on or off in a plan, the load at which it turns on, and the scenario change that enables
  * it.
  */
-export function explainBomTierEnablement(tier: BomTier, planned: Plan, catalog: Catalog): BomTierEnablementExplanation {
+export function explainBomTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): BomTierStatus {
   if (tier.scope === "global") return explainGlobalTier(tier, planned, catalog);
 
   switch (tier.switch.kind) {
@@ -51,7 +51,7 @@ export function explainBomTierEnablement(tier: BomTier, planned: Plan, catalog: 
   }
 }
 
-function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): BomTierEnablementExplanation {
+function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): BomTierStatus {
   return {why: formatMessage(catalog, `tier/${reason}`), input, thresholdClusters: null};
 }
 
@@ -67,7 +67,7 @@ export function buildGlobalTierEnablementInput({management}: Plan, isRequested: 
   };
 }
 
-function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): BomTierEnablementExplanation {
+function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): BomTierStatus {
   const {setting, decide} = getGlobalTierSwitch(tier);
 
   // The NKP scaling guide can add or omit a tier regardless of its setting, so the BOM shows whether it was requested.
@@ -82,7 +82,7 @@ function explainDedicatedNodes(
   setting: BomTierScenarioFieldKey,
   planned: Plan,
   catalog: Catalog
-): BomTierEnablementExplanation {
+): BomTierStatus {
   if (isProvidedByManagedService({role: tier}, planned)) return createStatus("managed", null, catalog);
   if (getSizingMethodTraits(planned.scenario).usesScaleTiers) return createStatus("guide", null, catalog);
 

@@ -16,7 +16,7 @@ import {
 } from "../tiers/registry.js";
 import {getPlanHardwareTotals, type Plan, plan} from "./plan.js";
 import {type BomSubtotal, sumBomForTier} from "./roll-up.js";
-import {type BomTierEnablementExplanation, explainBomTierEnablement} from "./tier-status.js";
+import {type BomTierStatus, explainBomTierStatus} from "./tier-status.js";
 
 /** The change in hardware and cost from one plan to another. Negative numbers are savings. */
 export interface HardwareAndCostDifference {
@@ -31,7 +31,7 @@ export interface HardwareAndCostDifference {
 }
 
 /** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
-export interface BomTierSummary extends BomSubtotal, BomTierEnablementExplanation {
+export interface BomTierSummary extends BomSubtotal, BomTierStatus {
   readonly id: BomTierId;
   readonly isOn: boolean;
   readonly iops: number | null;
@@ -63,7 +63,7 @@ export function summarizeBomTiers(planned: Plan, catalog: Catalog): BomTierSumma
     const isOn = lines.length > 0;
     if (!isOn && tier.switch.kind === "none") return [];
 
-    const {why, input, thresholdClusters} = explainBomTierEnablement(tier, planned, catalog);
+    const {why, input, thresholdClusters} = explainBomTierStatus(tier, planned, catalog);
     if (input && !quotes.has(id)) {
       for (const [quotedId, quote] of estimateCostOfEnablingTier(tier, input, planned, catalog))
         quotes.set(quotedId, quote);

@@ -21,8 +21,7 @@ import {type Currency, formatUsdInCurrency, getDisplayCurrency} from "../text/cu
 import {formatList, formatPercent} from "../text/format.js";
 
 /** The cost and blast radius of one management cluster layout, such as one per region, for comparison with others. */
-export interface LayoutCostAndBlastRadiusColumn
-  extends Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical"> {
+export interface LayoutCostAndBlastRadius extends Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical"> {
   readonly name: string;
   /** A short description of the layout's management clusters. */
   readonly description: string;
@@ -47,12 +46,12 @@ export interface LayoutCostAndBlastRadiusColumn
 /** The comparison of a fleet's layouts up to the planning horizon. */
 export interface ClusterLayoutComparison {
   /** The current layout, followed by the other viable layouts. */
-  readonly columns: readonly LayoutCostAndBlastRadiusColumn[];
+  readonly columns: readonly LayoutCostAndBlastRadius[];
   /**
    * The cost and blast radius under the other sizing method: the NKP scaling guide if the plan uses Headroom's
    * calculation, and vice versa.
    */
-  readonly otherSizing: LayoutCostAndBlastRadiusColumn;
+  readonly otherSizing: LayoutCostAndBlastRadius;
   readonly clusters: number;
   readonly months: number;
   /** The planning horizon, formatted for display. */
@@ -68,8 +67,8 @@ export interface ClusterLayoutComparison {
  * A layout's name and, if it is not viable, the reason. Viable layouts and the current layout also have their cost and
  * blast radius in `column`.
  */
-interface LayoutCandidate extends Pick<LayoutCostAndBlastRadiusColumn, "name" | "infeasibleReason"> {
-  readonly column?: LayoutCostAndBlastRadiusColumn;
+interface LayoutCandidate extends Pick<LayoutCostAndBlastRadius, "name" | "infeasibleReason"> {
+  readonly column?: LayoutCostAndBlastRadius;
 }
 
 /** The forecast cost and blast radius of the alternatives to the plan's management cluster layout. */
@@ -78,7 +77,7 @@ export interface AlternativeLayoutForecasts {
   readonly candidates: readonly LayoutCandidate[];
   /** The index at which to insert the current layout into `candidates` to keep the display order. */
   readonly currentIndex: number;
-  readonly otherSizing: LayoutCostAndBlastRadiusColumn;
+  readonly otherSizing: LayoutCostAndBlastRadius;
 }
 
 /**
@@ -175,7 +174,7 @@ function findLayoutFault({input, plan}: EvaluatedManagementLayout, catalog: Cata
   );
 }
 
-function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutCostAndBlastRadiusColumn {
+function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutCostAndBlastRadius {
   const changes = {
     basis: input.basis === "guide" ? "demand" : "guide",
     layout: "auto",
@@ -203,7 +202,7 @@ function buildColumn(
   option: Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
   forecast: GrowthForecast,
   catalog: Catalog
-): LayoutCostAndBlastRadiusColumn {
+): LayoutCostAndBlastRadius {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
   const lastMonth = getLastMonth(forecast);
   const finalCount =
@@ -280,7 +279,7 @@ function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalo
  * compared with the cheapest layout that has a smaller regional blast radius.
  */
 function compareWithBestAlternative(
-  [current, ...others]: readonly LayoutCostAndBlastRadiusColumn[],
+  [current, ...others]: readonly LayoutCostAndBlastRadius[],
   months: number,
   currency: Currency,
   catalog: Catalog

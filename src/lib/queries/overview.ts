@@ -6,7 +6,7 @@ import {describeFailureTolerance} from "../failure/messages.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {describeEtcdQuotaAlarm} from "../growth/existing-node-check.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {buildForecastHeadingAndLeadText} from "../growth/headline.js";
+import {buildForecastHeadline} from "../growth/headline.js";
 import {
   forecastRemainingCapacity,
   type RemainingCapacityForecast,
@@ -68,7 +68,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     verdict: [
       describeEtcdQuotaAlarm(plan, catalog),
       money && describeOutgrownServers(money, catalog),
-      buildForecastHeadingAndLeadText(forecast).heading
+      buildForecastHeadline(forecast).heading
     ]
       .filter(Boolean)
       .join(" ")
@@ -76,7 +76,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
 }
 
 /** The Overview page's utilization, optional BOM tier costs and failure tolerance, which load after the forecast. */
-export interface OverviewPageDeferredData {
+export interface OverviewPageDetails {
   readonly utilization: readonly ResourceHeadroomRow[];
   /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
   readonly tierPrices: Readonly<Record<string, string>>;
@@ -92,7 +92,7 @@ export interface OverviewPageDeferredData {
 }
 
 /** Computes the utilization, the cost of optional BOM tiers and the failure tolerance for the Overview page. */
-export function computeOverviewPageDeferredData(forecast: GrowthForecast): OverviewPageDeferredData {
+export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPageDetails {
   const {catalog} = forecast;
   const {plan} = forecast.months[0] as GrowthForecastMonth;
   const prices = summarizeBomTiers(plan, catalog).flatMap(({id, added}) =>

@@ -14,7 +14,7 @@ import type {SliderRange} from "../scenario/slider-range.js";
 import type {FleetSizeWithClusterProfiles, ScaleMapPlanSummary} from "../sweep/fleet-summary.js";
 import type {CostOfAddingClusters} from "../whatif/marginal-cost.js";
 import type {AlternativeLayoutForecasts, ClusterLayoutComparison} from "./layout-forecast.js";
-import type {OverviewPageDeferredData, OverviewPageGrowthForecast} from "./overview.js";
+import type {OverviewPageDetails, OverviewPageGrowthForecast} from "./overview.js";
 
 /**
  * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web
@@ -75,7 +75,7 @@ export interface PlannerQueryResults {
   readonly zones: readonly ManagementClusterCountBreakpoint[];
   readonly fleets: readonly ScaleMapPlanSummary[];
   readonly forecast: OverviewPageGrowthForecast;
-  readonly overview: OverviewPageDeferredData;
+  readonly overview: OverviewPageDetails;
   readonly alternatives: AlternativeLayoutForecasts;
   readonly layouts: ClusterLayoutComparison;
   readonly money: Pick<GrowthForecast, "money" | "payments"> & {

@@ -5,7 +5,7 @@ import {formatTcoLabel} from "../cost/cost.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatCount, formatUsdDelta} from "../text/format.js";
 import type {ClusterLayoutComparison} from "./layout-forecast.js";
-import type {OverviewPageDeferredData} from "./overview.js";
+import type {OverviewPageDetails} from "./overview.js";
 
 /** A change to the scenario that lowers its cost. */
 export interface CostSaving {
@@ -25,7 +25,7 @@ const MIN_SAVING_SHARE = 0.05;
  */
 export function listCostSavings(
   amortizedMonthlyUsd: number,
-  {designOptions, serverOptions, withoutPlatform}: OverviewPageDeferredData,
+  {designOptions, serverOptions, withoutPlatform}: OverviewPageDetails,
   layouts: ClusterLayoutComparison
 ): CostSaving[] {
   // The layout comparison covers the Centralized and Regional layouts, and includes growth.

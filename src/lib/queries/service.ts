@@ -77,7 +77,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.type === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
     if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
-    if (query.type === "overview") return (await import("./overview.js")).computeOverviewPageDeferredData(forecast);
+    if (query.type === "overview") return (await import("./overview.js")).computeOverviewPageDetails(forecast);
     return {money: forecast.money, payments: forecast.payments, reserve: describeHardwareToReserveNow(forecast)};
   }
 

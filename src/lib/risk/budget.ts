@@ -2,7 +2,7 @@
 
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {reuseBinPackingResultInCatalog} from "../cost/hosts.js";
+import {withFixedBinPacking} from "../cost/hosts.js";
 import {buildPlanForForecastMonth, forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -31,7 +31,7 @@ export function simulateP90Budget(
   // planned capacity lost to fragmentation.
   const ends = [0, money.months].map((month) => {
     const {scenario, cost} = buildPlanForForecastMonth(month, growth, catalog);
-    const fixedCatalog = reuseBinPackingResultInCatalog(cost?.hosts, catalog);
+    const fixedCatalog = withFixedBinPacking(cost?.hosts, catalog);
     const [results] = runMonteCarloForEachMonth([month], growth, fixedCatalog, uncertainty, simulateCosts) as [
       CostsPerSimulation
     ];

@@ -9,7 +9,7 @@ import {
   getParameterBounds,
   growthRateFields,
   isFractionParameter,
-  type ModelInputToReplaceWithSample,
+  type SampledParameterTarget,
   type UncertainModelParameter,
   uncertainParameterKinds,
   uncertainScenarioFields
@@ -80,7 +80,7 @@ export function findDistributionOverrideProblem(
  */
 function resolveFieldParameter(
   id: string
-): {readonly enters: Extract<ModelInputToReplaceWithSample, {field: string}>} | undefined {
+): {readonly enters: Extract<SampledParameterTarget, {field: string}>} | undefined {
   const rate = growthRateFields.find((field) => id === `growth/${field}`);
   const input = uncertainScenarioFields.find((field) => id === `input/${field}`);
   if (rate) return {enters: {way: "growth", field: rate}};

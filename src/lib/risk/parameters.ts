@@ -2,7 +2,7 @@
 // and scenario inputs.
 
 import {greatest} from "d3-array";
-import {zeroToOneCostAssumptionIds} from "../catalog/price-books.js";
+import {fractionalCostInputIds} from "../catalog/price-books.js";
 import type {ScalingGuideBomRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {LowLikelyHigh} from "../engine/estimates.js";
@@ -31,7 +31,7 @@ type ParameterKind = (typeof uncertainParameterKinds)[number];
  * - "factor" multiplies all prices in the price book.
  * - "input" and "growth" replace a scenario input or a growth rate.
  */
-export type ModelInputToReplaceWithSample =
+export type SampledParameterTarget =
   | {readonly way: "value" | "share"; readonly row: DataRowWithCitation}
   | {readonly way: "factor"}
   | {readonly way: "input"; readonly field: UncertainScenarioField}
@@ -49,7 +49,7 @@ export interface UncertainModelParameter {
   readonly section: string;
   readonly why: string;
   readonly whole: boolean;
-  readonly enters: ModelInputToReplaceWithSample;
+  readonly enters: SampledParameterTarget;
 }
 
 /** The probability distributions that the user has set for uncertain parameters, by parameter ID. */
@@ -111,7 +111,7 @@ const shareConstants: readonly string[] = ["history-share", "manager-memory-at-r
 /** Returns whether a parameter is a fraction from 0 to 1. The ID may omit its "constant/" or "price/" prefix. */
 export function isFractionParameter(id: string): boolean {
   const rowId = id.replace(/^(?:constant|price)\//, "");
-  return id.startsWith("guide/") || zeroToOneCostAssumptionIds.includes(rowId) || shareConstants.includes(rowId);
+  return id.startsWith("guide/") || fractionalCostInputIds.includes(rowId) || shareConstants.includes(rowId);
 }
 
 const PRICE_LEVEL = "price-level";
@@ -162,7 +162,7 @@ const wholeUnits: readonly string[] = ["hosts", "copies", "cores"];
 function createParameter(
   row: ParameterRow,
   kind: ParameterKind,
-  enters: ModelInputToReplaceWithSample
+  enters: SampledParameterTarget
 ): UncertainModelParameter {
   const {id, label, unit, low, likely, high, source, section, why} = row;
   const distribution = {kind: "pert", low, likely, high} as const;
@@ -175,7 +175,7 @@ function createParameter(
  * Wraps a scenario input or growth rate as a simulation parameter whose low, likely and high values all equal `value`.
  */
 export function toUncertainScenarioParameter(
-  enters: Extract<ModelInputToReplaceWithSample, {readonly field: string}>,
+  enters: Extract<SampledParameterTarget, {readonly field: string}>,
   value: number
 ): UncertainModelParameter {
   const {label, unit, integer} = scenarioFields[enters.field];

@@ -271,7 +271,7 @@ export function estimateHostedControlPlaneMinutes(
 }
 
 /** The rate, total hours and IP addresses for provisioning all workload machines of one management cluster. */
-export interface MachineProvisioningTimeAndIpCount extends MachineProvisioningSpeed {
+export interface MachineProvisioningEstimate extends MachineProvisioningSpeed {
   /** The number of machines created per minute. */
   readonly perMinute: ModelValue;
   readonly hours: ModelValue;
@@ -285,7 +285,7 @@ export interface MachineProvisioningTimeAndIpCount extends MachineProvisioningSp
 export function estimateMachineProvisioning(
   {machines}: ManagementClusterFleetShare,
   context: SizingContext
-): MachineProvisioningTimeAndIpCount {
+): MachineProvisioningEstimate {
   const {constant} = context;
   const {seconds, atOnce} = getMachineProvisioningSpeed(context);
   const {perMinute, hours} = computeProvisioningRateAndDuration(machines, seconds.likely, atOnce);

@@ -33,7 +33,7 @@ import {
   estimateRateLimitedCreationTime,
   type FleetCreationTimeAndBottleneck,
   findFleetCreationTimeAndBottleneck,
-  type MachineProvisioningTimeAndIpCount,
+  type MachineProvisioningEstimate,
   type RateLimitedCreationTime
 } from "./creation.js";
 import {
@@ -45,7 +45,7 @@ import {
 import {
   type ConcurrentUpgradeAndSurgeTotals,
   estimateRollingUpgrade,
-  type RollingUpgradeTimeAndSurgeEstimate,
+  type RollingUpgradeEstimate,
   sumUpgradeConcurrencyAndSurge
 } from "./upgrade.js";
 
@@ -61,10 +61,10 @@ export interface TraceableCreationAndUpgradeTimes {
   readonly time: FleetCreationTimeAndBottleneck;
   readonly creation: RateLimitedCreationTime;
   readonly cpu: CpuBoundCreationTime;
-  readonly provisioning: MachineProvisioningTimeAndIpCount;
+  readonly provisioning: MachineProvisioningEstimate;
   /** The minutes to create one cluster when nothing else is in progress. */
   readonly newCluster: LowLikelyHigh<ModelValue>;
-  readonly upgrade: RollingUpgradeTimeAndSurgeEstimate;
+  readonly upgrade: RollingUpgradeEstimate;
   readonly fleet: ConcurrentUpgradeAndSurgeTotals;
   /**
    * The number of workload clusters on a managed Kubernetes service such as EKS, and the node count of the largest one.

@@ -25,7 +25,7 @@ import {
 } from "./groups.js";
 
 /** The duration and concurrency of replacing every machine that one management cluster manages. */
-export interface RollingUpgradeTimeAndSurgeEstimate {
+export interface RollingUpgradeEstimate {
   readonly windowHours: ModelValue;
   readonly minutesPerMachine: LowLikelyHigh<ModelValue>;
   /** The hours to upgrade the workload cluster that takes longest. */
@@ -48,7 +48,7 @@ export interface RollingUpgradeTimeAndSurgeEstimate {
 
 /** The concurrent cluster upgrades and surge machines, summed over all management clusters. */
 export type ConcurrentUpgradeAndSurgeTotals = Pick<
-  RollingUpgradeTimeAndSurgeEstimate,
+  RollingUpgradeEstimate,
   "clustersAtOnce" | "surgeMachines" | "surgeOfAll"
 >;
 
@@ -60,7 +60,7 @@ export type ConcurrentUpgradeAndSurgeTotals = Pick<
 export function estimateRollingUpgrade(
   fleetShare: ManagementClusterFleetShare,
   context: SizingContext
-): RollingUpgradeTimeAndSurgeEstimate {
+): RollingUpgradeEstimate {
   const {scenario, catalog} = context;
   const {seconds, atOnce} = getMachineProvisioningSpeed(context);
   const {machines} = fleetShare;
@@ -124,7 +124,7 @@ export function estimateRollingUpgrade(
 }
 
 export function sumUpgradeConcurrencyAndSurge(
-  upgrades: readonly (RollingUpgradeTimeAndSurgeEstimate & {readonly id: string})[]
+  upgrades: readonly (RollingUpgradeEstimate & {readonly id: string})[]
 ): ConcurrentUpgradeAndSurgeTotals {
   const sumUpgrades = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
     sumValuesBy(label, unit, upgrades, (upgrade) => upgrade[key]);
@@ -141,7 +141,7 @@ export function sumUpgradeConcurrencyAndSurge(
  */
 export function classifyUpgradeWindowFit({
   holds
-}: Pick<ModelValuesAsNumbers<RollingUpgradeTimeAndSurgeEstimate>, "holds">): "holds" | "may hold" | "does not hold" {
+}: Pick<ModelValuesAsNumbers<RollingUpgradeEstimate>, "holds">): "holds" | "may hold" | "does not hold" {
   const count = lowLikelyHighKeys.filter((level) => holds[level]).length;
   return count === lowLikelyHighKeys.length ? "holds" : count ? "may hold" : "does not hold";
 }
@@ -192,7 +192,4 @@ export function describeUpgradeOverrun(upgrade: UpgradeWindowFit, catalog: Catal
   return formatMessage(catalog, `upgrade-misfit/${verdict}`, params);
 }
 
-type UpgradeWindowFit = Pick<
-  ModelValuesAsNumbers<RollingUpgradeTimeAndSurgeEstimate>,
-  "windowHours" | "shortestHours" | "holds"
->;
+type UpgradeWindowFit = Pick<ModelValuesAsNumbers<RollingUpgradeEstimate>, "windowHours" | "shortestHours" | "holds">;

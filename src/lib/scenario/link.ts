@@ -1,6 +1,6 @@
 // Converts scenarios to and from the query string of a link, including links that earlier releases wrote.
 
-import {priceBookNames} from "../catalog/price-books.js";
+import {priceBookLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {omitDayIfFirstOfMonth} from "../text/dates.js";
 import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "../text/format.js";
@@ -205,7 +205,7 @@ export function attachAlternativeInterpretations(
   older: readonly AlternativeScenarioInterpretation[] = []
 ): ScenarioWithAlternatives {
   const onPremInput = inferOnPremPriceBookFromOverrides(input);
-  const note = `This plan uses ${priceBookNames[resolvePriceBookId(input)]} prices, but it also overrides an on-premises price`;
+  const note = `This plan uses ${priceBookLabels[resolvePriceBookId(input)]} prices, but it also overrides an on-premises price`;
   const onPremAlternative: AlternativeScenarioInterpretation = {
     input: onPremInput,
     note,

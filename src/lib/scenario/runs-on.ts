@@ -5,7 +5,7 @@ import {findChoiceByIdOrLabel} from "../text/parse.js";
 import type {Scenario, ScenarioInput} from "./fields.js";
 
 /** An infrastructure option for a fleet: a provider, or a cloud with managed Kubernetes, such as "Azure with AKS". */
-export interface ProviderOrManagedService {
+export interface InfrastructureOption {
   readonly id: string;
   readonly name: string;
   readonly input: ScenarioInput;
@@ -14,7 +14,7 @@ export interface ProviderOrManagedService {
 /** The scenario settings for fully managed Kubernetes, such as EKS: managed node pools and managed control planes. */
 const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
 
-export const infrastructureOptions: readonly ProviderOrManagedService[] = providers.flatMap((provider) => {
+export const infrastructureOptions: readonly InfrastructureOption[] = providers.flatMap((provider) => {
   const {name, managedService: service} = getProviderMetadata(provider);
   const selfManaged = {id: provider, name, input: {provider}};
   if (!service) return [selfManaged];
@@ -25,7 +25,7 @@ export const infrastructureOptions: readonly ProviderOrManagedService[] = provid
  * Returns the most specific infrastructure option that matches a scenario, such as "Azure with AKS" instead of "Azure".
  * If the scenario has cluster profiles, its `controlPlaneMachines` is ignored, because each profile has its own.
  */
-export function getInfrastructureOption(scenario: Scenario): ProviderOrManagedService {
+export function getInfrastructureOption(scenario: Scenario): InfrastructureOption {
   const settings: Readonly<Record<string, unknown>> = {
     ...scenario,
     ...(scenario.classes.length && {controlPlaneMachines: 0})
@@ -38,5 +38,5 @@ export function getInfrastructureOption(scenario: Scenario): ProviderOrManagedSe
 }
 
 /** Finds an infrastructure option by ID or name, such as "aks" or "Azure with AKS", or returns `undefined`. */
-export const findInfrastructureOptionByName = (text: string): ProviderOrManagedService | undefined =>
+export const findInfrastructureOptionByName = (text: string): InfrastructureOption | undefined =>
   infrastructureOptions.find(({id, name}) => findChoiceByIdOrLabel(text, [id, name]));

@@ -4,7 +4,7 @@ import {sum} from "d3-array";
 import {getProviderPriceBookId, type PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {isVersionAtLeast} from "../catalog/versions.js";
-import {getProviderMetadata, type Provider} from "../catalog/vocabulary.js";
+import {getProviderMetadata, type InfrastructureProviderId} from "../catalog/vocabulary.js";
 import {splitHostSpecsByHostType} from "./field-kinds.js";
 import {
   autoResolvedChoiceFieldKeys,
@@ -286,7 +286,10 @@ function isDeepEqual(a: unknown, b: unknown): boolean {
 type CapiVersion = Scenario["capiVersion"];
 
 /** Returns the provider releases that are compatible with a Cluster API version, oldest first. "auto" allows all. */
-export function listCompatibleProviderVersions(provider: Provider, capiVersion: string): readonly string[] {
+export function listCompatibleProviderVersions(
+  provider: InfrastructureProviderId,
+  capiVersion: string
+): readonly string[] {
   const {versions, contracts} = getProviderMetadata(provider);
   const unmet = contracts.filter(({capi}) => capiVersion !== "auto" && !isVersionAtLeast(capiVersion, capi));
   return versions.filter((version) => !unmet.some(({since}) => isVersionAtLeast(version, since)));
@@ -296,7 +299,10 @@ export function listCompatibleProviderVersions(provider: Provider, capiVersion: 
  * Returns the latest compatible provider release that was built with this Cluster API version or an older one, or else
  * the oldest compatible release. Returns `undefined` if no release is compatible.
  */
-export function findLatestCompatibleProviderVersion(provider: Provider, capiVersion: string): string | undefined {
+export function findLatestCompatibleProviderVersion(
+  provider: InfrastructureProviderId,
+  capiVersion: string
+): string | undefined {
   const compatible = listCompatibleProviderVersions(provider, capiVersion);
   if (capiVersion === "auto") return compatible.at(-1);
   const isTested = (version: string) =>
@@ -305,7 +311,10 @@ export function findLatestCompatibleProviderVersion(provider: Provider, capiVers
 }
 
 /** Returns the Cluster API version that a provider release was built with, or `undefined` if it is unknown. */
-export function findCapiVersionProviderWasBuiltWith(provider: Provider, version: string): CapiVersion | undefined {
+export function findCapiVersionProviderWasBuiltWith(
+  provider: InfrastructureProviderId,
+  version: string
+): CapiVersion | undefined {
   const {versions, builtWith} = getProviderMetadata(provider);
   return capiVersions.find((capi) => capi === builtWith[versions.indexOf(version)]);
 }
@@ -319,7 +328,7 @@ const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
  * - The build version is unknown.
  * - The release is the provider's latest, but its build version is no longer maintained.
  */
-export function getDefaultCapiVersion(provider: Provider, version: string): CapiVersion {
+export function getDefaultCapiVersion(provider: InfrastructureProviderId, version: string): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;
   const latestRelease = getProviderMetadata(provider).versions.at(-1);
   const tested = findCapiVersionProviderWasBuiltWith(provider, version === "newest" ? (latestRelease ?? "") : version);

@@ -5,7 +5,7 @@ import {type Currency, formatCurrencyAmount} from "../text/currency.js";
 import {formatCount} from "../text/format.js";
 import type {ScaleMapPlanSummary} from "./fleet-summary.js";
 
-export type ScaleMapColorByOption = "count" | "limit" | "cost";
+export type ScaleMapColorMode = "count" | "limit" | "cost";
 
 /** A labeled, colored area of the scale map, in which all fleet sizes have a similar result. */
 export interface ScaleMapLegendCategory {
@@ -20,7 +20,7 @@ export interface ScaleMapLegendCategory {
 }
 
 /** A function that assigns a plan to an area of the scale map. */
-export type PlanToLegendCategoryMapper = (summary: ScaleMapPlanSummary) => ScaleMapLegendCategory;
+export type ScaleMapClassifier = (summary: ScaleMapPlanSummary) => ScaleMapLegendCategory;
 
 const LEVELS = 6;
 
@@ -30,10 +30,7 @@ const LEVELS = 6;
  * @param mergesLargest whether the highest counts share one label, such as "11 or more". The map then has fewer borders
  *   to locate, and so requires fewer plans.
  */
-export function createManagementClusterCountClassifier(
-  regions: number,
-  mergesLargest: boolean
-): PlanToLegendCategoryMapper {
+export function createManagementClusterCountClassifier(regions: number, mergesLargest: boolean): ScaleMapClassifier {
   const bounds = regions > 1 ? [1, regions, 2 * regions, 3 * regions, 4 * regions] : [1, 2, 3, 5, 10];
 
   return ({managementClusters: count}) => {
@@ -49,7 +46,7 @@ export function createManagementClusterCountClassifier(
 }
 
 /** Creates a classifier that groups plans by the capacity limit with the highest utilization. */
-export function createMostUtilizedLimitClassifier(): PlanToLegendCategoryMapper {
+export function createMostUtilizedLimitClassifier(): ScaleMapClassifier {
   return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
 }
 
@@ -60,7 +57,7 @@ export function createMostUtilizedLimitClassifier(): PlanToLegendCategoryMapper 
 export function createCostBandClassifier(
   samples: readonly ScaleMapPlanSummary[],
   currency: Currency
-): PlanToLegendCategoryMapper {
+): ScaleMapClassifier {
   const getMonthlyCost = ({bom}: ScaleMapPlanSummary) => Math.max(1, bom?.amortized ?? 0);
   const [lowest = 1, highest = 1] = extent(samples, getMonthlyCost);
   const steps = range(1, LEVELS).map((level) => roundBound(lowest * (highest / lowest) ** (level / LEVELS)));
@@ -83,9 +80,6 @@ function roundBound(amount: number): number {
 }
 
 /** Returns a key that is equal for plans that look the same on the scale map. */
-export function getScaleMapCellStyleKey(
-  summary: ScaleMapPlanSummary,
-  classifyArea: PlanToLegendCategoryMapper
-): string {
+export function getScaleMapCellStyleKey(summary: ScaleMapPlanSummary, classifyArea: ScaleMapClassifier): string {
   return `${classifyArea(summary).label}/${Boolean(summary.problem)}`;
 }

@@ -1,7 +1,7 @@
 // Reprices the same fleet under alternatives: other price books, other commitments and managed metrics.
 
 import {sum} from "d3-array";
-import {type PriceBook, type PriceBookId, priceBookIds, priceBookNames} from "../catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookIds, priceBookLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../catalog/vocabulary.js";
 import {buildPaymentSchedule, type PaymentSchedule, type PlanCostBreakdown} from "../cost/cost.js";
@@ -110,7 +110,7 @@ export function describeSelfHostedVsManagedMetricsCost(
   const withoutMetrics = usd(false, false);
   const selfHosted = Math.round(usd(true, false) - withoutMetrics);
   const managed = Math.round(usd(false, true) - withoutMetrics);
-  return formatMessage(catalog, "metrics-offer", {own: selfHosted, managed, book: priceBookNames[scenario.priceBook]});
+  return formatMessage(catalog, "metrics-offer", {own: selfHosted, managed, book: priceBookLabels[scenario.priceBook]});
 }
 
 /**

@@ -126,7 +126,7 @@ const LOW_UTILIZATION = 0.5;
 /** Summarizes a workload cluster in a few sentences: its status, main requirements and most utilized capacity limit. */
 export function summarizeWorkloadCluster(
   workload: WorkloadClusterSizing,
-  warnings: readonly BeyondTestedScaleWarning[],
+  warnings: readonly UntestedScaleWarning[],
   catalog: Catalog
 ): string {
   const {limits} = workload;
@@ -157,7 +157,7 @@ export function summarizeWorkloadCluster(
 }
 
 /** A warning that a workload cluster is larger than a published test covered, so its results are extrapolated. */
-export interface BeyondTestedScaleWarning {
+export interface UntestedScaleWarning {
   readonly id: string;
   readonly message: string;
   readonly source: string;
@@ -167,10 +167,10 @@ export interface BeyondTestedScaleWarning {
  * Returns a warning for each published benchmark or guideline (Kubernetes, CoreDNS, etcd, Cluster Autoscaler) that
  * covers fewer nodes or pods than the workload cluster has.
  */
-export function findBeyondTestedScaleWarnings(
+export function listUntestedScaleWarnings(
   workload: WorkloadClusterSizing,
   {catalog}: WorkloadClusterDataTables
-): BeyondTestedScaleWarning[] {
+): UntestedScaleWarning[] {
   const nodes = getLikelyValue(workload, "cluster.nodes");
   const pods = getLikelyValue(workload, "cluster.pods");
   const getThreshold = (id: string) => catalog.kubernetesThresholds.find((row) => row.id === id)?.value ?? 0;

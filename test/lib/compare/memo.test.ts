@@ -1,6 +1,6 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {listScenarioWithBestOtherLayouts} from "../../../src/lib/compare/compare.js";
+import {shortlistLayoutScenarios} from "../../../src/lib/compare/compare.js";
 import {comparedScenarioLetters} from "../../../src/lib/compare/comparison.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../src/lib/compare/memo.js";
 import {buildScaleOutThresholdRow} from "../../../src/lib/compare/option-rows.js";
@@ -100,7 +100,7 @@ describe("decision memo", () => {
 describe("the management cluster layouts that a decision memo compares", () => {
   test("are the selected layout and up to two that beat it on a measure such as cost or redundancy", () => {
     const layoutsFor = (input: ScenarioInput) =>
-      listScenarioWithBestOtherLayouts(input, cloud).map((each) => plan(each, cloud).management.layout);
+      shortlistLayoutScenarios(input, cloud).map((each) => plan(each, cloud).management.layout);
     const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
     expect(layoutsFor({clusters: 300})).toEqual(["single", "multi"]);
     // Several management clusters in one region require as much hardware as the regional layout.
@@ -118,7 +118,7 @@ describe("the management cluster layouts that a decision memo compares", () => {
   });
 
   test('are named after the plan and the layout, as in "Q3, Centralized"', () => {
-    expect(listScenarioWithBestOtherLayouts({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
+    expect(shortlistLayoutScenarios({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
       "Q3",
       "Q3, Centralized"
     ]);

@@ -1,7 +1,7 @@
 import {csvParse, csvParseRows} from "d3";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
-import {minOnPremCostAssumptionValuesById, priceBookIds} from "../../../src/lib/catalog/price-books.js";
+import {onPremCostInputMinimums, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import {formatPriceBookCsv, parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {findSuspiciousPrices} from "../../../src/lib/cost/price-table.js";
@@ -137,7 +137,7 @@ describe("price book CSV import", () => {
     expect(read("onprem/amortisation-months,,0,36,60")).toThrowErrorMatchingInlineSnapshot(
       `[Error: row 2, column low: must be a number of at least 1, got 0]`
     );
-    for (const [id, minimum] of Object.entries(minOnPremCostAssumptionValuesById))
+    for (const [id, minimum] of Object.entries(onPremCostInputMinimums))
       expect(read(`${id},,,${minimum},`)).not.toThrow();
   });
 

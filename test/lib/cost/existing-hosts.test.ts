@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../../src/lib/cost/existing-hosts.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {buildForecastHeadingAndLeadText} from "../../../src/lib/growth/headline.js";
+import {buildForecastHeadline} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scenarioFields} from "../../../src/lib/scenario/fields.js";
@@ -154,7 +154,7 @@ describe("the forecast summary for existing hosts", () => {
   test("warns that new workload machines need extra capacity if the hosts are full", () => {
     const fleet = {clusters: 15, machines: 90, provider: "openstack", platform: "cluster-api"} as const;
     const ownHosts = parseHosts("3 x 96 cores, 512 GiB, 94 % used");
-    const {heading, lead} = buildForecastHeadingAndLeadText(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
+    const {heading, lead} = buildForecastHeadline(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
     expect(`${heading} ${lead}`).toMatch(
       /does not fit on your existing hosts.*New workload machines need additional host capacity/
     );

@@ -2,7 +2,7 @@ import {sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
-import {minOnPremCostAssumptionValuesById, type PriceBook} from "../../../src/lib/catalog/price-books.js";
+import {onPremCostInputMinimums, type PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import {
   allocateServerCosts,
@@ -187,7 +187,7 @@ describe("host packing", () => {
   });
 
   test("throws if a host parameter is overridden below its minimum and scenario validation was skipped", () => {
-    for (const [id, minimum] of Object.entries(minOnPremCostAssumptionValuesById))
+    for (const [id, minimum] of Object.entries(onPremCostInputMinimums))
       expect(() => plan({prices: {[id]: 0}}, {...catalog, prices: onprem})).toThrow(
         `"${id}" must be at least ${minimum}, got 0`
       );

@@ -4,12 +4,12 @@ import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import type {InstanceTypeRow, VolumeTypeRow} from "../../../src/lib/catalog/price-schemas.js";
 import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
 import {
+  type CloudRegionOfferings,
   computeVolumeMonthlyCost,
   findCheapestInstance,
-  getRegionInstanceAndVolumeTypes,
+  getCloudRegionOfferings,
   type InstanceRequirements,
-  type PricedInstanceWithDisks,
-  type RegionInstanceAndVolumeTypes
+  type PricedInstanceWithDisks
 } from "../../../src/lib/cost/instances.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
@@ -29,15 +29,15 @@ const smallNode: InstanceRequirements = {
   divisible: false
 };
 const market = (book: PriceBook, region: string, input: ScenarioInput = {}) =>
-  getRegionInstanceAndVolumeTypes(book, region, completeScenario({...input, priceBook: book.id}, catalog));
-const fitNeed = (need: Partial<InstanceRequirements>, offers: RegionInstanceAndVolumeTypes) =>
+  getCloudRegionOfferings(book, region, completeScenario({...input, priceBook: book.id}, catalog));
+const fitNeed = (need: Partial<InstanceRequirements>, offers: CloudRegionOfferings) =>
   findCheapestInstance({...smallNode, ...need}, offers);
-const chosen = (need: Partial<InstanceRequirements>, offers: RegionInstanceAndVolumeTypes): PricedInstanceWithDisks => {
+const chosen = (need: Partial<InstanceRequirements>, offers: CloudRegionOfferings): PricedInstanceWithDisks => {
   const found = fitNeed(need, offers).chosen;
   if (!found) throw new Error("nothing fits");
   return found;
 };
-const reasons = (need: Partial<InstanceRequirements>, offers: RegionInstanceAndVolumeTypes) =>
+const reasons = (need: Partial<InstanceRequirements>, offers: CloudRegionOfferings) =>
   fitNeed(need, offers).rejected.map(({reason}) => reason);
 const virginia = market(aws, "us-east-1");
 /** Returns a copy of the price book that offers only the given instance types. */
@@ -45,7 +45,7 @@ const withInstances = (book: PriceBook, ...instances: string[]): PriceBook => ({
   ...book,
   shapes: book.shapes.filter(({instance}) => instances.includes(instance))
 });
-const volumeIn = (offers: RegionInstanceAndVolumeTypes, name: string) => {
+const volumeIn = (offers: CloudRegionOfferings, name: string) => {
   const found = offers.volumes.find((volume) => volume.name === name);
   if (!found) throw new Error(`${name} has no price`);
   return found;
@@ -296,7 +296,7 @@ describe("cloud instance selection for any requirement", () => {
   );
 
   test("never costs less for a larger requirement or a shorter commitment", () => {
-    const month = (need: InstanceRequirements, offers: RegionInstanceAndVolumeTypes) =>
+    const month = (need: InstanceRequirements, offers: CloudRegionOfferings) =>
       findCheapestInstance(need, offers).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
     fc.assert(
       fc.property(needs, enlargements, places, terms, (need, larger, [book, region], options) => {

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {buildActionPlan, buildExportedGrowthForecast} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {buildForecastHeadingAndLeadText} from "../../../src/lib/growth/headline.js";
+import {buildForecastHeadline} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
@@ -115,7 +115,7 @@ describe("the schedule of actions that fleet growth requires", () => {
       number
     ];
     expect(onDelivery).toBeGreaterThan(now);
-    expect(buildForecastHeadingAndLeadText(forecast).heading).toContain(
+    expect(buildForecastHeadline(forecast).heading).toContain(
       `Build ${onDelivery} management clusters on these servers`
     );
     expect(

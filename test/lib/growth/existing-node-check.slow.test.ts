@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {computeExistingNodeFleetCapacity, recommendNodeUpgrades} from "../../../src/lib/growth/existing-node-check.js";
+import {checkExistingNodeCapacity, recommendNodeUpgrades} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {computeCurrentRemainingCapacity, forecastRemainingCapacity} from "../../../src/lib/growth/headroom/table.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
@@ -25,7 +25,7 @@ const buildNodes = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
 const planOnNodes = (nodes: readonly ExistingNodeGroup[], {scenario}: Plan) =>
   plan({...scenario, ownNodes: {...scenario.ownNodes, ...computeNodeCountAndMeanSizeByRole(nodes, catalog)}}, catalog);
 const verdictOn = (nodes: readonly ExistingNodeGroup[], planned: Plan) =>
-  computeExistingNodeFleetCapacity(planOnNodes(nodes, planned), catalog);
+  checkExistingNodeCapacity(planOnNodes(nodes, planned), catalog);
 
 describe("capacity check of a running cluster's nodes", () => {
   test("rounds reported memory up to the nominal instance size", () => {
@@ -84,16 +84,13 @@ describe("capacity check of a running cluster's nodes", () => {
     );
 
   test("leads with a warning when the etcd quota is nearly full", () => {
-    const {sentence} = computeExistingNodeFleetCapacity(
-      planFromSnapshot("database 1.5e+09", "database 2.0e+09"),
-      catalog
-    );
+    const {sentence} = checkExistingNodeCapacity(planFromSnapshot("database 1.5e+09", "database 2.0e+09"), catalog);
     // The database uses 2.0 of 2.147 GB.
     expect(sentence).toMatch(
       /^Address the etcd quota first: the database is 93% full[.] Your 7 nodes are large enough/
     );
     // The unmodified snapshot uses 70% of the quota.
-    expect(computeExistingNodeFleetCapacity(planFromSnapshot("", ""), catalog).sentence).toMatch(/^Your 7 nodes/);
+    expect(checkExistingNodeCapacity(planFromSnapshot("", ""), catalog).sentence).toMatch(/^Your 7 nodes/);
   });
 
   test("excludes platform pods from control plane node usage if the cluster has worker nodes", () => {
@@ -101,7 +98,7 @@ describe("capacity check of a running cluster's nodes", () => {
       .replace(/ 140\b/g, " 40")
       .replaceAll(" 3100", " 800");
     const planned = plan(inferScenarioFromSnapshot(parseClusterSnapshot(snapshot), verify().queries, catalog), catalog);
-    const {enough, room} = computeExistingNodeFleetCapacity(planned, catalog);
+    const {enough, room} = checkExistingNodeCapacity(planned, catalog);
     // Three API servers use one core each. On each node, kubeadm requests 0.1 for etcd and 0.3 for
     // the scheduler and controller manager.
     expect(room.find(({id}) => id === "machines/control-plane")?.used).toBeCloseTo(3 * (1 + 0.1 + 0.3), 2);
@@ -112,7 +109,7 @@ describe("capacity check of a running cluster's nodes", () => {
   test("recommends resizing a control plane that is too small", () => {
     const planned = planFromSnapshot("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
     const needed = recommendNodeUpgrades(planned, [], catalog);
-    const {sentence} = computeExistingNodeFleetCapacity(planned, catalog);
+    const {sentence} = checkExistingNodeCapacity(planned, catalog);
     // The API server alone needs 4 GB.
     expect(sentence).toMatch(/Bottleneck: Control plane memory[.]$/);
     // This is the smallest node in data/rules.csv. The API server fits in 60% of 16 GiB, and its 3 cores fit in 70% of
@@ -142,7 +139,7 @@ describe("capacity check of a running cluster's nodes", () => {
   test("warns if the etcd quota runs out before node capacity does", () => {
     // The 1.5 GB database uses 70% of the quota.
     const planned = planFromSnapshot("", "");
-    const {clusters, sentence} = computeExistingNodeFleetCapacity(planned, catalog);
+    const {clusters, sentence} = checkExistingNodeCapacity(planned, catalog);
     const [quota, first] = computeCurrentRemainingCapacity(planned.scenario, catalog).rows;
     expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
     const databaseAt = (count: number) =>
@@ -155,7 +152,7 @@ describe("capacity check of a running cluster's nodes", () => {
     expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
     const forecast = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
     const until = forecast.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
-    expect(computeExistingNodeFleetCapacity(planned, catalog, forecastRemainingCapacity(forecast))).toMatchObject({
+    expect(checkExistingNodeCapacity(planned, catalog, forecastRemainingCapacity(forecast))).toMatchObject({
       enough: true,
       until
     });

@@ -5,7 +5,7 @@ import {restrictCatalogToServerModel} from "../../../src/lib/cost/servers.js";
 import {buildPlanFile} from "../../../src/lib/export/plan.js";
 import {buildActionPlan} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildForecastHeadingAndLeadText} from "../../../src/lib/growth/headline.js";
+import {buildForecastHeadline} from "../../../src/lib/growth/headline.js";
 import {computeCurrentRemainingCapacity, forecastRemainingCapacity} from "../../../src/lib/growth/headroom/table.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -39,7 +39,7 @@ describe("the forecast of remaining capacity", () => {
 
   test("tells the user to order another host if the existing hosts lack CPU", () => {
     const forecast = forecastFleet({free: {vcpu: 30, memoryGiB: 256}});
-    expect(buildForecastHeadingAndLeadText(forecast)).toMatchObject({
+    expect(buildForecastHeadline(forecast)).toMatchObject({
       heading:
         "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts. You need 1 more host now.",
       lead: expect.stringContaining("Bottleneck: host CPU. 60 clusters require 44 vCPU (available: 30 vCPU).")
@@ -117,13 +117,9 @@ describe("the forecast of remaining capacity", () => {
 
   test('says "3 small VMs are enough" for 8 clusters, unless the fleet will outgrow them or the hosts lack room', () => {
     const small = {clusters: 8, provider: "vsphere"} as const;
-    expect(buildForecastHeadingAndLeadText(forecastFleet(small)).heading).toBe(
-      "3 small VMs are enough to manage 8 clusters."
-    );
+    expect(buildForecastHeadline(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
     expect(
-      [{to: 80}, {free: {vcpu: 8}}].map(
-        (more) => buildForecastHeadingAndLeadText(forecastFleet({...small, ...more})).isSmall
-      )
+      [{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastHeadline(forecastFleet({...small, ...more})).isSmall)
     ).toEqual([false, false]);
   });
 
@@ -295,7 +291,7 @@ describe("remaining capacity and scheduled purchases", () => {
         const forecast = forecastFleet({...input, growthPercent: 80}, 3);
         const {enough, rows} = forecastRemainingCapacity(forecast);
         expect(
-          JSON.stringify([buildForecastHeadingAndLeadText(forecast), buildActionPlan(forecast, forecast.catalog)])
+          JSON.stringify([buildForecastHeadline(forecast), buildActionPlan(forecast, forecast.catalog)])
         ).not.toMatch(/NaN|undefined|Infinity/);
         for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
         expect(rows[0]?.clusters).toBe(enough);

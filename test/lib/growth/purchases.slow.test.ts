@@ -8,7 +8,7 @@ import {subtractLeadTime} from "../../../src/lib/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
 import {describeNewCommitments, describePurchase} from "../../../src/lib/growth/headline.js";
 import {getHardwareRequiredByPlan, hardwareResourceNames} from "../../../src/lib/growth/inventory.js";
-import {listSurplusHardwarePurchases} from "../../../src/lib/growth/money.js";
+import {listHardwareBoughtForGrowth} from "../../../src/lib/growth/money.js";
 import {explainPaymentsVsAmortizedCost} from "../../../src/lib/growth/purchases.js";
 import {getPlanHardwareTotals, type Plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -103,7 +103,7 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
   const book = books[priceBook].prices;
   if (!cost || !book || !start) throw new Error("The plan has no prices.");
   const planPayments = buildPaymentSchedule(cost, growth.scenario, book);
-  const forGrowth = months.slice(0, 1).flatMap(listSurplusHardwarePurchases);
+  const forGrowth = months.slice(0, 1).flatMap(listHardwareBoughtForGrowth);
   expect(start.total).toBeCloseTo(
     planPayments.upfront + sum(forGrowth.map(({units, upfrontPerUnit}) => units * upfrontPerUnit)),
     2

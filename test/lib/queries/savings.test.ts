@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {compareClusterLayoutsOverForecast} from "../../../src/lib/queries/layout-forecast.js";
-import {computeOverviewPageDeferredData} from "../../../src/lib/queries/overview.js";
+import {computeOverviewPageDetails} from "../../../src/lib/queries/overview.js";
 import {listCostSavings} from "../../../src/lib/queries/savings.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {pricedCatalog} from "../../library.js";
@@ -15,7 +15,7 @@ function listOfferedChanges(input: ScenarioInput, catalog = onPremises): Scenari
   const forecast = forecastGrowth(input, catalog, TODAY);
   const layouts = compareClusterLayoutsOverForecast(input, catalog, TODAY, forecast);
   const cost = plan(input, catalog).cost?.month.plan ?? 0;
-  return listCostSavings(cost, computeOverviewPageDeferredData(forecast), layouts).map((saving) => saving.input);
+  return listCostSavings(cost, computeOverviewPageDetails(forecast), layouts).map((saving) => saving.input);
 }
 
 describe("lower-cost options", () => {

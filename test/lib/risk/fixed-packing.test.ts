@@ -1,6 +1,6 @@
 import {quantile} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {reuseBinPackingResultInCatalog} from "../../../src/lib/cost/hosts.js";
+import {withFixedBinPacking} from "../../../src/lib/cost/hosts.js";
 import {restrictCatalogToServerModel} from "../../../src/lib/cost/servers.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {listUncertainModelParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
@@ -17,7 +17,7 @@ const fleets: readonly ScenarioInput[] = [
 describe("reusing the plan's placement of VMs on hosts in simulations", () => {
   test.each(fleets)("reproduces the cost of the original plan: %j", (input) => {
     const {cost} = plan(input, onprem);
-    const fixed = plan(input, reuseBinPackingResultInCatalog(cost?.hosts, onprem)).cost;
+    const fixed = plan(input, withFixedBinPacking(cost?.hosts, onprem)).cost;
     expect(cost?.upfront.plan).toBeGreaterThan(0);
     expect([fixed?.upfront.plan, fixed?.month.plan]).toEqual([cost?.upfront.plan, cost?.month.plan]);
   });
@@ -31,7 +31,7 @@ describe("reusing the plan's placement of VMs on hosts in simulations", () => {
     );
     const hosts = planned.cost?.hosts;
     const [fixed = Number.NaN, packed = Number.NaN] = [
-      reuseBinPackingResultInCatalog(hosts, onprem),
+      withFixedBinPacking(hosts, onprem),
       restrictCatalogToServerModel(hosts?.[0]?.server, onprem)
     ].map((catalog) => quantile(simulatePlans(input, catalog, sample).results.month, 0.9));
     expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
-import {minOnPremCostAssumptionValuesById} from "../../../src/lib/catalog/price-books.js";
+import {onPremCostInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type FieldKey, fieldKeys, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {parseScenarioQuery} from "../../../src/lib/scenario/link.js";
@@ -51,7 +51,7 @@ describe("price overrides", () => {
   test("give finite costs when any one cost input is set to its minimum", () => {
     const inputs = priced.prices?.host ?? [];
     for (const {id} of inputs) {
-      const minimum = minOnPremCostAssumptionValuesById[id] ?? 0;
+      const minimum = onPremCostInputMinimums[id] ?? 0;
       const {cost} = plan({clusters: 60, prices: {[id]: minimum}}, priced);
       expect([id, validateFieldValue(scenarioFields.prices, {[id]: minimum})]).toEqual([id, {value: {[id]: minimum}}]);
       expect([id, ...numbersIn(cost).filter((number) => !Number.isFinite(number))]).toEqual([id]);

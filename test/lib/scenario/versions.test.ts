@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
-import {getProviderMetadata, type Provider, providers} from "../../../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata, type InfrastructureProviderId, providers} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {completeScenario, findLatestCompatibleProviderVersion} from "../../../src/lib/scenario/scenario.js";
@@ -29,7 +29,8 @@ describe("Cluster API and provider versions", () => {
   });
 
   test("select the newest provider release built for the chosen Cluster API version", () => {
-    const newest = (provider: Provider, capi: string) => findLatestCompatibleProviderVersion(provider, capi);
+    const newest = (provider: InfrastructureProviderId, capi: string) =>
+      findLatestCompatibleProviderVersion(provider, capi);
     expect([newest("azure", "v1.12"), newest("azure", "v1.14"), newest("nutanix", "v1.11")]).toEqual([
       "v1.23",
       "v1.26",

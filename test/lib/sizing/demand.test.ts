@@ -2,7 +2,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
   fleetAggregatedLoadMetricKeys,
-  type Provider,
+  type InfrastructureProviderId,
   predictedLoadMetricKeys
 } from "../../../src/lib/catalog/vocabulary.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -101,7 +101,7 @@ describe("the management cluster load model", () => {
   // A machine has one kind on GCP (GCPMachine) and two on vSphere (VSphereMachine and VSphereVM). On Metal3 it has a
   // Metal3Machine plus data, claim, host and hardware objects.
   test("sizes the infrastructure controller by the objects that it caches and reconciles", () => {
-    const manager = (provider: Provider) => {
+    const manager = (provider: InfrastructureProviderId) => {
       const found = planSingleCluster({clusters: 300, machines: 6_000, provider}).controllers.find(
         ({id}) => id === "infrastructure"
       );

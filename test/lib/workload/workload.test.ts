@@ -7,7 +7,7 @@ import type {PartialWorkloadClusterSettings} from "../../../src/lib/workload/fie
 import type {LabeledWorkloadClusterEstimate} from "../../../src/lib/workload/figures.js";
 import {
   explainWorkloadClusterValue,
-  findBeyondTestedScaleWarnings,
+  listUntestedScaleWarnings,
   sizeWorkloadCluster,
   type WorkloadClusterSizing
 } from "../../../src/lib/workload/workload.js";
@@ -143,7 +143,7 @@ describe("workload cluster model", () => {
   });
 
   test("flags estimates that go beyond the measured cluster sizes", () => {
-    const ids = (nodes: number) => findBeyondTestedScaleWarnings(sizeWorkload({nodes}), tables).map(({id}) => id);
+    const ids = (nodes: number) => listUntestedScaleWarnings(sizeWorkload({nodes}), tables).map(({id}) => id);
     expect(ids(1_000)).toEqual([]);
     expect(ids(5_000)).toEqual(["etcd-class", "autoscaler"]);
     expect(ids(5_001)).toEqual(["nodes", "pods", "dns-memory", "etcd-class", "autoscaler"]);

@@ -11,7 +11,7 @@ import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {classifyUtilization, getNearLimitUtilizationThreshold} from "../../sizing/base/limits.js";
 import {formatQuantity} from "../../text/format.js";
-import {createPlanValueByPathGetter, type PlanValueByPathGetter} from "./values.js";
+import {createPlanValueLookup, type PlanValueLookup} from "./values.js";
 
 /**
  * The sort order of provider limit checks: exceeded ("over"), nearly reached ("tight"), within the limit ("ok"), and to
@@ -44,7 +44,7 @@ export function checkProviderLimits(
   catalog: Catalog
 ): readonly ProviderLimitCheck[] {
   const {provider, edition} = plan.scenario;
-  const valueAt = createPlanValueByPathGetter(plan, catalog);
+  const valueAt = createPlanValueLookup(plan, catalog);
   const tight = getNearLimitUtilizationThreshold(plan.scenario, catalog);
 
   const evaluate: LimitEvaluator = (path, capacity) => {
@@ -79,7 +79,7 @@ function checkLimit(row: ProviderQuotaOrLimitRow, plan: Plan, evaluate: LimitEva
 /**
  * Returns whether a provider limit applies to the plan. For example, an EKS limit applies only if the plan uses EKS.
  */
-function isUsed({managed}: ProviderQuotaOrLimitRow, {scenario}: Plan, valueAt: PlanValueByPathGetter): boolean {
+function isUsed({managed}: ProviderQuotaOrLimitRow, {scenario}: Plan, valueAt: PlanValueLookup): boolean {
   if (managed === "management") return scenario.managedControlPlane;
   return managed === "" || Boolean(valueAt("rollout.managedService.clusters"));
 }

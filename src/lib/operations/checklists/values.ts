@@ -28,7 +28,7 @@ export function createChecklistPlaceholderResolver(
   {stepValues}: OperationsTables,
   catalog: Catalog
 ): (name: string) => StepValue {
-  const valueAt = createPlanValueByPathGetter(plan, catalog);
+  const valueAt = createPlanValueLookup(plan, catalog);
   const namedValues = buildNamedValues(plan, valueAt, catalog);
   return (name) => {
     if (/^\d+$/.test(name)) return {value: Number(name) < plan.scenario.clusters && Number(name)};
@@ -47,7 +47,7 @@ export function createChecklistPlaceholderResolver(
  */
 function buildNamedValues(
   plan: Plan,
-  valueAt: PlanValueByPathGetter,
+  valueAt: PlanValueLookup,
   catalog: Catalog
 ): Readonly<Record<string, MessageParamValue>> {
   const {scenario, management} = plan;
@@ -93,14 +93,14 @@ function expandPath(template: string, plan: Plan): string {
 /**
  * Returns the plan's number or string at a dotted path such as `scenario.clusters`, or `undefined` if there is none.
  */
-export type PlanValueByPathGetter = (path: string) => string | number | undefined;
+export type PlanValueLookup = (path: string) => string | number | undefined;
 
 /**
  * Returns a function that reads a value from the plan by its dotted path, such as `scenario.clusters`. The function
  * returns `undefined` if the plan has no such value. Paths that start with `rollout` read the plan's rollout estimate,
  * which is computed on first use.
  */
-export function createPlanValueByPathGetter(plan: Plan, catalog: Catalog): PlanValueByPathGetter {
+export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLookup {
   const getRollout = memoize(() => ({rollout: estimateCreationAndUpgradeTimes(plan, catalog)}));
   return (path) => {
     const keys = path.split(".");

@@ -144,7 +144,7 @@ export const formatShardControllerNamespace = (shard: number): string => `${form
 export const formatShardNameSuffix = (shard: number): string => `-shard-${shard}`;
 
 /** A management cluster with its region and its directory in the generated files. */
-export interface ManagementClusterRegionAndDirectory {
+export interface ManagementClusterLocation {
   id: string;
   region: string;
   regionSlug: string;
@@ -155,7 +155,7 @@ export interface ManagementClusterRegionAndDirectory {
 }
 
 /** Returns each management cluster with its region and output directory. */
-export function listManagementClusterLocations(plan: Pick<Plan, "demand">): ManagementClusterRegionAndDirectory[] {
+export function listManagementClusterLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
   const regions = [...new Set(listManagementClusterDemands(plan).map(({region}) => region))];
   const regionSlugs = new Map(toUniqueSlugs(regions).map((name, index) => [regions[index], name]));
   return listManagementClusterDemands(plan).map(({id, region, clusters}) => {

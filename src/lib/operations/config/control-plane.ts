@@ -324,7 +324,7 @@ export function computeNominalApfSeats(total: number, shares: number, sumOfShare
  * @param shares the existing level's shares
  * @param sumOfShares the shares of all existing levels
  */
-export function findMinApfSharesToExceedExistingSeats(total: number, shares: number, sumOfShares: number): number {
+export function findMinSharesForNewPriorityLevel(total: number, shares: number, sumOfShares: number): number {
   const goal = computeNominalApfSeats(total, shares, sumOfShares);
   let newShares = shares;
   while (computeNominalApfSeats(total, newShares, sumOfShares + newShares) <= goal) newShares++;
@@ -378,7 +378,7 @@ export function allocateApfSeats(context: ConfigGenerationInputs): ApfSeatAlloca
 
   const seats = computeRequiredSeats(context);
   const wanted = Math.ceil((seats * defaultShares) / defaultInflight);
-  const minShares = findMinApfSharesToExceedExistingSeats(defaultInflight, sharedLevelShares, defaultShares);
+  const minShares = findMinSharesForNewPriorityLevel(defaultInflight, sharedLevelShares, defaultShares);
   const shares = Math.max(minShares, wanted);
   const total = Math.ceil((defaultInflight * (defaultShares + shares)) / defaultShares);
   return {

@@ -47,7 +47,7 @@ import {generateClusterctlMetadataOverride} from "./controllers/metadata-overrid
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
 import {
-  generateManagementMonitoringManifests,
+  generateCommonManagementClusterManifests,
   generateMonitorAlertAndDashboardFiles,
   generateMonitoringKustomization,
   generatePrometheusStackFiles
@@ -64,7 +64,7 @@ import {generatePlatformChartFiles} from "./platform/charts.js";
 import {generateFluxResourcePatches} from "./platform/flux.js";
 import {isAnyClusterCreatedByClusterApi} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
-import {findShellVariablesInFiles, generateDeploymentScripts, type UserSuppliedShellVariable} from "./setup.js";
+import {collectDeploymentShellVariables, generateDeploymentScripts, type UserSuppliedShellVariable} from "./setup.js";
 import {wrapShellLines} from "./shell-lines.js";
 import {renderManifestFile, renderScriptFile} from "./template-renderer.js";
 import {formatVersionQueryString} from "./versions.js";
@@ -147,10 +147,10 @@ const clusterFiles: FileGenerator = (context) => [
 function generateRequiredFiles(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const platformFiles = [...generatePlatformChartFiles(context), ...generateFluxResourcePatches(context)];
   if (findPlatformInstaller(context))
-    return [...generateManagementMonitoringManifests(context), ...platformFiles, ...generateBackupFiles(context)];
+    return [...generateCommonManagementClusterManifests(context), ...platformFiles, ...generateBackupFiles(context)];
   const delivery = findPlatformSetupInstructions(context)?.delivery?.file;
   return [
-    ...generateManagementMonitoringManifests(context),
+    ...generateCommonManagementClusterManifests(context),
     ...(isSharded(context)
       ? [...generateControllerInstallFiles(context), ...generators.shards(context)]
       : generateControllerPatchScriptIfNeeded(context)),
@@ -180,7 +180,7 @@ export function generateConfigFiles(
     (name) => requestedGroups.includes(name) || requestedGroups.includes("all")
   );
   const planned = generateRequiredFiles(context);
-  const variables = context.addresses ? listShellVariables(context) : findShellVariablesInFiles(planned, context);
+  const variables = context.addresses ? listShellVariables(context) : collectDeploymentShellVariables(planned, context);
   const all = [
     ...generateDeploymentScripts(variables, added, context),
     ...planned,
@@ -199,7 +199,7 @@ export function generateConfigFiles(
  * `${NAME}` inside a URL or endpoint that the user entered does not count.
  */
 export function listShellVariables(context: ConfigAndAlertGenerationInputs): UserSuppliedShellVariable[] {
-  return findShellVariablesInFiles(generateRequiredFiles({...context, addresses: new Map()}), context);
+  return collectDeploymentShellVariables(generateRequiredFiles({...context, addresses: new Map()}), context);
 }
 
 /**

@@ -10,7 +10,7 @@ import {
   listManagementClusterLocations,
   listWorkloadClusterNamespaces,
   MANAGEMENT_CLUSTER_PROMETHEUS_LABEL,
-  type ManagementClusterRegionAndDirectory
+  type ManagementClusterLocation
 } from "./context.js";
 import {createKustomizationFile, renderManifestFile} from "./template-renderer.js";
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
@@ -58,7 +58,7 @@ export function generateGitOpsTree(context: ConfigAndAlertGenerationInputs, incl
 
 const SIDECARS = "thanos-sidecar.yaml";
 
-function siteFiles(site: ManagementClusterRegionAndDirectory, context: ConfigAndAlertGenerationInputs): ConfigFile[] {
+function siteFiles(site: ManagementClusterLocation, context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const optionalFiles = [
     ...(hasExternalEtcd(context) ? [ETCD_METRICS_FILE_NAME] : []),
     ...(usesThanos(context.plan) ? [SIDECARS] : [])

@@ -30,7 +30,7 @@ import {
   buildPoolMachineTemplateFields,
   doesPriceBookMatchProvider,
   hasWorkerNodes,
-  isThanosRole,
+  isThanosPool,
   isWorkerPool,
   listNodePools,
   type NodePool
@@ -54,7 +54,7 @@ export function splitCommonAndThanosNodePools(context: ConfigGenerationInputs): 
   firstOnly: NodePool[];
 } {
   const pools = listNodePools(context).filter(isWorkerPool);
-  const firstOnly = listManagementClusterLocations(context.plan).length > 1 ? pools.filter(isThanosRole) : [];
+  const firstOnly = listManagementClusterLocations(context.plan).length > 1 ? pools.filter(isThanosPool) : [];
   return {common: pools.filter((pool) => !firstOnly.includes(pool)), firstOnly};
 }
 

@@ -32,7 +32,7 @@ export interface NodePool {
   readonly taints: readonly {key: string; effect: string}[] | undefined;
 }
 
-export const isThanosRole = ({role}: Pick<NodePool, "role">): boolean => role.startsWith("thanos-");
+export const isThanosPool = ({role}: Pick<NodePool, "role">): boolean => role.startsWith("thanos-");
 
 export const isWorkerPool = ({role}: Pick<NodePool, "role">): boolean => role !== "control-plane" && role !== "etcd";
 
@@ -51,7 +51,7 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
   // The scaling guide lists Prometheus as instances. Its Thanos sidecar runs in the same pod, so it gets no pool.
   const isService = (line: PlanBomLine) =>
     line.managementCluster === null
-      ? isThanosRole(line)
+      ? isThanosPool(line)
       : line.role === "prometheus" && line.managementCluster === ladder.largestManagementCluster;
   const services = bill.filter((line) => isService(line) && line.vcpu.plan > 0 && !isPod(line));
 

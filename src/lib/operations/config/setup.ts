@@ -6,7 +6,7 @@ import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {computeManagementNodeCountsAndSizes, listManagementClusterSizes} from "./bootstrap.js";
 import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {formatInstanceTypeSizeHint} from "./clusters/machine-sizes.js";
-import {buildUnsetFieldRemovalOverlay, findManagedControlPlaneOverlay} from "./clusters/manifest-overlays.js";
+import {buildOverlayToRemoveUnsetFields, findManagedControlPlaneOverlay} from "./clusters/manifest-overlays.js";
 import {
   type ClusterReplicaCounts,
   countClusterWorkers,
@@ -150,7 +150,7 @@ function listPlatformInstallCommands(context: ConfigAndAlertGenerationInputs): u
 function clusterScript(context: ConfigAndAlertGenerationInputs): ConfigFile {
   const {room: capacityCheck, beforeCluster} = resolveInfrastructureProviderTemplates(context) ?? {};
   const {flavor, poolMachines} = findHostedControlPlaneProvider(context) ?? {};
-  const optionalFields = buildUnsetFieldRemovalOverlay(context)?.folder;
+  const optionalFields = buildOverlayToRemoveUnsetFields(context)?.folder;
   const flavorOverlay = findManagedControlPlaneOverlay(context)?.folder;
   const capacityParams = {room: capacityCheck?.test, noRoom: capacityCheck?.otherwise};
   const hasOneNamespace = listWorkloadClusterNamespaces(context).length === 1;
@@ -239,7 +239,7 @@ function listFeatureGates(groups: readonly OptionalFileGroupName[], context: Con
  * Returns the shell variables that the user can set for a deployment: those that the provider and platform need, and
  * each `${NAME}` in the `planned` YAML files. They follow the order of data/flags/variables.yaml, which must list them.
  */
-export function findShellVariablesInFiles(
+export function collectDeploymentShellVariables(
   planned: readonly ConfigFile[],
   context: ConfigAndAlertGenerationInputs
 ): UserSuppliedShellVariable[] {

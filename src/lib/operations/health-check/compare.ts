@@ -18,10 +18,10 @@ import {
   type KubernetesObjectTotalsByKind
 } from "./objects.js";
 import type {PrometheusResultsByQuery} from "./prometheus.js";
-import type {HealthCheckQueriesAndScripts} from "./tables.js";
+import type {HealthCheckDefinitions} from "./tables.js";
 
 /** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
-export interface MeasuredVsPlannedOptions extends Pick<HealthCheckQueriesAndScripts, "queries" | "sentences"> {
+export interface MeasuredVsPlannedOptions extends Pick<HealthCheckDefinitions, "queries" | "sentences"> {
   readonly catalog: Catalog;
   /**
    * The id of the management cluster that was measured, such as "mc1". It defaults to the largest one, for which the

@@ -7,7 +7,7 @@ import {type Scenario, type ScenarioInput, scenarioFields} from "../../scenario/
 type ObjectCounts = ReadonlyMap<string, number>;
 
 /** The number of MachinePools in a management cluster, and their total replicas. */
-export interface MachinePoolAndReplicaTotals {
+export interface MachinePoolTotals {
   readonly count: number;
   /** The total replicas of all MachinePools, or `undefined` if the snapshot does not record it. */
   readonly replicas: number | undefined;
@@ -15,7 +15,7 @@ export interface MachinePoolAndReplicaTotals {
 
 export interface SnapshotCapiResourceCounts {
   readonly objects: ObjectCounts;
-  readonly pools: MachinePoolAndReplicaTotals;
+  readonly pools: MachinePoolTotals;
   /** The replicas of all KubeadmControlPlanes, or `undefined` if the snapshot lists none. */
   readonly controlPlaneMachines: number | undefined;
 }

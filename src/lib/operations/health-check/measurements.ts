@@ -16,7 +16,7 @@ import {
   parseSnapshotFile,
   type SnapshotWithFileName
 } from "./snapshot-history.js";
-import type {HealthCheckQueriesAndScripts} from "./tables.js";
+import type {HealthCheckDefinitions} from "./tables.js";
 import type {HealthCheckResults} from "./verdict.js";
 
 /** The measurements of a running management cluster. A field is `undefined` if that kind of file was not supplied. */
@@ -67,7 +67,7 @@ export function runHealthCheck(
  */
 export function parseMeasurementFiles(
   files: readonly NamedTextFile[],
-  tables: Pick<HealthCheckQueriesAndScripts, "queries" | "sentences">
+  tables: Pick<HealthCheckDefinitions, "queries" | "sentences">
 ): ParsedHealthCheckFiles {
   const problems: string[] = [];
   const read = <T>(kind: MeasurementFileKind, parse: (file: NamedTextFile) => readonly T[]) => {

@@ -2,14 +2,10 @@
 
 import {flatGroup, groups, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import type {Provider} from "../../catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../engine/value.js";
 import type {ManagedMachineCountsByRole} from "../../sizing/base/context.js";
-import {
-  computeEtcdBytesPerFleetUnit,
-  countFleetUnitsByKind,
-  listProviderObjectKinds
-} from "../../sizing/base/context.js";
+import {computeEtcdFootprintBytes, getCountsByScalingUnit, listProviderObjectKinds} from "../../sizing/base/context.js";
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
 import {convertValuesToPrometheusResults, type PrometheusResultsByQuery} from "./prometheus.js";
@@ -218,17 +214,17 @@ interface StoredKind {
 /** Estimates the count and size in MB of each kind in a management cluster's etcd, with the largest kind first. */
 export function estimateEtcdStorageByKind(
   load: ModelValuesAsNumbers<ManagedMachineCountsByRole>,
-  provider: Provider,
+  provider: InfrastructureProviderId,
   catalog: Pick<Catalog, "objectKinds">
 ): StoredKind[] {
-  const units = evaluateAsNumbers(() => countFleetUnitsByKind(load));
+  const units = evaluateAsNumbers(() => getCountsByScalingUnit(load));
   const stored = listProviderObjectKinds(catalog, provider).filter(({per}) => units[per] !== undefined);
   const countInstances = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
   const kinds = groups(stored, ({type}) => type).map(([type, rows]) => ({
     type,
     customResource: rows.some(({customResource}) => customResource),
     count: sum(rows, countInstances),
-    megabytes: sum(rows, (row) => (computeEtcdBytesPerFleetUnit(row) * (units[row.per] ?? 0)) / 1e6)
+    megabytes: sum(rows, (row) => (computeEtcdFootprintBytes(row) * (units[row.per] ?? 0)) / 1e6)
   }));
   return kinds.sort((a, b) => b.megabytes - a.megabytes);
 }

@@ -8,7 +8,7 @@ import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
 import {addLabelMatcher, MANAGEMENT_CLUSTER_SERIES_MATCHER} from "../../text/promql.js";
 import {type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
-import type {HealthCheckQueriesAndScripts} from "./tables.js";
+import type {HealthCheckDefinitions} from "./tables.js";
 
 /**
  * Restricts a PromQL query to the management cluster's own series, excluding those that workload clusters forward. The
@@ -20,7 +20,7 @@ const localQuery = (query: string): string => addLabelMatcher(query, MANAGEMENT_
 /** Builds a shell script that runs every health check query against Prometheus and writes the results to one file. */
 export function buildPromqlScript(
   {scenario}: Plan,
-  {queries, promqlScript: script}: Pick<HealthCheckQueriesAndScripts, "queries" | "promqlScript">,
+  {queries, promqlScript: script}: Pick<HealthCheckDefinitions, "queries" | "promqlScript">,
   catalog: Catalog
 ): string {
   const fleet = `${formatCount(scenario.clusters, "clusters")} and ${formatCount(scenario.machines, "machines")}`;

@@ -13,7 +13,7 @@ import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
 import {
   adjustScenarioForMachinePools,
   listProviderMachineResourceCounts,
-  type MachinePoolAndReplicaTotals
+  type MachinePoolTotals
 } from "./detect-fleet.js";
 import {computeHealthCheckQueryReadings} from "./limits.js";
 import {convertValuesToPrometheusResults, type PrometheusResultsByQuery} from "./prometheus.js";
@@ -37,7 +37,7 @@ export interface ManagementClusterSnapshot {
   fingerprint: string | undefined;
   /** The object counts by resource type, such as "machines.cluster.x-k8s.io". */
   objects: ReadonlyMap<string, number>;
-  pools: MachinePoolAndReplicaTotals;
+  pools: MachinePoolTotals;
   controlPlaneMachines: number | undefined;
   databaseBytes: number | undefined;
   kubernetes: string | undefined;

@@ -24,7 +24,7 @@ import {providersByAlias} from "../../catalog/vocabulary.js";
 import {fieldKeys} from "../../scenario/fields.js";
 
 /** The queries, parameters, messages and scripts of the health check. Only its page and `headroom verify` load them. */
-export interface HealthCheckQueriesAndScripts {
+export interface HealthCheckDefinitions {
   queries: readonly HealthCheckQuery[];
   fioOptions: readonly FioOption[];
   /** The metrics whose growth is tracked across snapshots. */
@@ -68,10 +68,10 @@ const verifyTables = {
  *
  * @throws Error that names the file, row and column of each problem
  */
-export function loadHealthCheckQueriesAndScripts(
+export function loadHealthCheckDefinitions(
   read: DataFileReader,
   {sources: source, limits: limit, rolloutChecks: check}: Catalog
-): HealthCheckQueriesAndScripts {
+): HealthCheckDefinitions {
   const {queries, fioOptions, trends, rules, sentences, alerts} = loadDataTables(verifyTables, read);
 
   const input = fieldKeys.map((id) => ({id}));

@@ -15,7 +15,7 @@ export function getGrowthModel({to, growthPercent, mode}: Scenario): GrowthModel
   return growthPercent === "auto" ? mode : "compound";
 }
 
-export const growthModelNames: Readonly<Record<GrowthModel, string>> = {
+export const growthModelLabels: Readonly<Record<GrowthModel, string>> = {
   compound: "Percentage",
   target: "Target cluster count",
   linear: "Linear (clusters per period)",

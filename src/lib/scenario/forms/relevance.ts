@@ -3,7 +3,7 @@
 import type {FieldKey, Scenario} from "../fields.js";
 import {providerHasQuotas} from "./amount-forms.js";
 import type {ScenarioFormContext} from "./form.js";
-import {type GrowthModel, getGrowthModel, growthModelNames} from "./growth-model.js";
+import {type GrowthModel, getGrowthModel, growthModelLabels} from "./growth-model.js";
 
 interface RelevanceRule {
   readonly keys: readonly FieldKey[];
@@ -14,7 +14,7 @@ interface RelevanceRule {
 const createGrowthRule = (model: GrowthModel, keys: readonly FieldKey[]): RelevanceRule => ({
   keys,
   applies: (scenario) => getGrowthModel(scenario) === model,
-  reason: `Applies only to the growth model "${growthModelNames[model]}".`
+  reason: `Applies only to the growth model "${growthModelLabels[model]}".`
 });
 
 const rules: readonly RelevanceRule[] = [

@@ -1,20 +1,16 @@
 // Defines the context that every sizing formula reads its inputs from. Also converts a share of the fleet into counts
 // of machines and Kubernetes objects.
 
-import type {
-  EtcdObjectCountAndBytesRow,
-  LowLikelyHighParameterRow,
-  ManagementClusterLimitRow
-} from "../../catalog/demand-schemas.js";
+import type {EtcdFootprintRow, ManagementClusterLimitRow, UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
   getProviderMetadata,
-  objectCountMultiplierIds,
-  objectCountMultiplierLabels,
+  type InfrastructureProviderId,
   type PredictedLoadMetricKey,
-  type Provider,
-  predictedLoadMetricDefinitions
+  predictedLoadMetricDefinitions,
+  scalingUnitIds,
+  scalingUnitLabels
 } from "../../catalog/vocabulary.js";
 import {nonNegativeDifferenceFormula, sumOfProductsFormula, sumValues} from "../../engine/common-formulas.js";
 import type {LowLikelyHigh} from "../../engine/estimates.js";
@@ -69,14 +65,14 @@ const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBe
   ),
   rule: memoize((id: string) => getModelParameterValue(catalog, id)),
   limit: memoize((id: string) => createValueCitingTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")),
-  getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
+  getUnitCounts: memoize((provider: InfrastructureProviderId) => computeUnitCounts(catalog, provider))
 }));
 
 /** Bundles a scenario and a catalog for the sizing formulas. The result is cached, so it can be a memoization key. */
 export const createSizingContext = memoize(
   (scenario: Scenario, tables: Catalog): SizingContext => {
     const catalog = applyOverrides(tables, scenario);
-    const isBeforeV15 = isBeforeCapiV15(scenario.capiVersion);
+    const isBeforeV15 = isBeforeCapiV1_5(scenario.capiVersion);
     const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
     const input = memoize((key: FieldKey) => {
       const {label, unit = ""}: FieldDefinition = scenarioFields[key];
@@ -88,7 +84,7 @@ export const createSizingContext = memoize(
 );
 
 /** Returns whether a Cluster API version is older than v1.5, like the releases that Metal3 benchmarked in 2023. */
-export const isBeforeCapiV15 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
+export const isBeforeCapiV1_5 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
 
 /**
  * Returns the ID under which demand/constants.csv lists a coefficient for a Cluster API version. Some coefficients have
@@ -103,7 +99,7 @@ export function getCapacityLimitRow(id: string, catalog: Catalog): ManagementClu
   return getRowById(catalog.limits, id, LIMITS_FILE);
 }
 
-export function getLoadCoefficientRow(id: string, catalog: Catalog): LowLikelyHighParameterRow {
+export function getLoadCoefficientRow(id: string, catalog: Catalog): UncertainParameterRow {
   return getRowById(catalog.constants, id, CONSTANTS_FILE);
 }
 
@@ -313,28 +309,28 @@ export interface ManagementClusterFleetShare extends ClusterAndMachineCounts {
   readonly region: string;
 }
 
-type LoadUnit = (typeof objectCountMultiplierIds)[number];
+type LoadUnit = (typeof scalingUnitIds)[number];
 
 /**
  * One number for each unit that load scales with: cluster, MachineDeployment, worker and so on. It holds either the
  * count of each unit or an amount per unit, such as Secrets per cluster.
  */
-export type AmountsPerFleetUnit = Readonly<Record<LoadUnit, ModelValue>>;
+export type ValuesByScalingUnit = Readonly<Record<LoadUnit, ModelValue>>;
 
 /** The objects, bytes and metric series that each cluster, machine or other unit adds to a management cluster. */
 interface UnitCounts {
-  readonly objects: AmountsPerFleetUnit;
-  readonly customResources: AmountsPerFleetUnit;
-  readonly secrets: AmountsPerFleetUnit;
+  readonly objects: ValuesByScalingUnit;
+  readonly customResources: ValuesByScalingUnit;
+  readonly secrets: ValuesByScalingUnit;
   /** The stored size of custom resources, in kB. */
-  readonly customKB: AmountsPerFleetUnit;
+  readonly customKB: ValuesByScalingUnit;
   /** The stored size of built-in Kubernetes objects, in kB. */
-  readonly nativeKB: AmountsPerFleetUnit;
+  readonly nativeKB: ValuesByScalingUnit;
   /** The number of custom resources that belong to the infrastructure provider. */
-  readonly providerObjects: AmountsPerFleetUnit;
+  readonly providerObjects: ValuesByScalingUnit;
   /** The size of the objects that the infrastructure provider caches, in kB. */
-  readonly cachedKB: AmountsPerFleetUnit;
-  readonly series: AmountsPerFleetUnit;
+  readonly cachedKB: ValuesByScalingUnit;
+  readonly series: ValuesByScalingUnit;
 }
 
 const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
@@ -343,7 +339,7 @@ const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
  * Returns the etcd storage in kB that one kind of object adds per cluster, worker or other unit (`row.per`). A row with
  * a count of 0 stands for an existing object that grows by `bytes`.
  */
-export function computeEtcdKBPerFleetUnit(row: EtcdObjectCountAndBytesRow): ModelValue {
+export function computeEtcdFootprintKB(row: EtcdFootprintRow): ModelValue {
   const size = figure(`${row.type} size`, "kB");
   const bytes = createValueCitingTableCell(OBJECT_KINDS_FILE, row, "bytes");
   return row.count
@@ -352,24 +348,23 @@ export function computeEtcdKBPerFleetUnit(row: EtcdObjectCountAndBytesRow): Mode
 }
 
 /** Returns the etcd storage in bytes that one kind of object adds per cluster, worker or other unit. */
-export const computeEtcdBytesPerFleetUnit = ({count, bytes}: EtcdObjectCountAndBytesRow): number =>
-  (count || 1) * bytes;
+export const computeEtcdFootprintBytes = ({count, bytes}: EtcdFootprintRow): number => (count || 1) * bytes;
 
-function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
+function computeUnitCounts(catalog: Catalog, provider: InfrastructureProviderId): UnitCounts {
   const kinds = listProviderObjectKinds(catalog, provider);
   const customResources = kinds.filter(({customResource}) => customResource);
   const native = kinds.filter(({customResource}) => !customResource);
   const secrets = kinds.filter(({type}) => type === "Secret");
-  const count = (row: EtcdObjectCountAndBytesRow) => createValueCitingTableCell(OBJECT_KINDS_FILE, row, "count");
+  const count = (row: EtcdFootprintRow) => createValueCitingTableCell(OBJECT_KINDS_FILE, row, "count");
 
   return {
     objects: sumByUnit("Objects", "objects", kinds, count),
     customResources: sumByUnit("Custom resources", "objects", customResources, count),
     secrets: sumByUnit("Secrets", "objects", secrets, count),
-    customKB: sumByUnit("Custom resource size", "kB", customResources, computeEtcdKBPerFleetUnit),
-    nativeKB: sumByUnit("Built-in object size", "kB", native, computeEtcdKBPerFleetUnit),
+    customKB: sumByUnit("Custom resource size", "kB", customResources, computeEtcdFootprintKB),
+    nativeKB: sumByUnit("Built-in object size", "kB", native, computeEtcdFootprintKB),
     providerObjects: sumByUnit("Provider objects", "objects", listProviderResourceKinds(catalog, provider), count),
-    cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), computeEtcdKBPerFleetUnit),
+    cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), computeEtcdFootprintKB),
     series: sumByUnit("Series", "series", catalog.seriesPerObject, (row) =>
       createValueCitingTableCell("demand/series-per-object.csv", row, "series")
     )
@@ -380,11 +375,11 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
     unit: string,
     rows: readonly R[],
     value: (row: R) => ModelValue
-  ): AmountsPerFleetUnit {
+  ): ValuesByScalingUnit {
     const terms = (per: LoadUnit) =>
       rows.flatMap((row) => (row.per === per ? [labelValueWithPlanSection(row.id, value(row))] : []));
-    const sum = (per: LoadUnit) => sumValues(`${quantity} per ${objectCountMultiplierLabels[per]}`, unit, terms(per));
-    return Object.fromEntries(objectCountMultiplierIds.map((per) => [per, sum(per)])) as AmountsPerFleetUnit;
+    const sum = (per: LoadUnit) => sumValues(`${quantity} per ${scalingUnitLabels[per]}`, unit, terms(per));
+    return Object.fromEntries(scalingUnitIds.map((per) => [per, sum(per)])) as ValuesByScalingUnit;
   }
 }
 
@@ -392,7 +387,7 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
  * Returns the counts in `load` under the names that data tables use in their `per` column, such as `{cluster: 10,
  * machineDeployment: 10, controlPlaneMachine: 30, worker: 170}`. Units that do not apply are omitted.
  */
-export function countFleetUnitsByKind(load: ManagedMachineCountsByRole): Partial<AmountsPerFleetUnit> {
+export function getCountsByScalingUnit(load: ManagedMachineCountsByRole): Partial<ValuesByScalingUnit> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
   if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
   const {kind, count, machineObjects} = pools;
@@ -405,28 +400,28 @@ export function countFleetUnitsByKind(load: ManagedMachineCountsByRole): Partial
  * Totals a per-unit quantity for a management cluster, such as objects per cluster × clusters + objects per worker node
  * × worker nodes. `rule` replaces the formula, for example to convert kB to MB.
  */
-export function sumPerUnitAmountsOverFleet(
+export function sumOverClustersAndMachines(
   {label, unit}: {label: string; unit: string},
-  counts: AmountsPerFleetUnit,
+  counts: ValuesByScalingUnit,
   load: ManagedMachineCountsByRole,
   rule = sumOfProductsFormula
 ): ModelValue {
-  const units = countFleetUnitsByKind(load);
+  const units = getCountsByScalingUnit(load);
   const terms: ModelValue[] = [];
-  for (const per of objectCountMultiplierIds) if (units[per] !== undefined) terms.push(counts[per], units[per]);
+  for (const per of scalingUnitIds) if (units[per] !== undefined) terms.push(counts[per], units[per]);
   return figure(label, unit, rule, ...terms);
 }
 
 /** Returns the Kubernetes object kinds that exist for clusters on a provider. Repeated calls return the same array. */
 export const listProviderObjectKinds = memoize(
-  ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly EtcdObjectCountAndBytesRow[] =>
+  ({objectKinds}: Pick<Catalog, "objectKinds">, provider: InfrastructureProviderId): readonly EtcdFootprintRow[] =>
     objectKinds.filter((row) => row.provider === null || row.provider === provider)
 );
 
 function listProviderResourceKinds(
   catalog: Pick<Catalog, "objectKinds">,
-  provider: Provider
-): readonly EtcdObjectCountAndBytesRow[] {
+  provider: InfrastructureProviderId
+): readonly EtcdFootprintRow[] {
   return listProviderObjectKinds(catalog, provider).filter((row) => row.provider === provider && row.customResource);
 }
 
@@ -435,8 +430,8 @@ function listProviderResourceKinds(
  */
 function listCachedKinds(
   catalog: Pick<Catalog, "objectKinds" | "cachedKinds">,
-  provider: Provider
-): readonly EtcdObjectCountAndBytesRow[] {
+  provider: InfrastructureProviderId
+): readonly EtcdFootprintRow[] {
   const providerKinds = listProviderResourceKinds(catalog, provider);
   const others = catalog.cachedKinds.filter((row) => row.provider === null || row.provider === provider);
   return listProviderObjectKinds(catalog, provider).filter(

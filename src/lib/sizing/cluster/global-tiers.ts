@@ -23,7 +23,7 @@ import {
   assignObservabilityHubsToRegions,
   buildBomLineAtLocation,
   countObservabilityHubs,
-  explainInstanceCountOfOne,
+  createSingleInstanceCount,
   hasOneManagementCluster,
   type SharedServiceSizingInput
 } from "./shared-services.js";
@@ -100,7 +100,7 @@ function countInstancesPerLine(
 ): Operand | undefined {
   if (nodes !== undefined) return undefined;
   const singleInstance = createValueCitingScenarioField("layout", "Single instance", "instances", 1);
-  return instances ?? explainInstanceCountOfOne(getBomComponentRoleDefinition(role).name, singleInstance, hubs);
+  return instances ?? createSingleInstanceCount(getBomComponentRoleDefinition(role).name, singleInstance, hubs);
 }
 
 function buildLine(

@@ -1,6 +1,6 @@
 // Checks the limits on the number and size of stored objects: per type, per namespace and in total.
 
-import type {EtcdObjectCountAndBytesRow} from "../../catalog/demand-schemas.js";
+import type {EtcdFootprintRow} from "../../catalog/demand-schemas.js";
 import {
   percentOfTotalFormula,
   sumOfProductsDividedBy1000Formula,
@@ -17,14 +17,14 @@ import {
   type ModelValuesAsNumbers
 } from "../../engine/value.js";
 import {
-  type AmountsPerFleetUnit,
-  computeEtcdBytesPerFleetUnit,
-  computeEtcdKBPerFleetUnit,
-  countFleetUnitsByKind,
+  computeEtcdFootprintBytes,
+  computeEtcdFootprintKB,
   getCapacityLimitRow,
+  getCountsByScalingUnit,
   listProviderObjectKinds,
   type ManagedMachineCountsByRole,
-  type SizingContext
+  type SizingContext,
+  type ValuesByScalingUnit
 } from "../base/context.js";
 import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} from "../base/limits.js";
 import {listApiLoadPerNonCapiOperator, type OperatorApiServerLoad} from "../demand/platform.js";
@@ -49,7 +49,7 @@ interface PerTypeLimits {
 /** A custom resource type with its rows in object-kinds.csv. */
 interface ResourceType {
   readonly name: string;
-  readonly rows: readonly EtcdObjectCountAndBytesRow[];
+  readonly rows: readonly EtcdFootprintRow[];
   /** Whether each machine has exactly one object of this type. */
   readonly isPerMachine: boolean;
 }
@@ -69,9 +69,9 @@ export interface CrdClosestToLimit {
 export function findCrdClosestToLimit(
   load: ManagedMachineCountsByRole,
   maximums: PerTypeLimits,
-  objectKinds: readonly EtcdObjectCountAndBytesRow[]
+  objectKinds: readonly EtcdFootprintRow[]
 ): CrdClosestToLimit {
-  const units = countFleetUnitsByKind(load);
+  const units = getCountsByScalingUnit(load);
   const types = listResourceTypes(objectKinds);
   const encodedType = branchOnNestedModelValues(units, (counts) => encodeClosestType(types, counts, maximums));
   const {
@@ -80,7 +80,7 @@ export function findCrdClosestToLimit(
     isPerMachine
   } = types[Math.floor(encodedType / 2)] ?? {name: "", rows: [], isPerMachine: false};
 
-  const buildOperands = (getPerUnit: (row: EtcdObjectCountAndBytesRow) => ModelValue) =>
+  const buildOperands = (getPerUnit: (row: EtcdFootprintRow) => ModelValue) =>
     rows.flatMap((row) => {
       const unit = units[row.per];
       return unit === undefined ? [] : [getPerUnit(row), unit];
@@ -99,7 +99,7 @@ export function findCrdClosestToLimit(
     `Size of all ${type} objects`,
     "MB",
     sumOfProductsDividedBy1000Formula,
-    ...buildOperands(computeEtcdKBPerFleetUnit)
+    ...buildOperands(computeEtcdFootprintKB)
   );
   return {type, by: "megabytes", all: total, isPerMachine};
 }
@@ -110,7 +110,7 @@ export function findCrdClosestToLimit(
  */
 function encodeClosestType(
   types: readonly ResourceType[],
-  counts: ModelValuesAsNumbers<Partial<AmountsPerFleetUnit>>,
+  counts: ModelValuesAsNumbers<Partial<ValuesByScalingUnit>>,
   maximums: PerTypeLimits
 ): number {
   let encodedType = 0;
@@ -121,7 +121,7 @@ function encodeClosestType(
     let bytes = 0;
     for (const row of rows) {
       count += row.count * (counts[row.per] ?? 0);
-      bytes += computeEtcdBytesPerFleetUnit(row) * (counts[row.per] ?? 0);
+      bytes += computeEtcdFootprintBytes(row) * (counts[row.per] ?? 0);
     }
 
     const benchmarkedCount = isPerMachine && maximums.maxMachines;
@@ -140,7 +140,7 @@ function encodeClosestType(
   return encodedType;
 }
 
-const listResourceTypes = memoize((objectKinds: readonly EtcdObjectCountAndBytesRow[]): ResourceType[] => {
+const listResourceTypes = memoize((objectKinds: readonly EtcdFootprintRow[]): ResourceType[] => {
   const rows = objectKinds.filter(({customResource}) => customResource);
   const names = [...new Set(rows.map(({type}) => type))];
   return names.map((name) => {

@@ -3,11 +3,11 @@
 import {groups} from "d3-array";
 import type {PlatformComponentRow} from "../../catalog/platform-schemas.js";
 import {
+  auxiliaryControllerLabels,
   type BomComponentRole,
   capiControllerManagerDisplayNames,
   type PlatformId,
   type platformComponentCategories,
-  providerHelperControllerDisplayNames,
   type resourceUsageCategories
 } from "../../catalog/vocabulary.js";
 import {maxFormula, nonNegativeDifferenceFormula, productFormula, sumValues} from "../../engine/common-formulas.js";
@@ -275,7 +275,7 @@ function listClusterApiComponents({demand, rows, platform, context}: ClusterWith
   const role = findHostingRole(["controllers", "platform"], rows, context);
   const running = [
     ...demand.controllers.map((entry) => ({...entry, name: capiControllerManagerDisplayNames[entry.id]})),
-    ...demand.operators.map((entry) => ({...entry, name: providerHelperControllerDisplayNames[entry.id]}))
+    ...demand.operators.map((entry) => ({...entry, name: auxiliaryControllerLabels[entry.id]}))
   ];
   const managers = running.map(({id, name, cores: vcpu, memoryGiB}) =>
     createEntry({id, name, group: "cluster-api", role}, {vcpu, memoryGiB})

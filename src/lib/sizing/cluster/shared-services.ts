@@ -116,7 +116,7 @@ function createGuideLineBuilder(position: ModelValue, context: SizingContext) {
     const row = getRowById(context.catalog.bill, rowId, SCALING_GUIDE_BOM_FILE);
     const sizes = mapNodeGroupSizeFields(createScalingGuideSizeInterpolator(row, position));
     const countInstances = () =>
-      explainInstanceCountOfOne(
+      createSingleInstanceCount(
         row.component,
         createValueCitingTableCell(SCALING_GUIDE_BOM_FILE, row, "instancesLow"),
         instanceCount
@@ -149,7 +149,7 @@ const onePerLineFormula = formula("1, listed on one BOM line per instance", "cou
  * Returns the number 1 as a BOM line's instance count, with an explanation for the user. If a component has
  * `instanceCount` instances, the explanation says that each is listed on its own line.
  */
-export function explainInstanceCountOfOne(
+export function createSingleInstanceCount(
   component: string,
   singleInstance: ModelValue,
   instanceCount?: ModelValue

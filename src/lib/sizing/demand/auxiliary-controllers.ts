@@ -1,8 +1,8 @@
 // Estimates the CPU and memory of the additional controllers that a provider or a hosted control plane type installs.
 
-import type {ProviderHelperControllerRow} from "../../catalog/demand-schemas.js";
+import type {AuxiliaryControllerRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {type ProviderHelperControllerId, providerHelperControllerDisplayNames} from "../../catalog/vocabulary.js";
+import {type AuxiliaryControllerId, auxiliaryControllerLabels} from "../../catalog/vocabulary.js";
 import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../engine/estimates.js";
 import {defineVariadicFormula, formula} from "../../engine/formula.js";
 import {figure, type ModelValue, toNumberFromOneSample} from "../../engine/value.js";
@@ -13,7 +13,7 @@ import {countHostedControlPlanes} from "./hosted-control-planes.js";
  * The peak memory and CPU of one operator that a provider or hosted control planes require, such as Ironic or Kamaji.
  */
 export interface AuxiliaryControllerCpuAndMemory {
-  readonly id: ProviderHelperControllerId;
+  readonly id: AuxiliaryControllerId;
   readonly memoryGiB: LowLikelyHigh<ModelValue>;
   readonly cores: LowLikelyHigh<ModelValue>;
 }
@@ -56,7 +56,7 @@ export function estimateAuxiliaryControllerResources(
  * hosts. Its coefficients are the `<id>-memory*` and `<id>-cpu*` rows of demand/constants.csv.
  */
 function estimateController(
-  {id, per}: ProviderHelperControllerRow,
+  {id, per}: AuxiliaryControllerRow,
   units: ModelValue,
   {catalog, constant}: SizingContext
 ): AuxiliaryControllerCpuAndMemory {
@@ -68,7 +68,7 @@ function estimateController(
     return perUnit ? [base, perUnit, createExactLowLikelyHigh(units)] : [base];
   };
 
-  const name = providerHelperControllerDisplayNames[id];
+  const name = auxiliaryControllerLabels[id];
   const maxCpu = findConstant(`${id}-cpu-most`);
   return {
     id,
@@ -81,7 +81,7 @@ function estimateController(
 
 /** A controller that may run out of memory, because its high estimate exceeds its default container memory limit. */
 export interface ControllerOverMemoryLimit {
-  readonly row: ProviderHelperControllerRow;
+  readonly row: AuxiliaryControllerRow;
   readonly limitMiB: number;
   /** The controller's memory on the management cluster where it uses the most. */
   readonly memoryMiB: LowLikelyHigh;

@@ -10,7 +10,7 @@ import {
   capiControllerManagerIds,
   getProviderControllerId,
   getProviderMetadata,
-  type Provider,
+  type InfrastructureProviderId,
   predictedLoadMetricDefinitions,
   providerControllerIds
 } from "../../catalog/vocabulary.js";
@@ -38,7 +38,7 @@ import {
   evaluateLoadMetricFormula,
   type ManagedMachineCountsByRole,
   type SizingContext,
-  sumPerUnitAmountsOverFleet
+  sumOverClustersAndMachines
 } from "../base/context.js";
 import {classifyFleetScaleTier} from "../base/guide.js";
 import {type AuxiliaryControllerCpuAndMemory, estimateAuxiliaryControllerResources} from "./auxiliary-controllers.js";
@@ -317,7 +317,7 @@ function estimateCacheMemory(
   if (id !== "infrastructure")
     return memory`${memoryPer("cluster")} × ${load.clusters} + ${memoryPer("machine")} × ${load.machines}`;
   const size = {label: "Provider cache size", unit: "MB"};
-  return memory`${memoryPer("byte")} × ${sumPerUnitAmountsOverFleet(size, counts.cachedKB, load, sumOfProductsDividedBy1000Formula)} MB in GiB × 1024`;
+  return memory`${memoryPer("byte")} × ${sumOverClustersAndMachines(size, counts.cachedKB, load, sumOfProductsDividedBy1000Formula)} MB in GiB × 1024`;
 }
 
 export const controllerRestartApiCallsFormula = formula(
@@ -435,7 +435,7 @@ function computeProviderApiReconcileRate(load: ManagedMachineCountsByRole, conte
 
 function computeProviderReconcileRate(load: ManagedMachineCountsByRole, context: SizingContext): ModelValue {
   const {counts} = context;
-  const objects = sumPerUnitAmountsOverFleet(
+  const objects = sumOverClustersAndMachines(
     {label: "Provider objects", unit: "objects"},
     counts.providerObjects,
     load
@@ -458,7 +458,7 @@ function computeResyncRate(
  */
 export function getControllerManagerComponentId(
   manager: CapiControllerManagerId,
-  {provider, capiVersion}: {provider: Provider; capiVersion: string}
+  {provider, capiVersion}: {provider: InfrastructureProviderId; capiVersion: string}
 ): CapiControllerId | undefined {
   if (manager !== "infrastructure") return manager;
   if (getProviderMetadata(provider).isUnknown) return undefined;

@@ -1,14 +1,14 @@
 // Estimates what a share of the fleet demands of its management cluster: etcd storage, API server CPU and memory,
 // controllers and metrics.
 
-import type {LowLikelyHighParameterRow} from "../../catalog/demand-schemas.js";
+import type {UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
+  auxiliaryControllerIds,
   type FleetAggregatedLoadMetricKey,
   fleetAggregatedLoadMetricKeys,
   metricKeysMeasurableWithoutPrometheus,
-  predictedLoadMetricDefinitions,
-  providerHelperControllerIds
+  predictedLoadMetricDefinitions
 } from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumOfProductsDividedBy1000Formula, sumValues} from "../../engine/common-formulas.js";
 import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../engine/estimates.js";
@@ -37,13 +37,13 @@ import {
   estimateTotalLoadToCreateClusters,
   evaluateLoadMetricFormula,
   getWorkloadWorkerVcpu,
-  isBeforeCapiV15,
+  isBeforeCapiV1_5,
   keepOnlyMachinesWithMachineObject,
   type ManagedMachineCountsByRole,
   type ManagementClusterFleetShare,
   resolveCoefficientIdForCapiVersion,
   type SizingContext,
-  sumPerUnitAmountsOverFleet
+  sumOverClustersAndMachines
 } from "../base/context.js";
 import {
   type ControllerReconcileAndApiLoad,
@@ -273,7 +273,7 @@ const measuredAs = {objects: "objects", series: "series", "database MB": "etcdDb
  * to that value in the plan.
  */
 function findMaxInUnit(
-  unit: NonNullable<LowLikelyHighParameterRow["measuredUnit"]>,
+  unit: NonNullable<UncertainParameterRow["measuredUnit"]>,
   parts: readonly TraceableManagementClusterDemand[]
 ) {
   const isCount = unit === "clusters" || unit === "machines";
@@ -291,7 +291,7 @@ type PlanWithDemand = {
 
 /** A constant of the demand model, and whether a plan goes beyond the range in which the constant was measured. */
 export interface CoefficientExtrapolationResult {
-  readonly constant: LowLikelyHighParameterRow;
+  readonly constant: UncertainParameterRow;
   /**
    * The plan's highest value of the measured quantity, such as machines, and the dotted path to that value in the plan.
    * It is null if the constant has no measured range.
@@ -310,11 +310,11 @@ export function checkCoefficientsAgainstMeasuredRange(
   catalog: Catalog
 ): CoefficientExtrapolationResult[] {
   const getMax = memoize(findMaxInUnit);
-  const absent = providerHelperControllerIds.filter(
+  const absent = auxiliaryControllerIds.filter(
     (name) => !parts.some(({operators}) => operators.some(({id}) => id === name))
   );
-  const isUsed = ({id}: LowLikelyHighParameterRow) =>
-    resolveCoefficientIdForCapiVersion(id, isBeforeCapiV15(scenario.capiVersion), catalog) === id &&
+  const isUsed = ({id}: UncertainParameterRow) =>
+    resolveCoefficientIdForCapiVersion(id, isBeforeCapiV1_5(scenario.capiVersion), catalog) === id &&
     !absent.some((name) => id.startsWith(`${name}-`));
 
   return catalog.constants.map((constant) => {
@@ -340,7 +340,7 @@ function estimateControlPlaneDemand(
   const counted = (key: "objects" | "customResources", ...additional: ModelValue[]) => {
     const {label, unit} = predictedLoadMetricDefinitions[key];
     return createExactLowLikelyHigh(
-      sumValues(label, unit, [sumPerUnitAmountsOverFleet({label, unit}, context.counts[key], load), ...additional])
+      sumValues(label, unit, [sumOverClustersAndMachines({label, unit}, context.counts[key], load), ...additional])
     );
   };
 
@@ -404,7 +404,7 @@ function estimateStoredSizes(
   const sized = (label: string, kBPerUnit: typeof counts.customKB) =>
     figure(label, "MB")`
       ${size}
-      × ${sumPerUnitAmountsOverFleet({label: `${label} (benchmarked)`, unit: "MB"}, kBPerUnit, load, sumOfProductsDividedBy1000Formula)}`;
+      × ${sumOverClustersAndMachines({label: `${label} (benchmarked)`, unit: "MB"}, kBPerUnit, load, sumOfProductsDividedBy1000Formula)}`;
 
   const clusterApiMB = sized("Custom resource size", counts.customKB);
   const builtInMB = sized("Built-in object size", counts.nativeKB);
@@ -642,7 +642,7 @@ function estimateMonitoringDemand(
 ): MonitoringDemand {
   const {constant, input} = context;
   const capiSeries = createExactLowLikelyHigh(
-    sumPerUnitAmountsOverFleet(predictedLoadMetricDefinitions.capiSeries, context.counts.series, load)
+    sumOverClustersAndMachines(predictedLoadMetricDefinitions.capiSeries, context.counts.series, load)
   );
   const series = estimateTotalSeries(load, nodes, capiSeries, context);
   const stateMetrics = [constant("state-metrics-memory"), constant("state-metrics-memory-per-series"), capiSeries];

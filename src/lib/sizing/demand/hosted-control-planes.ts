@@ -50,7 +50,7 @@ const labels = {
  * Returns how much of one resource (`figure`), such as pods or cores, each hosted control plane needs. It is the user's
  * value, or else the vendor's value for its smallest control plane size.
  */
-export function getResourcePerHostedControlPlane(
+export function getHostedControlPlaneRequirement(
   figure: Exclude<keyof typeof labels, "nodeVolumes">,
   context: SizingContext
 ): ModelValue {
@@ -191,11 +191,11 @@ function sizeHostedNode(context: SizingContext) {
   const volumes =
     getEnteredValue("nodeVolumes", context) ??
     (row && createValueCitingTableCell("rollout/constants.csv", row, "likely"));
-  const volumesPerControlPlane = getResourcePerHostedControlPlane("volumes", context);
+  const volumesPerControlPlane = getHostedControlPlaneRequirement("volumes", context);
   const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
 
   const byPods = figure("Control planes per node, limited by pods", "")`
-    ${node.pods} / max(1, ${getResourcePerHostedControlPlane("pods", context)})`;
+    ${node.pods} / max(1, ${getHostedControlPlaneRequirement("pods", context)})`;
   if (volumes === undefined || !toNumberBranchingOnSamples(volumesPerControlPlane))
     return {...node, volumes, controlPlanes: byPods};
 
@@ -208,7 +208,7 @@ function sizeHostedNode(context: SizingContext) {
     labels[requestKey][1]
   )`
     min({standard size}${standardSize}, max({minimum size}${rule(minRuleId)}, ceil({control planes}${byVolumes}
-    × {request per control plane}${getResourcePerHostedControlPlane(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
+    × {request per control plane}${getHostedControlPlaneRequirement(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
   const controlPlanes = figure("Control planes per node", "", minFormula, byPods, byVolumes);
   if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // Smaller nodes would attach fewer volumes.
 
@@ -236,7 +236,7 @@ export const countHostedControlPlanePods = (clusters: ModelValue, context: Sizin
     "pods",
     variadicProductFormula,
     clusters,
-    getResourcePerHostedControlPlane("pods", context)
+    getHostedControlPlaneRequirement("pods", context)
   );
 
 /** The hosted control planes' total usage of one node resource, and the number of nodes that it requires. */
@@ -273,7 +273,7 @@ export function computeHostedControlPlaneResourceTotals(
   const volumes = figure(
     "Hosted control plane volumes",
     "volumes"
-  )`${clusters} × ${getResourcePerHostedControlPlane("volumes", context)}`;
+  )`${clusters} × ${getHostedControlPlaneRequirement("volumes", context)}`;
   const routers = figure("Hosted control plane routers", "pods", variadicProductFormula, clusters, cell("routers"));
   const targetUtilization = rule("hosted-node-use");
   const podUtilization = createValueCitingScenarioField(
@@ -326,7 +326,7 @@ export function buildHostedControlPlaneBomLine(
   );
   const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
-    + ceil({control planes}${controlPlanes} × {disk per control plane}${getResourcePerHostedControlPlane("storageGB", context)})`;
+    + ceil({control planes}${controlPlanes} × {disk per control plane}${getHostedControlPlaneRequirement("storageGB", context)})`;
 
   const sizes = {
     nodes,

@@ -3,7 +3,13 @@
 
 import type {AddonOperatorApiLoadRow} from "../../catalog/demand-schemas.js";
 import type {PlatformComponentRow, PlatformRow, PodMemoryPerCachedObjectRow} from "../../catalog/platform-schemas.js";
-import {componentIds, getProviderMetadata, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
+import {
+  addOnOperatorIds,
+  componentIds,
+  getProviderMetadata,
+  type PlatformId,
+  platformIds
+} from "../../catalog/vocabulary.js";
 import {
   productFormula,
   sumFormula,
@@ -24,7 +30,7 @@ import {
 } from "../../engine/value.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {type ManagedMachineCountsByRole, type SizingContext, sumPerUnitAmountsOverFleet} from "../base/context.js";
+import {type ManagedMachineCountsByRole, type SizingContext, sumOverClustersAndMachines} from "../base/context.js";
 import {
   applyFormulaToCpuAndMemory,
   type CpuAndMemory,
@@ -255,7 +261,7 @@ export function countWatchedObjects(
   context: SizingContext
 ): ModelValue {
   if (watches === "objects") return load.objects.likely;
-  const secrets = sumPerUnitAmountsOverFleet({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
+  const secrets = sumOverClustersAndMachines({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
   const hosted = countHostedControlPlanes(load, context);
   return hosted === null
     ? secrets
@@ -436,7 +442,7 @@ export function listApiLoadPerNonCapiOperator(
   {clusters}: Pick<ManagedMachineCountsByRole, "clusters">,
   context: SizingContext
 ): OperatorApiServerLoad[] {
-  return tenantIds.flatMap((id) => {
+  return addOnOperatorIds.flatMap((id) => {
     const countPerCluster = getComponentObjectCountPerCluster(id, context);
     return countPerCluster === null ? [] : [estimateOperatorLoad(id, countPerCluster, clusters, context)];
   });
@@ -444,7 +450,7 @@ export function listApiLoadPerNonCapiOperator(
 
 /** The objects, watches and writes of one operator other than Cluster API. */
 export interface OperatorApiServerLoad {
-  readonly id: (typeof tenantIds)[number];
+  readonly id: (typeof addOnOperatorIds)[number];
   readonly label: string;
   readonly objects: ModelValue;
   readonly megabytes: ModelValue;

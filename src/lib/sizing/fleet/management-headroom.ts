@@ -65,7 +65,7 @@ const NO_LIMIT_ID = "";
  * Creates a formula that always returns `count`, the most workload clusters that fit. The number comes from a search,
  * so the formula only supplies the text that explains it to the user.
  */
-export function wrapCapacitySearchResultAsFormula(count: number): Formula {
+export function createMaxClusterCountFormula(count: number): Formula {
   return {
     prose: "searched",
     names: ["clusters", "machines", "headroom"],
@@ -93,7 +93,7 @@ export function computeManagementPlaneCapacity(planned: AllSizedManagementCluste
     {
       freePercent: () => input("headroomPercent"),
       clusters: () => {
-        const formula = wrapCapacitySearchResultAsFormula(search().clusters);
+        const formula = createMaxClusterCountFormula(search().clusters);
         const fleet = [input("clusters"), input("machines"), input("headroomPercent")];
         return figure("Capacity in workload clusters", "clusters", formula, ...fleet);
       },

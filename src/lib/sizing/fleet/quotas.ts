@@ -4,7 +4,7 @@ import {greatest, group} from "d3-array";
 import type {CloudQuotaUsageDriver, ProviderQuotaOrLimitRow} from "../../catalog/operations-schemas.js";
 import {getProviderPriceBookId} from "../../catalog/price-books.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {getProviderMetadata, type Provider} from "../../catalog/vocabulary.js";
+import {getProviderMetadata, type InfrastructureProviderId} from "../../catalog/vocabulary.js";
 import {nonNegativeDifferenceFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import {memoize} from "../../engine/memoize.js";
 import {
@@ -38,7 +38,7 @@ import {
   utilizationFormula
 } from "../base/limits.js";
 import {getMachineProvisioningSpeed} from "../demand/controllers.js";
-import {countHostedControlPlanes, getResourcePerHostedControlPlane} from "../demand/hosted-control-planes.js";
+import {countHostedControlPlanes, getHostedControlPlaneRequirement} from "../demand/hosted-control-planes.js";
 import {
   countCloudManagedClusters,
   distributeCloudManagedClusters,
@@ -147,8 +147,9 @@ export function checkProviderQuotas(fleet: QuotaCheckInput, catalog: Catalog): P
   return {quotas: checked.map(({quota}) => quota), unchecked: found.flatMap(({unchecked}) => unchecked ?? [])};
 }
 
-export const listProviderQuotaDefinitions = memoize((limits: Catalog["providerLimits"], provider: Provider) =>
-  limits.filter((row) => row.provider === provider && row.remedy)
+export const listProviderQuotaDefinitions = memoize(
+  (limits: Catalog["providerLimits"], provider: InfrastructureProviderId) =>
+    limits.filter((row) => row.provider === provider && row.remedy)
 );
 
 /** The resources that consume quotas in one region, or in all regions if `id` is "". */
@@ -237,7 +238,7 @@ function countConsumingUnits(row: ProviderQuotaOrLimitRow, place: QuotaConsumers
     if (hosted === null) return clusterCount;
     return figure("API server load balancers", "load balancers")`
       max(0, {clusters}${clusterCount} − {hosted control planes}${hosted})
-      + {hosted control planes} × {load balancers per hosted control plane}${getResourcePerHostedControlPlane("balancers", context)}`;
+      + {hosted control planes} × {load balancers per hosted control plane}${getHostedControlPlaneRequirement("balancers", context)}`;
   }
 
   const load = countManagedMachines({id, region: id, clusters, machines}, context);
@@ -295,7 +296,7 @@ function computeOtherUsage(row: ProviderQuotaOrLimitRow, place: QuotaConsumers, 
   const isShared =
     consumerKind === "balancers" &&
     countHostedControlPlanes(place, context) !== null &&
-    !branchOnModelValues(isPositive, getResourcePerHostedControlPlane("balancers", context));
+    !branchOnModelValues(isPositive, getHostedControlPlaneRequirement("balancers", context));
   // The management plane's API calls are ignored: it has few machines, and Cluster API may not manage them.
   const managementUnits =
     appliesToManagement && consumerKind !== "calls"

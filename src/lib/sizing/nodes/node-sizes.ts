@@ -298,7 +298,7 @@ const perNodeLoadFormula = formula("ceil({total} / ({nodes} − 1)[ + {per-node 
 const perNodeLoadWithEtcdFormula = formula("round({total} / ({nodes} − 1) + {etcd vCPU}), sized for N+1");
 
 /** Counts the maximum-size nodes needed to carry a load with one node down. The result is at least a given minimum. */
-export const requiredMaxSizeNodeCountFormula: Formula = {
+export const nPlusOneNodeCountFormula: Formula = {
   names: ["minimum nodes", "total", "largest node size", "per-node overhead"],
   format: (nodes, shared, cap, fixed) =>
     `max(${nodes}, ceil(${shared} / ${fixed === undefined ? cap : `(${cap} − ${fixed})`}) + 1)`,
@@ -309,11 +309,10 @@ export const requiredMaxSizeNodeCountFormula: Formula = {
 /**
  * Counts the maximum-size nodes needed to carry a load with one node down, rounded up to an odd number for etcd quorum.
  */
-export const requiredOddMaxSizeNodeCountFormula: Formula = {
-  names: requiredMaxSizeNodeCountFormula.names,
-  format: (...terms) => `next odd(${requiredMaxSizeNodeCountFormula.format(...terms)})`,
-  apply: (...terms) =>
-    roundUpToOdd(requiredMaxSizeNodeCountFormula.apply(...(terms as [number, number, number, number])))
+export const oddNPlusOneNodeCountFormula: Formula = {
+  names: nPlusOneNodeCountFormula.names,
+  format: (...terms) => `next odd(${nPlusOneNodeCountFormula.format(...terms)})`,
+  apply: (...terms) => roundUpToOdd(nPlusOneNodeCountFormula.apply(...(terms as [number, number, number, number])))
 };
 
 /**
@@ -336,7 +335,7 @@ export function sizeControlPlaneNodes(group: NodeGroupSizingInput, members?: Mod
 
   const nodes = members ?? group.guideMinNodes ?? rule("control-plane-nodes");
   const storage = row.hostsEtcd ? [sizeEtcdDisk(group)] : [];
-  const countFormula = row.hostsEtcd ? requiredOddMaxSizeNodeCountFormula : requiredMaxSizeNodeCountFormula;
+  const countFormula = row.hostsEtcd ? oddNPlusOneNodeCountFormula : nPlusOneNodeCountFormula;
   const vcpuFormula = row.hostsEtcd ? perNodeLoadWithEtcdFormula : perNodeLoadFormula;
 
   return {
@@ -400,7 +399,7 @@ export function sizeControllerNodes(group: NodeGroupSizingInput): NodeCountAndSi
     evaluateNodeGroupSizeFormula(
       group,
       "nodes",
-      requiredMaxSizeNodeCountFormula,
+      nPlusOneNodeCountFormula,
       nodes,
       capacity[key],
       group.maxNodeSize[key],

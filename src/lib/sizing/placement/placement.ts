@@ -407,7 +407,7 @@ export function splitFleetAmongManagementClusters({
  * Returns the region entries of all environments, or the fleet's own if it has no environments. A region can appear
  * more than once, because each environment can manage it from a different region.
  */
-export const listManagedRegions = <Region>(management: {
+export const listRegionsAcrossEnvironments = <Region>(management: {
   readonly regions: readonly Region[];
   readonly environments?: readonly {readonly regions: readonly Region[]}[];
 }): readonly Region[] => management.environments?.flatMap(({regions}) => regions) ?? management.regions;

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import type {Provider} from "../../../../src/lib/catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../../../src/lib/catalog/vocabulary.js";
 import {validateFlagsAndServiceAccounts} from "../../../../src/lib/operations/config/check/check.js";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
 import type {TargetComponentVersions} from "../../../../src/lib/operations/config/context.js";
@@ -31,7 +31,7 @@ interface Output {
 }
 
 /** Generates the files of each fleet at every version of a provider. */
-const generateOutputs = (provider: Provider): Output[] =>
+const generateOutputs = (provider: InfrastructureProviderId): Output[] =>
   allVersions(provider).flatMap((versions) =>
     fleets.map((fleet) => {
       const context = contextFor({...fleet, provider}, versions);

@@ -28,12 +28,7 @@ import {
   type ServiceAccountReference,
   type UnrecognizedContainer
 } from "./find.js";
-import {
-  expandShellDefaults,
-  type FlagValueProblem,
-  isIgnoredFlagValueStillEffective,
-  validateFlagValue
-} from "./values.js";
+import {disablesWatchCache, expandShellDefaults, type FlagValueProblem, validateFlagValue} from "./values.js";
 
 /** The result of checking the flags and service accounts in a configuration text. */
 export interface FlagValidationResult {
@@ -191,7 +186,7 @@ function checkName(
   const problem = isTooOld ? undefined : findNameProblem(use, spans);
   const wrong = findCommonlyMistakenFlag(use, tables);
   const source = wrong?.source ?? spans[0]?.source ?? "";
-  if (!wrong || !(wrong.always || problem) || (!problem && isIgnoredFlagValueStillEffective(use)))
+  if (!wrong || !(wrong.always || problem) || (!problem && disablesWatchCache(use)))
     return problem && {...problem, source};
 
   const {replacement, why} = wrong;

@@ -46,7 +46,7 @@ const CUSTOM_FORMATS = new Map([
  * Returns whether the flag is --watch-cache-sizes with every size set to 0. The API server ignores other sizes, but 0
  * still takes effect.
  */
-export const isIgnoredFlagValueStillEffective = ({name, value}: FlagOccurrence): boolean =>
+export const disablesWatchCache = ({name, value}: FlagOccurrence): boolean =>
   CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
 
 /** Replaces each `${NAME:=value}` or `${NAME:-value}` in a text with its default value. */

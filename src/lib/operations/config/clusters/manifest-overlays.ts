@@ -17,7 +17,7 @@ interface ManifestOverlay {
  * Returns the Kustomize overlay that removes the optional machine template fields that the user left unset, or
  * `undefined` if the provider has no optional fields.
  */
-export function buildUnsetFieldRemovalOverlay(context: ConfigGenerationInputs): ManifestOverlay | undefined {
+export function buildOverlayToRemoveUnsetFields(context: ConfigGenerationInputs): ManifestOverlay | undefined {
   const infrastructure = resolveInfrastructureProviderTemplates(context);
   const optional = Object.entries(infrastructure?.upstream?.optional ?? {});
   if (!infrastructure || !optional.length || !needsClusterTemplates(context)) return undefined;
@@ -46,7 +46,7 @@ export function findManagedControlPlaneOverlay(context: ConfigGenerationInputs):
 }
 
 export function generateManifestOverlays(context: ConfigGenerationInputs): ConfigFile[] {
-  return [buildUnsetFieldRemovalOverlay(context), findManagedControlPlaneOverlay(context)]
+  return [buildOverlayToRemoveUnsetFields(context), findManagedControlPlaneOverlay(context)]
     .filter((overlay) => overlay !== undefined)
     .map(({folder, about, changes}) =>
       createKustomizationFile(

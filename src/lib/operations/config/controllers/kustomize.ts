@@ -89,7 +89,7 @@ function formatMergePatch(
 /**
  * Builds a Kustomize patch that deletes objects. Kustomize selects them by `target`, and ignores the name in the patch.
  */
-export function buildDeletePatch(
+export function buildKustomizeDeletePatch(
   kind: string,
   name?: string
 ): {target: {kind: string; name: string | undefined}; patch: string} {
@@ -160,7 +160,7 @@ function folderKustomization(
   const secret =
     findControllerNeedingCredentials(managers, context) && findProviderCredentialRequirements(context)?.secret.name;
   const resources = managers.map((manager) => baseName(getProviderManifestPath({manager, name: ""})));
-  const patches = [...tuned, ...(secret ? [buildDeletePatch("Secret", secret)] : [])];
+  const patches = [...tuned, ...(secret ? [buildKustomizeDeletePatch("Secret", secret)] : [])];
   const about = `Patches ${formatList(managers.map(({row}) => row.deployment))} in the manifests that fetch-components.sh downloads to this directory.`;
   return createKustomizationFile(`controllers/${folder}`, {resources, patches}, about);
 }
@@ -174,7 +174,7 @@ function auxiliaryKustomization(
   managers: readonly ControllerWithPlannedSettings[]
 ): ConfigFile {
   const inSharedNamespace = auxiliary.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));
-  const patches = inSharedNamespace.map(({namespace}) => buildDeletePatch("Namespace", namespace));
+  const patches = inSharedNamespace.map(({namespace}) => buildKustomizeDeletePatch("Namespace", namespace));
   const resources = auxiliary.map((provider) => baseName(getProviderManifestPath(provider)));
   const about =
     "Additional providers that the clusters require. The script fetch-components.sh downloads them to this directory.";
@@ -237,7 +237,7 @@ function shardKustomization(
     nameSuffix: formatShardNameSuffix(shard),
     patches: [
       ...[...CLUSTER_WIDE_KINDS.map((kind) => [kind]), ...singletons].map(([kind = "", name]) =>
-        buildDeletePatch(kind, name)
+        buildKustomizeDeletePatch(kind, name)
       ),
       ...managers.map((manager, index) => argumentsPatch(manager, settings[index] ?? []))
     ]

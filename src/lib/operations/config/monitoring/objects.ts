@@ -54,7 +54,7 @@ const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).r
  *
  * If a platform such as NKP supplies Prometheus, alerts and panels are limited to the metrics that it collects.
  */
-export function generateManagementMonitoringManifests(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
+export function generateCommonManagementClusterManifests(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const installer = findPlatformInstaller(context);
   const isServed = (expr: string) => !installer || !new RegExp(installer.unread).test(expr);
   const alerts = context.operations.alerts.filter(

@@ -23,7 +23,7 @@ import {
   listManagementClusterLocations,
   listShardNumbers,
   listWorkloadClusterNamespaces,
-  type ManagementClusterRegionAndDirectory
+  type ManagementClusterLocation
 } from "../context.js";
 import {type CapiControllerDeployment, listCapiControllerDeployments} from "../providers.js";
 import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../template-renderer.js";
@@ -194,7 +194,7 @@ export function generatePrometheusManifests(context: ConfigAndAlertGenerationInp
 }
 
 function buildPrometheusParams(
-  {id, regionSlug: region}: ManagementClusterRegionAndDirectory,
+  {id, regionSlug: region}: ManagementClusterLocation,
   demand: ManagementClusterDemand,
   context: ConfigAndAlertGenerationInputs
 ) {

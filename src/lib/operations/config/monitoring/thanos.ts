@@ -11,7 +11,7 @@ import {type ConfigFile, type ConfigSettingWithRationale, joinYamlFiles} from ".
 import {
   type ConfigAndAlertGenerationInputs,
   listManagementClusterLocations,
-  type ManagementClusterRegionAndDirectory
+  type ManagementClusterLocation
 } from "../context.js";
 import {
   formatFlagArgument,
@@ -73,7 +73,7 @@ export function generateThanosKustomizeTree(context: ConfigAndAlertGenerationInp
 }
 
 export function generateThanosSidecarServices(
-  {id, path}: ManagementClusterRegionAndDirectory,
+  {id, path}: ManagementClusterLocation,
   context: ConfigAndAlertGenerationInputs
 ): ConfigFile {
   const params = {id, pods: listPrometheusPodNameSuffixes(context).map((pod) => ({pod}))};

@@ -4,9 +4,9 @@ import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {renderKubernetesObjectsByTemplateId, toYaml} from "../template-renderer.js";
 import {findPlannedPlatformComponent} from "./components.js";
-import {type ContainerResourceShareWeights, computeContainerRequests, toContainerResourceRequests} from "./requests.js";
+import {type ContainerResourceWeights, computeContainerRequests, toContainerResourceRequests} from "./requests.js";
 
-type FluxController = ContainerResourceShareWeights & {readonly name: string};
+type FluxController = ContainerResourceWeights & {readonly name: string};
 
 /**
  * Generates the patches that give the Flux controllers their planned CPU and memory. Returns no file if the plan does

@@ -15,7 +15,7 @@ export interface IdleAndLoadedResourceRequests {
  * One container of a platform component such as Flux: its replica count, and its weights for dividing the component's
  * CPU and memory requests among containers.
  */
-export interface ContainerResourceShareWeights {
+export interface ContainerResourceWeights {
   readonly replicas: number;
   readonly cpu: number;
   readonly memory: number;
@@ -31,8 +31,8 @@ export interface ContainerResourceShareWeights {
  * component's planned total.
  */
 export function computeContainerRequests(
-  container: ContainerResourceShareWeights,
-  containers: readonly ContainerResourceShareWeights[],
+  container: ContainerResourceWeights,
+  containers: readonly ContainerResourceWeights[],
   {base, total}: IdleAndLoadedResourceRequests
 ): CpuAndMemoryRequests {
   const growingReplicas = sum(containers, ({grows, replicas}) => (grows ? replicas : 0));

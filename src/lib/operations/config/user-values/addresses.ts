@@ -7,7 +7,7 @@ import {
   ETCD_METRICS_FILE_NAME,
   hasExternalEtcd,
   listManagementClusterLocations,
-  type ManagementClusterRegionAndDirectory
+  type ManagementClusterLocation
 } from "../context.js";
 import {listPrometheusPodNameSuffixes} from "../monitoring/prometheus.js";
 import {
@@ -21,7 +21,7 @@ import {
  * A variable in values.sh in which the user lists endpoints or URLs, such as the etcd endpoints. Headroom copies them
  * into the generated manifests.
  */
-export interface UserAddressShellVariable {
+export interface EndpointShellVariable {
   /** The name of the shell variable in values.sh, which holds a space-separated list of addresses. */
   readonly name: string;
   readonly description: string;
@@ -48,10 +48,10 @@ export const isPlaceholderAddress = (address: string): boolean => PLACEHOLDER.te
  * Returns the values.sh variables for the addresses that the given generated files need, such as the Git repository URL
  * and the etcd endpoints.
  */
-export function listUserAddressShellVariables(
+export function listEndpointShellVariables(
   paths: readonly string[],
   context: ConfigAndAlertGenerationInputs
-): UserAddressShellVariable[] {
+): EndpointShellVariable[] {
   const sites = listManagementClusterLocations(context.plan);
   const settings = [
     gitRepository,
@@ -62,7 +62,7 @@ export function listUserAddressShellVariables(
   return settings.filter((setting) => setting.paths.some((path) => paths.includes(path)));
 }
 
-const gitRepository: UserAddressShellVariable = {
+const gitRepository: EndpointShellVariable = {
   name: GIT_REPOSITORY_URL_VARIABLE,
   description: "URL of the Git repository that Argo CD syncs this directory from",
   example: "https://github.com/acme/fleet.git",
@@ -76,7 +76,7 @@ const gitRepository: UserAddressShellVariable = {
   }
 };
 
-function etcdEndpoints(context: ConfigAndAlertGenerationInputs): UserAddressShellVariable {
+function etcdEndpoints(context: ConfigAndAlertGenerationInputs): EndpointShellVariable {
   return {
     name: ETCD_ENDPOINTS_VARIABLE,
     description: "External etcd client URLs for kubeadm",
@@ -89,9 +89,9 @@ function etcdEndpoints(context: ConfigAndAlertGenerationInputs): UserAddressShel
 }
 
 function etcdTargets(
-  {id, path}: ManagementClusterRegionAndDirectory,
+  {id, path}: ManagementClusterLocation,
   context: ConfigAndAlertGenerationInputs
-): UserAddressShellVariable {
+): EndpointShellVariable {
   return {
     name: formatEtcdTargetsVariableName(id),
     description: `Metrics addresses of the etcd members in ${id}`,
@@ -104,9 +104,9 @@ function etcdTargets(
 }
 
 function thanosSidecars(
-  {id}: ManagementClusterRegionAndDirectory,
+  {id}: ManagementClusterLocation,
   context: ConfigAndAlertGenerationInputs
-): UserAddressShellVariable {
+): EndpointShellVariable {
   return {
     name: formatThanosSidecarsVariableName(id),
     description: `Load balancer addresses of the thanos-sidecar-* Services in ${id}`,

@@ -12,7 +12,7 @@ import {
 } from "../files.js";
 import type {ConfigNotice} from "../notices.js";
 import {findVariableReferences} from "../template-renderer.js";
-import {isPlaceholderAddress, listUserAddressShellVariables, type UserAddressShellVariable} from "./addresses.js";
+import {type EndpointShellVariable, isPlaceholderAddress, listEndpointShellVariables} from "./addresses.js";
 import {findLastNonEmptyAssignment, parseShellAssignments, type ShellAssignment} from "./assignments.js";
 import {
   buildAddressCountMismatchNotices,
@@ -32,7 +32,7 @@ import {
 /** Returns the text of a file in the output directory, or undefined if the file does not exist. */
 export type OutputFileReader = (path: string) => string | undefined;
 
-export interface PendingConfigFolderWrites {
+export interface ConfigFolderUpdate {
   /** The files to write. They include values.sh only if the folder does not have it. */
   readonly files: readonly ConfigFile[];
   /** The paths of generated files that are not overwritten, because the user has filled them in. */
@@ -44,15 +44,15 @@ export interface PendingConfigFolderWrites {
  * Determines which files to write to an output directory, without losing the user's values. Optional file groups that
  * are already in the directory are regenerated too.
  */
-export function computePendingConfigFolderWrites(
+export function prepareConfigFolderUpdate(
   context: ConfigAndAlertGenerationInputs,
   requestedGroups: readonly string[],
   read: OutputFileReader
-): PendingConfigFolderWrites {
+): ConfigFolderUpdate {
   const groups = [...requestedGroups, ...findExistingGroups(context, read)];
   const defaultFiles = generateConfigFiles(context, groups);
   const variables = listShellVariables(context);
-  const settings = listUserAddressShellVariables(
+  const settings = listEndpointShellVariables(
     defaultFiles.map(({path}) => path),
     context
   );
@@ -111,7 +111,7 @@ function findExistingGroups(context: ConfigAndAlertGenerationInputs, read: Outpu
  * generated manifest that the user has edited.
  */
 function resolveAddresses(
-  settings: readonly UserAddressShellVariable[],
+  settings: readonly EndpointShellVariable[],
   values: readonly ShellAssignment[],
   read: OutputFileReader
 ): Map<string, readonly string[]> {
@@ -126,7 +126,7 @@ function resolveAddresses(
 
 function parseAddresses(
   {name, value, isLiteral}: ShellAssignment,
-  setting: UserAddressShellVariable,
+  setting: EndpointShellVariable,
   read: OutputFileReader
 ): string[] {
   const {format, example} = setting;
@@ -141,7 +141,7 @@ function parseAddresses(
   throw new Error(`${name} in ${USER_VALUES_FILE_NAME} ${problem}. Example: ${name}='${example}'`);
 }
 
-function findEditedAddresses({paths, extract}: UserAddressShellVariable, read: OutputFileReader): string[] | undefined {
+function findEditedAddresses({paths, extract}: EndpointShellVariable, read: OutputFileReader): string[] | undefined {
   const lists = paths.map((path) => {
     const text = read(path) ?? "";
     try {

@@ -3,7 +3,7 @@
 import {formatList} from "../../../text/format.js";
 import type {ConfigNotice} from "../notices.js";
 import type {UserSuppliedShellVariable} from "../setup.js";
-import type {UserAddressShellVariable} from "./addresses.js";
+import type {EndpointShellVariable} from "./addresses.js";
 import type {ShellAssignment} from "./assignments.js";
 import {USER_VALUES_FILE_NAME} from "./values-file.js";
 
@@ -65,7 +65,7 @@ export function buildMissingShellVariableNotices(
  * because some addresses exist only after setup.
  */
 export function buildMissingAddressNotices(
-  settings: readonly UserAddressShellVariable[],
+  settings: readonly EndpointShellVariable[],
   addresses: ReadonlyMap<string, readonly string[]>,
   values: readonly ShellAssignment[]
 ): ConfigNotice[] {
@@ -79,7 +79,7 @@ export function buildMissingAddressNotices(
 
 /** Returns a warning for each variable that lists more or fewer addresses than the plan needs. */
 export function buildAddressCountMismatchNotices(
-  settings: readonly UserAddressShellVariable[],
+  settings: readonly EndpointShellVariable[],
   addresses: ReadonlyMap<string, readonly string[]>
 ): ConfigNotice[] {
   return settings.flatMap(({name, count}): ConfigNotice[] => {

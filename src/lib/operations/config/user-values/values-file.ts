@@ -2,7 +2,7 @@
 
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {UserSuppliedShellVariable} from "../setup.js";
-import type {UserAddressShellVariable} from "./addresses.js";
+import type {EndpointShellVariable} from "./addresses.js";
 import {formatShellExport, parseShellAssignments, quoteForShell, type ShellAssignment} from "./assignments.js";
 
 export const USER_VALUES_FILE_NAME = "values.sh";
@@ -27,7 +27,7 @@ export const SOURCE_VALUES_SH_LINE_PATTERN = /^.*BASH_SOURCE.*values\.sh.*$/m;
 
 interface ValuesInput {
   readonly variables: readonly UserSuppliedShellVariable[];
-  readonly settings: readonly UserAddressShellVariable[];
+  readonly settings: readonly EndpointShellVariable[];
   readonly addresses: ReadonlyMap<string, readonly string[]>;
   /** The text of the existing variables.sh, or "" if there is none. */
   readonly previous: string;

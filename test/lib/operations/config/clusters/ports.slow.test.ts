@@ -2,7 +2,7 @@ import {readFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import type {Provider} from "../../../../../src/lib/catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../../../../src/lib/catalog/vocabulary.js";
 import {listInterNodePorts} from "../../../../../src/lib/operations/config/clusters/ports.js";
 import {tables} from "../../../../config-context.js";
 import {goModule} from "../../../../crds/go-module.js";
@@ -13,11 +13,11 @@ const portsFor = (...uses: string[]) =>
   listInterNodePorts({tables}).flatMap(({use, port}) => (uses.includes(use) ? port : []));
 const findNumbers = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, digits]) => Number(digits));
 
-const readFile = (provider: Provider, path: string) =>
+const readFile = (provider: InfrastructureProviderId, path: string) =>
   everyFile(fleetContextFor({clusters: 60, provider})).find((file) => file.path === path)?.text ?? "";
 
 /** Returns the `spec` that an overlay merges into objects of a kind. */
-function readPatch(provider: Provider, kind: string, overlay = "cluster") {
+function readPatch(provider: InfrastructureProviderId, kind: string, overlay = "cluster") {
   const {patches} = parse(readFile(provider, `clusters/upstream/${overlay}/kustomization.yaml`));
   return parse(patches.find(({target}: {target: {kind: string}}) => target.kind === kind).patch).spec;
 }

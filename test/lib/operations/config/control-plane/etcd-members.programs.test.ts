@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../../lab/processes.js";
 import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
-import {generateManagementMonitoringManifests} from "../../../../../src/lib/operations/config/monitoring/objects.js";
+import {generateCommonManagementClusterManifests} from "../../../../../src/lib/operations/config/monitoring/objects.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 
@@ -136,7 +136,7 @@ describe("external etcd setup", () => {
       expect(readdirSync(FOLDER)).toHaveLength(2);
 
       // The snapshot CronJob for stacked etcd also works, because its certificates have the same names.
-      const job = generateManagementMonitoringManifests(fleetContextFor({clusters: 8}))
+      const job = generateCommonManagementClusterManifests(fleetContextFor({clusters: 8}))
         .flatMap(({text}) => [...parseAllDocuments(text)])
         .map((document) => document.toJS())
         .find(({kind}) => kind === "CronJob").spec.jobTemplate.spec.template.spec;

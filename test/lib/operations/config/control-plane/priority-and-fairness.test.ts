@@ -6,7 +6,7 @@ import {
   allocateApfSeats,
   computeApiServerFlags,
   computeNominalApfSeats,
-  findMinApfSharesToExceedExistingSeats,
+  findMinSharesForNewPriorityLevel,
   generateApfManifest
 } from "../../../../../src/lib/operations/config/control-plane.js";
 import {contextFor, kubernetesVersions} from "../../../../config-context.js";
@@ -19,7 +19,7 @@ const fleets = [
 
 describe("API Priority and Fairness configuration", () => {
   test("finds the fewest concurrency shares that yield more seats than the workload-low priority level has", () => {
-    expect(findMinApfSharesToExceedExistingSeats(600, 100, 245)).toBe(170);
+    expect(findMinSharesForNewPriorityLevel(600, 100, 245)).toBe(170);
     expect([computeNominalApfSeats(600, 169, 245 + 169), computeNominalApfSeats(600, 170, 245 + 170)]).toEqual([
       245, 246
     ]);
