@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
-import {explainMissingNPlusOneRedundancy} from "../failure/messages.js";
+import {type FailureAnalysisRow, findWorstFailure, recoversWithoutRestore} from "../failure/messages.js";
 import {buildActionPlan} from "../growth/actions.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {describeCapacityToBorrow} from "../growth/rebalancing.js";
@@ -12,7 +12,7 @@ import {type Plan, plan} from "../plan/plan.js";
 import {describeInfeasibilityOrExceededLimit} from "../plan/summary.js";
 import {diffPlans} from "../plan/tiers.js";
 import {scenarioFields} from "../scenario/fields.js";
-import {lowerFirst} from "../text/format.js";
+import {formatUsdDelta, lowerFirst} from "../text/format.js";
 
 /** States what the memo's readers are asked to approve: the design, and the hardware that it requires at the start. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {
@@ -25,8 +25,8 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
 }
 
 /**
- * Describes a larger number of management clusters that would have failover capacity, with its price. Returns "" if
- * none of the counts that it tries has any.
+ * Describes the smallest change that lets the other management clusters take over from a failed one: more management
+ * clusters, spare hardware or both. Returns "" if none of the counts that it tries allows that.
  */
 export function describeFailoverRemedy(planned: Plan, catalog: Catalog): string {
   const {scenario, management, cost} = planned;
@@ -34,18 +34,28 @@ export function describeFailoverRemedy(planned: Plan, catalog: Catalog): string 
 
   const maxCount = Math.min(scenario.clusters, scenarioFields.managementClusters.max);
   const layout = scenario.layout === "single" || scenario.layout === "sharded" ? "auto" : scenario.layout;
-  const counts = new Set([
-    ...listLargerManagementClusterCounts(management.clusters, scenario.regions.length),
-    4 * management.clusters
-  ]);
-  for (const managementClusters of counts) {
-    if (managementClusters > maxCount) continue;
-    const changed = plan({...scenario, layout, managementClusters}, catalog);
-    if (describeInfeasibilityOrExceededLimit(changed, catalog)) continue;
-    if (explainMissingNPlusOneRedundancy(analyzeZoneClusterAndRegionOutages(changed, catalog), catalog)) continue;
+  const larger = listLargerManagementClusterCounts(management.clusters, scenario.regions.length);
+  for (const managementClusters of [management.clusters, ...larger.filter((count) => count <= maxCount)]) {
+    const isLarger = managementClusters > management.clusters;
+    const changed = isLarger ? plan({...scenario, layout, managementClusters}, catalog) : planned;
+    const spare = findSpareHardwareForFailover(changed, catalog);
+    if (!spare) continue;
 
-    const {price} = diffPlans(planned, changed, catalog);
-    return formatMessage(catalog, "memo-failover", {clusters: changed.management.clusters, price});
+    const {vcpu, memoryGiB} = spare;
+    if (!isLarger && !vcpu && !memoryGiB) return "";
+
+    const usd = (diffPlans(planned, changed, catalog).month ?? 0) + (spare.month ?? 0);
+    const params = {clusters: isLarger && managementClusters, vcpu, memoryGiB, price: formatUsdDelta(Math.round(usd))};
+    return formatMessage(catalog, "memo-failover", params);
   }
   return "";
+}
+
+/** Returns the hardware that failover lacks, which can be none, or `undefined` if hardware alone would not allow it. */
+function findSpareHardwareForFailover(planned: Plan, catalog: Catalog): FailureAnalysisRow["missing"] | undefined {
+  if (describeInfeasibilityOrExceededLimit(planned, catalog)) return undefined;
+
+  const failure = findWorstFailure(analyzeZoneClusterAndRegionOutages(planned, catalog), "management-cluster");
+  const canFailOver = recoversWithoutRestore(failure) && !failure.down.clusters && !failure.limitsPassed;
+  return canFailOver ? failure.missing : undefined;
 }

@@ -152,10 +152,15 @@ describe("the decision that a memo requests", () => {
     expect(buildMemo([{clusters: 900, managementClusters: 1}]).decision).toBe("");
   });
 
+  test("requires a third management cluster if one survivor would exceed Rancher's 5,000 machines", () => {
+    const [warning] = buildMemo([{clusters: 350, machines: 9_000, platform: "rancher"}]).warnings;
+    expect(warning).toMatch(/would require 3 management clusters, \d+ spare vCPU/);
+  });
+
   test("prices failover for a small fleet as a second, identical management cluster", () => {
-    const monthly = formatUsd(Math.round(plan({clusters: 60}, priced).cost?.eachMonth.plan ?? 0));
+    const monthly = formatUsd(Math.round(plan({clusters: 60}, priced).cost?.month.plan ?? 0));
     const [warning] = buildMemo([{clusters: 60}]).warnings;
-    expect(warning).toContain("2 management clusters would have failover capacity");
+    expect(warning).toContain("would require 2 management clusters (");
     expect(warning).toContain(`+${monthly}/month`);
   });
 });

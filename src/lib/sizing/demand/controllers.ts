@@ -560,7 +560,7 @@ function getWatchedLoad(
 
 /** The time and IP addresses needed to provision the workload machines that one management cluster manages. */
 export interface ProvisioningTimeAndIpAddresses {
-  /** The provisioning time of one machine. */
+  /** The provisioning time of one machine, in seconds. */
   readonly createSeconds: LowLikelyHigh<ModelValue>;
   /** The number of machines that the provider creates concurrently. */
   readonly createdAtOnce: LowLikelyHigh<ModelValue>;
@@ -585,7 +585,7 @@ export function estimateProvisioningTimeAndIpAddresses(
 
 /** The speed at which an infrastructure provider creates machines. */
 export interface MachineProvisioningSpeed {
-  /** The provisioning time of one machine. */
+  /** The provisioning time of one machine, in seconds. */
   readonly seconds: LowLikelyHigh<ModelValue>;
   /** The number of machines that the provider creates concurrently. */
   readonly atOnce: ModelValue;

@@ -14,6 +14,7 @@ import {
   toNumberBranchingOnSamples
 } from "../../engine/value.js";
 import {type BomLineHardware, createBomLineHardware} from "../../model/bill.js";
+import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
@@ -177,8 +178,9 @@ export function detectUndersizedHostedControlPlanes(
   const previous = listHostedSizes(context)[listHostedSizes(context).indexOf(size) - 1];
   if (classes.length || hostedFigures.cores !== undefined || !previous?.workersTo) return undefined;
 
-  // Nodes are filled to only 80%, so they absorb a smaller difference.
-  return (previous.cores * workers) / previous.workersTo < 0.8 * size.cores ? size : undefined;
+  // Nodes are not filled completely, so they absorb a smaller difference.
+  const targetShare = getModelParameterRow(context.catalog, "hosted-node-use").value / 100;
+  return (previous.cores * workers) / previous.workersTo < targetShare * size.cores ? size : undefined;
 }
 
 /**
