@@ -195,3 +195,10 @@ export function explainsNumber(title: string, text: string): boolean {
   if (title.startsWith(`Why ${text}`) || formatToAboutThreeDigits(exact) === shown) return true;
   return /\$| min\b/.test(title) && formatNumber(Math.round(exact)) === shown;
 }
+
+/** Clicks the page's main export button, and returns the BOM as CSV. */
+export async function exportBom(page: Page): Promise<string> {
+  const button = page.getByRole("button", {name: "Export BOM (CSV)"});
+  const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  return readFileSync(await file.path(), "utf8");
+}

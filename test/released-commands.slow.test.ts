@@ -1,0 +1,47 @@
+import {spawnSync} from "node:child_process";
+import {cpSync, mkdtempSync, readFileSync, rmSync} from "node:fs";
+import {tmpdir} from "node:os";
+import {join, resolve} from "node:path";
+import {afterAll, describe, expect, test} from "vitest";
+import {listCsvColumns, listJsonFields} from "./output-fields.js";
+
+/** A command line, with the exit status and the JSON fields or CSV columns that commit 7e9a9775 gave for it. */
+interface RecordedCommand {
+  readonly command: string;
+  readonly status: number;
+  readonly fields?: readonly string[];
+  readonly columns?: readonly string[];
+}
+
+const recorded: RecordedCommand[] = readFileSync("test/released/commands-7.jsonl", "utf8")
+  .trim()
+  .split("\n")
+  .map((line) => JSON.parse(line));
+
+// The commands run in order in one directory, because `config --diff` reads what `config --out` wrote.
+const cwd = mkdtempSync(join(tmpdir(), "headroom-released-"));
+for (const folder of ["test/fixtures", "test/released/inputs"]) cpSync(folder, cwd, {recursive: true});
+afterAll(() => rmSync(cwd, {recursive: true}));
+
+describe("commands from the documentation of commit 7e9a9775", () => {
+  for (const {command, status, fields, columns} of recorded)
+    test(`keep their exit status, fields and columns: ${command}`, () => {
+      const result = spawnSync(`"${process.execPath}" "${resolve("bin/headroom.js")}" ${command}`, {
+        shell: true,
+        cwd,
+        env: {...process.env, INIT_CWD: cwd},
+        encoding: "utf8",
+        maxBuffer: 2 ** 26
+      });
+
+      expect(result.status, result.stderr).toBe(status);
+      if (columns) expect(listCsvColumns(result.stdout).slice(0, columns.length)).toEqual(columns);
+      if (fields) {
+        const output = JSON.parse(result.stdout);
+        const current = new Set(listJsonFields(output));
+        // A corrected result can leave a list, such as the purchases, without items.
+        const isInEmptyList = (field: string) => output[field.split(".")[0] ?? ""]?.length === 0;
+        expect(fields.filter((field) => !current.has(field) && !isInEmptyList(field))).toEqual([]);
+      }
+    });
+});
