@@ -10,13 +10,14 @@ import {formatPlanReport} from "../src/lib/export/plan-text.js";
 import {analyzeZoneClusterAndRegionOutages} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
-import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
+import {describePlanCost, formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {getPlanHardwareTotals, plan} from "../src/lib/plan/plan.js";
-import {sumBomByTier} from "../src/lib/plan/roll-up.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {resolvePriceBookId, scenarioPresets} from "../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
 import {convertPlanToSweepRow} from "../src/lib/sweep/rows.js";
 import {formatCount, formatNumber, formatUsd} from "../src/lib/text/format.js";
+import {sumBomByTier} from "./bom-subtotals.js";
+import {scenarioPresets} from "./presets.js";
 import {catalogs as books} from "./priced.js";
 import {scenario} from "./scenarios.js";
 import {tries} from "./tries.js";
@@ -141,7 +142,7 @@ describe("consistency between outputs", () => {
         new Date(TODAY)
       );
       const unwrapped = formatPlanReport(planned, catalog).replaceAll("\n", " ");
-      expect(formatCostHeadline(planned, catalog)).toContain(`${usd}/month`);
+      expect(describePlanCost(planned, catalog)).toContain(`${usd}/month`);
       expect(unwrapped).toContain(`${usd}/month`);
       expect(unwrapped).toContain(formatPlanHeadline(planned, catalog));
       expect(formatPlanHeadline(planned, catalog)).toContain(

@@ -15,13 +15,13 @@ import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {buildScalingChecklists} from "../src/lib/operations/checklists/checklists.js";
 import {checkProviderLimits} from "../src/lib/operations/checklists/provider-checks.js";
 import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../src/lib/plan/capacity.js";
-import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
+import {describePlanCost, formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {compareClusterLayoutsOverForecast} from "../src/lib/queries/layout-forecast.js";
 import {summarizeCreationAndUpgradeTimes} from "../src/lib/rollout/headline.js";
 import {estimateCreationAndUpgradeTimes} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {compareCloudCommitmentCosts, comparePriceBooks} from "../src/lib/whatif/alternatives.js";
+import {comparePriceBooks} from "../src/lib/whatif/alternatives.js";
 import {
   listUntestedScaleWarnings,
   sizeWorkloadCluster,
@@ -78,7 +78,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const [steps, checks] = buildScalingChecklists(planned, operations, priced);
   const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
-    plan: [formatPlanHeadline(planned, priced), formatCostHeadline(planned, priced)],
+    plan: [formatPlanHeadline(planned, priced), describePlanCost(planned, priced)],
     cost: formatSheetCsv(defineCostLineItemSheet(planned, priced), buildCostTableRows(planned, priced))
       .replace("\ufeff", "")
       .trimEnd()
@@ -104,7 +104,6 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
     ),
     books: comparePriceBooks(input, catalogs).map(toJsonLine),
-    commitments: compareCloudCommitmentCosts(input, priced).map(toJsonLine),
     next: getPlanOutgrownLabel(findSmallestFleetOverCapacity(planned), planned),
     workload: summarizeWorkloadCluster(today, listUntestedScaleWarnings(today, {catalog, reference}), catalog)
   };

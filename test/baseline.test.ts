@@ -6,7 +6,6 @@ import {runCliCommand} from "../src/lib/cli/run.js";
 import {formatPlanReport} from "../src/lib/export/plan-text.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {getErrorMessage} from "../src/lib/text/parse.js";
 import {readInputFile} from "../src/system/read-file.js";
 import {renderPageAnswers} from "./answers.js";
@@ -15,6 +14,7 @@ import {applyShellFilter} from "./filters.js";
 import {commandHelp} from "./help.js";
 import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
+import {scenarioPresets} from "./presets.js";
 import {onprem as priced} from "./priced.js";
 
 describe("output snapshots", () => {

@@ -4,9 +4,9 @@ import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../src/lib/operations/config/context.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
-import {scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {allVersions, contextFor} from "./config-context.js";
 import {operations} from "./library.js";
+import {scenarioPresets} from "./presets.js";
 import {isFullRun} from "./tries.js";
 
 /** Builds the context for the monitoring and GitOps generators. */

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {getProviderMetadata} from "../src/lib/catalog/vocabulary.js";
-import {validateFlagOccurrences} from "../src/lib/operations/config/check/check.js";
+import {checkFlagUse} from "../src/lib/operations/config/check/check.js";
 import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
 import {
   findFlagDefault,
@@ -34,7 +34,7 @@ const checks: Readonly<Record<string, (input: Case["input"], expected: Case["exp
     for (const provider of getProviderMetadata("nutanix").versions) {
       const use = {component: "capx", name: String(flag), value: "50", line: 0, isGuess: false} as const;
       expect(isFlagSupportedInVersion(tables, "capx", use.name, provider)).toBe(valid);
-      expect(validateFlagOccurrences([use], {...newest, provider}, tables)).toMatchObject([{replacement}]);
+      expect(checkFlagUse(use, {...newest, provider}, tables).finding).toMatchObject({replacement});
     }
   }
 };

@@ -9,11 +9,12 @@ import {formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import {computeFleetSizingWithCostTotals, type FleetSizingWithCostTotals} from "../src/lib/risk/simulate.js";
 import {managementLayoutIds, type ScenarioInput} from "../src/lib/scenario/fields.js";
-import {completeScenario, scenarioPresets} from "../src/lib/scenario/scenario.js";
+import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {controllerRestartMinutesFormula} from "../src/lib/sizing/demand/controllers.js";
 import {findNumericPerformanceTarget} from "../src/lib/sizing/demand/targets.js";
 import {contextFor} from "./config-context.js";
 import {catalog, operations, pricedCatalog} from "./library.js";
+import {scenarioPresets} from "./presets.js";
 import {onprem as priced} from "./priced.js";
 import {tries} from "./tries.js";
 

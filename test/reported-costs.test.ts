@@ -4,9 +4,9 @@ import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {PriceBook} from "../src/lib/catalog/price-books.js";
 import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/cost/cost.js";
-import {parseCustomPriceBook} from "../src/lib/cost/custom-price-book.js";
+import {loadCustomPriceBook} from "../src/lib/cost/custom-price-book.js";
 import type {LowPlanHighKey} from "../src/lib/engine/estimates.js";
-import {formatCostHeadline} from "../src/lib/plan/headline.js";
+import {describePlanCost} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {listNonHardwareCosts} from "../src/lib/plan/roll-up.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
@@ -187,7 +187,7 @@ describe("license pricing", () => {
     expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 5 * 4);
   });
 
-  const customBook = parseCustomPriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem);
+  const customBook = loadCustomPriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem).book;
 
   test.each<[string, ScenarioInput, boolean, PriceBook?]>([
     ["nothing", {}, true],
@@ -200,7 +200,7 @@ describe("license pricing", () => {
     ["a sum", {ownCosts: {licences: 2_000}}, false]
   ])("reports licenses as excluded only if no price applies (user entered %s)", (_, input, isMissing, book) => {
     const {planned, cost} = priced({...vsphere, ...input}, book);
-    const isInHeadline = formatCostHeadline(planned, catalog).includes("Licenses are not included");
+    const isInHeadline = describePlanCost(planned, catalog).includes("Licenses are not included");
     expect([lacksLicenseCosts(cost), isInHeadline, listOmittedCostNames(cost).includes("Licenses")]).toEqual([
       isMissing,
       isMissing,

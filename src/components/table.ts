@@ -39,9 +39,6 @@ export const renderExplainablePointEstimate = (
   format?: (value: number) => string
 ): HTMLElement | string => renderExplainableNumber(range?.plan, `${path}.plan`, format);
 
-/** Formats a USD amount rounded to whole dollars, without a currency symbol. */
-export const formatWholeDollars = (usd: number): string => formatNumber(Math.round(usd));
-
 type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
 
@@ -50,7 +47,7 @@ type Row = Readonly<Record<string, Cell>>;
  * its formula. A low/planned/high estimate shows only its planned value, or a dash if that is zero in such a column.
  */
 export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item): Row {
-  const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
+  const cells = Object.entries(keyColumnsByTitle(columns)).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
     const cell = getPlannedCellValue(value);

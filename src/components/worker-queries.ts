@@ -1,6 +1,6 @@
 // Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
 
-import {FileAttachment, Generators} from "observablehq:stdlib";
+import {FileAttachment} from "observablehq:stdlib";
 import type {FleetSizeSliderMode} from "../lib/plan/design-zones.js";
 import type {PlannerQuery, PlannerQueryInputs, PlannerQueryName, PlannerQueryResults} from "../lib/queries/protocol.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
@@ -81,10 +81,6 @@ export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<Pl
 export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
-/** Requests the scenario's payments over the planning horizon from a Web Worker. */
-export const requestPaymentForecast = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
-  sendWebWorkerQuery(forecaster, "money", input, {type: "money", today: getTodayIsoDate()});
-
 let latestLayoutInput: ScenarioInput | undefined;
 
 /**
@@ -125,7 +121,7 @@ export async function requestP90TcoUsd(input: ScenarioInput): Promise<PlannerQue
   const uncertainty = readUncertaintyParameters();
 
   // The forecast worker usually has this forecast already, so the simulator need not repeat it.
-  const {money} = await sendWebWorkerQuery(forecaster, "budget-money", input, {type: "money", today});
+  const money = await sendWebWorkerQuery(forecaster, "budget-money", input, {type: "money", today});
   return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today, money}, uncertainty);
 }
 
@@ -146,26 +142,6 @@ export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQu
 function readUncertaintyParameters(): string {
   const parameters = location.search.slice(1).split("&");
   return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
-}
-
-const SIMULATION_DELAY_MS = 200;
-
-/**
- * Yields `undefined` immediately, and then a Monte Carlo query's result. The query starts after a short debounce delay.
- */
-export function runDebouncedMonteCarloQuery<S extends PlannerQueryName>(
-  input: ScenarioInput,
-  question: PlannerQuery & {readonly type: S},
-  uncertainty = ""
-): AsyncGenerator<PlannerQueryResults[S] | undefined> {
-  return Generators.observe((notify) => {
-    notify(undefined);
-    const timer = setTimeout(
-      async () => notify(await sendWebWorkerQuery<S>(simulator, question.type, input, question, uncertainty)),
-      SIMULATION_DELAY_MS
-    );
-    return () => clearTimeout(timer);
-  });
 }
 
 function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryInputs {

@@ -298,7 +298,6 @@
     - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1741.3},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1741.3},"unpriced":0}'
     - '{"book":"hetzner","month":{"low":930.93,"plan":930.93,"high":930.93},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":12.249,"payments":{"once":0,"upfront":0,"termMonths":12,"month":930.93},"unpriced":0}'
     - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"payments":{"once":0,"upfront":0,"termMonths":12,"month":779.99},"unpriced":0}'
-  commitments: []
   next: Next management cluster
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
@@ -669,10 +668,6 @@
     - '{"book":"azure","month":{"low":3623.1,"plan":3623.1,"high":5163.2},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"payments":{"once":0,"upfront":0,"termMonths":12,"month":3623.1},"unpriced":0}'
     - '{"book":"hetzner","month":{"low":1919.1,"plan":1919.1,"high":2615.3},"upfront":{"low":0,"plan":0,"high":0},"threads":120,"perThread":15.992,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1919.1},"unpriced":0}'
     - '{"book":"oci","month":{"low":1533.5,"plan":1533.5,"high":2224.1},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":17.426,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1533.5},"unpriced":0}'
-  commitments:
-    - '{"commitment":"on-demand","month":{"low":3324.7,"plan":3360.4,"high":5162.3},"year":{"low":39897,"plan":40325,"high":61948},"upfront":{"low":0,"plan":0,"high":0},"eachMonth":{"low":3324.7,"plan":3360.4,"high":5162.3},"saving":0,"savingShare":0}'
-    - '{"commitment":"1yr","month":{"low":2202.2,"plan":2237.9,"high":3529.2},"year":{"low":26427,"plan":26855,"high":42351},"upfront":{"low":21740,"plan":21740,"high":31617},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1122.5,"savingShare":0.33403}'
-    - '{"commitment":"3yr","month":{"low":1549.1,"plan":1584.8,"high":2579.5},"year":{"low":18589,"plan":19017,"high":30954},"upfront":{"low":41706,"plan":41706,"high":60663},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1775.7,"savingShare":0.5284}'
   next: Next management cluster
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
@@ -1055,10 +1050,6 @@
     - '{"book":"azure","month":{"low":43116,"plan":46619,"high":92135},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":38.849,"payments":{"once":0,"upfront":0,"termMonths":12,"month":46619},"unpriced":0}'
     - '{"book":"hetzner","month":{"low":23822,"plan":25779,"high":51215},"upfront":{"low":0,"plan":0,"high":0},"threads":1224,"perThread":21.061,"payments":{"once":0,"upfront":0,"termMonths":12,"month":25779},"unpriced":0}'
     - '{"book":"oci","month":{"low":19040,"plan":20695,"high":42205},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":17.246,"payments":{"once":0,"upfront":0,"termMonths":12,"month":20695},"unpriced":0}'
-  commitments:
-    - '{"commitment":"on-demand","month":{"low":43116,"plan":46619,"high":92135},"year":{"low":517390,"plan":559430,"high":1105600},"upfront":{"low":0,"plan":0,"high":0},"eachMonth":{"low":43116,"plan":46619,"high":92135},"saving":0,"savingShare":0}'
-    - '{"commitment":"1yr","month":{"low":28294,"plan":30509,"high":59270},"year":{"low":339530,"plan":366100,"high":711240},"upfront":{"low":286350,"plan":311250,"high":634950},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6357.5},"saving":16111,"savingShare":0.34558}'
-    - '{"commitment":"3yr","month":{"low":19711,"plan":21179,"high":40238},"year":{"low":236530,"plan":254150,"high":482860},"upfront":{"low":550070,"plan":597900,"high":1219700},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6357.5},"saving":25440,"savingShare":0.54569}'
   next: Next management cluster
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 measured: "316 of 319 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 135 were used to calibrate the model and 38 are only for reference."

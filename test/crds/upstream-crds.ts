@@ -48,11 +48,6 @@ export const hasDefinition = (kind: string): boolean => !isHetznerKind(kind) || 
 
 export type CrdModule = keyof typeof crdModules;
 
-/** Returns a project's CRDs at the newest version in the flag catalog, or undefined if Go is not installed. */
-export function upstreamCrds(project: CrdModule): readonly Crd[] | undefined {
-  return loadCrdFiles(project)?.flatMap(readCrds);
-}
-
 /** Returns the CRDs of a kind across all projects, or undefined if Go is not installed. */
 export function crdsOfKind(kind: string): readonly Crd[] | undefined {
   const hetzner = isHetznerKind(kind) && findHetznerSource();

@@ -2,7 +2,7 @@
 
 import {readdirSync, readFileSync} from "node:fs";
 import {parseComparisonQuery} from "../../src/lib/compare/link.js";
-import {formatPriceBookCsv, parseCustomPriceBook} from "../../src/lib/cost/custom-price-book.js";
+import {formatPriceBookCsv, loadCustomPriceBook} from "../../src/lib/cost/custom-price-book.js";
 import {parseClusterList} from "../../src/lib/lists/clusters.js";
 import {parseHostList} from "../../src/lib/lists/hosts.js";
 import {parseVendorQuote} from "../../src/lib/lists/quote.js";
@@ -59,7 +59,7 @@ export const readers: readonly Reader[] = [
   {
     name: "price books",
     texts: [formatPriceBookCsv(book).split("\r\n").slice(0, 60).join("\r\n")],
-    read: (text) => parseCustomPriceBook(text, book)
+    read: (text) => loadCustomPriceBook(text, book).book
   },
   {
     name: "tables of classes",

@@ -119,14 +119,6 @@ export async function downloadText(page: Page, name: string): Promise<string> {
   return readFileSync(await file.path(), "utf8");
 }
 
-/** Returns the number of sheets that the page prints on. */
-export async function countPrintedSheets(page: Page): Promise<number> {
-  // Clearing the emulation lets the page's print styles apply.
-  await page.emulateMedia({media: null});
-  const pdf = await page.pdf({preferCSSPageSize: true});
-  return pdf.toString("latin1").match(/\/Type \/Page\b/g)?.length ?? 0;
-}
-
 /** Shows all rows of every table. Long tables initially show eight. */
 export async function showAll(within: Page | Locator): Promise<void> {
   const showAllButtons = within.getByRole("button", {name: /^Show all \d+$/});

@@ -45,17 +45,3 @@ export function waitForPaint(page: Page): Promise<void> {
     () => new Promise<void>((painted) => requestAnimationFrame(() => requestAnimationFrame(() => painted())))
   );
 }
-
-/** Starts recording layout shifts, and returns a function that lists the elements that shifted. */
-export async function watchShifts(page: Page): Promise<() => Promise<string[]>> {
-  await page.evaluate(() => {
-    type Shift = PerformanceEntry & {sources: readonly {node?: Element}[]};
-    const shifts: string[] = [];
-    Object.assign(window, {shifts});
-    new PerformanceObserver((list) => {
-      for (const {sources} of list.getEntries() as Shift[])
-        shifts.push(sources.map(({node}) => `${node?.nodeName} ${node?.className}`).join("; "));
-    }).observe({type: "layout-shift"});
-  });
-  return () => page.evaluate(() => (window as unknown as {shifts: string[]}).shifts);
-}

@@ -107,4 +107,3 @@ export const measuredFleetScaleOutDurationSchema = createRowSchemaWithCitationAn
 
 export type CapiControllerDefaultRow = z.infer<typeof capiControllerDefaultSchema>;
 export type MeasuredFleetScaleOutDurationRow = z.infer<typeof measuredFleetScaleOutDurationSchema>;
-export type KubernetesScalabilityLimit = z.infer<typeof kubernetesScalabilityLimitSchema>;

@@ -26,7 +26,6 @@ import {formatTitledSection, preventLineBreaks, wrapText} from "../text/terminal
 import {
   type CliFlagDefinition,
   type CliFlagKey,
-  cliCommandNames,
   cliFlagDefinitions,
   getDefaultOutputFormatForTty,
   riskOutcomeChoices
@@ -111,11 +110,6 @@ export function formatHelp(template: string, command?: string): string {
   const text = sections.find((candidate) => candidate.startsWith(`${command}\n`));
   if (text === undefined) throw new Error(`data/text/help.txt has no section for ${command}`);
   return renderTextTemplate(text.slice(command.length + 1), {...placeholders, flags: describeFlags(command)});
-}
-
-/** Returns the help of every command, followed by the overview. */
-export function formatHelpForAllCommands(template: string): string {
-  return [...cliCommandNames.map((command) => formatHelp(template, command)), formatHelp(template)].join("\n");
 }
 
 /** Lists the flags of a command: the common ones, its other flags, and then the scenario fields by group. */

@@ -90,14 +90,6 @@ export function loadCustomPriceBook(
   return {book: {...book, customName: name, version: `${base.version}+${computeFnv1aHash(text)}`}, ignoredColumns};
 }
 
-/**
- * Returns a price book with the user's price CSV merged into it. Unknown columns are silently ignored.
- * @throws Error if the CSV is invalid
- */
-export function parseCustomPriceBook(...args: Parameters<typeof loadCustomPriceBook>): PriceBook {
-  return loadCustomPriceBook(...args).book;
-}
-
 function applyRow(row: PriceCsvRowReader, id: string, draft: MutablePriceBook): void {
   const input = draft.inputs.get(id);
   const price = draft.prices.get(id);
@@ -185,7 +177,7 @@ function buildPriceBook({base, prices, inputs, shapes, regions}: MutablePriceBoo
 /** Merges the user's price CSV into a built-in price book. Returns the book unchanged if the CSV has errors. */
 export function applyCustomPriceBookIfValid(text: string, base: PriceBook, name: string): PriceBook {
   try {
-    return {...parseCustomPriceBook(text, base), customName: name};
+    return {...loadCustomPriceBook(text, base).book, customName: name};
   } catch {
     return base;
   }

@@ -71,7 +71,7 @@ export function buildPurchaseOrderWorkbook(
 
   const later = buildExcelRows(futurePurchasesSheetDefinition, rowsInList("later"));
   const lines = buildExcelRows(
-    {columns: keyColumnsByTitle(displayedColumns, "title"), numberFormats: {}},
+    {columns: keyColumnsByTitle(displayedColumns), numberFormats: {}},
     listUnmergedBomRows(plan)
   );
   const bom = buildBom(plan, {currency: USD, addedPurchase: findExtraHostPurchase(plan, forecast.money)});

@@ -11,9 +11,6 @@ import {findSettingRequiringWorkerNodes} from "../sizing/nodes/topology.js";
 /** The code of the message that reports a compact (no worker nodes) management cluster other than the canary. */
 export const COMPACT_CLUSTER_NOTICE_CODE = "compact-topology";
 
-/** The code of the message that explains why a management cluster needs workers although the user requested none. */
-export const WORKER_NODES_REQUIRED_NOTICE_CODE = "compact-unavailable";
-
 /**
  * Builds the messages that say which management clusters are compact (no worker nodes) and why the rest cannot be.
  * Returns an empty list unless the scenario requests compact management clusters.

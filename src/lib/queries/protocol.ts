@@ -4,7 +4,6 @@ import type {PriceBookId} from "../catalog/price-books.js";
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitUtilizationForecast} from "../growth/limits-forecast.js";
-import type {HardwareToReserveNow} from "../growth/reserve.js";
 import type {FleetSizeSliderMode, ManagementClusterCountBreakpoint} from "../plan/design-zones.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
 import type {MonteCarloReport} from "../risk/risk.js";
@@ -31,7 +30,6 @@ export interface PlannerQueryInputs {
 /** A request to the Web Worker that runs slow planning calculations. `type` selects the calculation. */
 export type PlannerQuery =
   | {readonly type: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
-  | {readonly type: "risk"}
   | {readonly type: "marginal"}
   | ({readonly type: "cost" | "limits"} & DatedQuery)
   | {readonly type: "outcome"; readonly outcome: SimulationOutcomeId}
@@ -63,13 +61,8 @@ interface DatedQuery {
 /** The name of a calculation that the planning Web Worker can run. */
 export type PlannerQueryName = PlannerQuery["type"];
 
-/** The Monte Carlo report that the Web Worker returns. It omits the plan and parameters, which the page already has. */
-export type MonteCarloResultsForPage = Omit<MonteCarloReport, "plan" | "parameters">;
-
 /** The result type of each kind of Web Worker query. */
 export interface PlannerQueryResults {
-  /** The simulation results, and a message for each user-defined parameter range that was ignored as invalid. */
-  readonly risk: {readonly risk: MonteCarloResultsForPage; readonly problems: readonly string[]};
   readonly outcome: OutcomeSensitivity;
   readonly growth: FleetGrowthMonteCarloResults;
   readonly zones: readonly ManagementClusterCountBreakpoint[];
@@ -78,9 +71,7 @@ export interface PlannerQueryResults {
   readonly overview: OverviewPageDetails;
   readonly alternatives: AlternativeLayoutForecasts;
   readonly layouts: ClusterLayoutComparison;
-  readonly money: Pick<GrowthForecast, "money" | "payments"> & {
-    readonly reserve: HardwareToReserveNow | undefined;
-  };
+  readonly money: GrowthForecast["money"];
   readonly budget: number | undefined;
   readonly cost: CostForecast | undefined;
   readonly marginal: CostOfAddingClusters | undefined;
@@ -109,7 +100,7 @@ export const hardwareAndCostOutcomeLabels = [
 export function listSimulationOutcomes({
   results,
   limits
-}: Pick<MonteCarloResultsForPage, "results" | "limits">): SimulationOutcomeLabel[] {
+}: Pick<MonteCarloReport, "results" | "limits">): SimulationOutcomeLabel[] {
   const available = hardwareAndCostOutcomeLabels.filter(
     ({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined
   );

@@ -5,7 +5,6 @@ import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import {describeHardwareToReserveNow} from "../growth/reserve.js";
 import {findManagementClusterCountBreakpoints} from "../plan/design-zones.js";
 import {applyOverrides} from "../scenario/overrides/apply.js";
 import {completeScenario} from "../scenario/scenario.js";
@@ -50,7 +49,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     setting: PlannerQueryInputs,
     query: PlannerQuery
   ): Promise<PlannerQueryResults[PlannerQueryName]> {
-    if (query.type === "risk" || query.type === "outcome" || query.type === "growth")
+    if (query.type === "outcome" || query.type === "growth")
       return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
 
     const {input, uncertainty} = setting;
@@ -78,7 +77,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
     if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
     if (query.type === "overview") return (await import("./overview.js")).computeOverviewPageDetails(forecast);
-    return {money: forecast.money, payments: forecast.payments, reserve: describeHardwareToReserveNow(forecast)};
+    return forecast.money;
   }
 
   return {answer: answer as PlannerQueryService["answer"]};

@@ -28,8 +28,6 @@ export interface CachedMonteCarloRun {
   readonly ends: () => SimulatedPlansAtParameterExtremes;
   /** The parameter distributions that the user entered and that are valid for the plan. */
   readonly marks: DistributionOverridesByParameterId;
-  /** A message for each of the user's distributions that was ignored. */
-  readonly problems: readonly string[];
 }
 
 type GrowthQuery = PlannerQuery & {readonly type: "growth"};
@@ -38,30 +36,23 @@ type GrowthQuery = PlannerQuery & {readonly type: "growth"};
 export function simulateScenario({input, uncertainty}: PlannerQueryInputs, catalog: Catalog): CachedMonteCarloRun {
   const {uncertainty: requested} = parseSimulationUrlQuery(uncertainty);
   const planned = plan(input, catalog);
-  const {marks, problems} = keepValidDistributionOverrides(
-    requested.marks,
-    listUncertainModelParameters(planned, catalog, {})
-  );
+  const marks = keepValidDistributionOverrides(requested.marks, listUncertainModelParameters(planned, catalog, {}));
   const run = simulatePlanRisk(input, catalog, {marks, seed: requested.seed, draws: requested.draws});
   return {
     catalog,
     run,
     ends: memoize(() => planAtParameterExtremes(input, catalog, run.risk.parameters)),
-    marks,
-    problems
+    marks
   };
 }
 
-/** Answers a risk, sensitivity or growth query from a completed simulation. */
+/** Answers a sensitivity or growth query from a completed simulation. */
 export function answerSimulationQuery(
   simulation: CachedMonteCarloRun,
-  query: Extract<PlannerQuery, {type: "risk" | "outcome" | "growth"}>
+  query: Extract<PlannerQuery, {type: "outcome" | "growth"}>
 ): PlannerQueryResults[PlannerQueryName] {
-  const {run, problems} = simulation;
-  if (query.type === "outcome") return computeOutcomeSensitivity(query.outcome, run, simulation.ends());
   if (query.type === "growth") return answerGrowthQuery(query, simulation);
-  const {plan: _plan, parameters: _parameters, ...risk} = run.risk;
-  return {risk, problems};
+  return computeOutcomeSensitivity(query.outcome, simulation.run, simulation.ends());
 }
 
 /**

@@ -64,7 +64,7 @@ export function simulateP90Budget(
 /** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
 export function simulateP90BudgetFromUrlQuery(forecast: ForecastInputsForP90Budget, query: string): number | undefined {
   const {uncertainty} = parseSimulationUrlQuery(query);
-  const {marks} = keepValidDistributionOverrides(
+  const marks = keepValidDistributionOverrides(
     uncertainty.marks,
     listUncertainModelParameters(plan(forecast.growth.scenario, forecast.catalog), forecast.catalog, {})
   );

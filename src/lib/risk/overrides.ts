@@ -87,25 +87,13 @@ function resolveFieldParameter(
   return input && {enters: {way: "input", field: input}};
 }
 
-/** The user's probability distributions that are valid for a plan, and a message for each one that was dropped. */
-export interface ValidatedDistributionOverrides {
-  readonly marks: DistributionOverridesByParameterId;
-  readonly problems: readonly string[];
-}
-
-/**
- * Returns the user's valid distributions, and a message for each one that names an unknown parameter or is out of
- * range.
- */
+/** Returns the user's distributions, omitting any that name an unknown parameter or are out of range. */
 export function keepValidDistributionOverrides(
   overrides: DistributionOverridesByParameterId,
   parameters: readonly UncertainModelParameter[]
-): ValidatedDistributionOverrides {
-  const problems: string[] = [];
-  const valid = Object.entries(overrides).filter(([id, distribution]) => {
-    const problem = findDistributionOverrideProblem(id, distribution, parameters);
-    if (problem) problems.push(`u.${id} ${problem}; using the plan's default`);
-    return !problem;
-  });
-  return {marks: Object.fromEntries(valid), problems};
+): DistributionOverridesByParameterId {
+  const valid = Object.entries(overrides).filter(
+    ([id, distribution]) => !findDistributionOverrideProblem(id, distribution, parameters)
+  );
+  return Object.fromEntries(valid);
 }

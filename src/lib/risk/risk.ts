@@ -176,7 +176,7 @@ export function simulateCostPercentiles(
   {marks: requested, draws, seed}: SimulationSettings = defaultSimulationSettings
 ): P10P50P90 | undefined {
   if (!catalog.prices) return undefined;
-  const {marks} = keepValidDistributionOverrides(requested, listUncertainModelParameters(plan, catalog, {}));
+  const marks = keepValidDistributionOverrides(requested, listUncertainModelParameters(plan, catalog, {}));
   const sample = sampleParameters(
     selectParametersToSample(listUncertainModelParameters(plan, catalog, marks), marks),
     draws,

@@ -112,9 +112,3 @@ function parseCount(text: string, key: "clusters" | "machines", {numbers}: CellF
   const parsed = parseLocalizedNumber(text, {integer: true, min, max, unit, ...numbers});
   return "value" in parsed ? parsed.value : `${key} ${parsed.problem}`;
 }
-
-/** Formats milestones as a tab-separated table with a header row. */
-export function formatMilestonesAsTsv(milestones: readonly FleetSizeMilestone[]): string {
-  const rows = milestones.map(({date, clusters, machines}) => [date, clusters, machines]);
-  return [milestoneColumns, ...rows].map((row) => row.join("\t")).join("\n");
-}

@@ -335,34 +335,3 @@ export function getDefaultCapiVersion(provider: InfrastructureProviderId, versio
   const isOld = version !== "newest" && version !== latestRelease;
   return tested && (isOld || maintainedCapiVersions.includes(tested)) ? tested : newest;
 }
-
-export interface ScenarioPreset {
-  readonly id: string;
-  readonly label: string;
-  readonly input: ScenarioInput;
-}
-
-const splitEvenly = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
-
-/** The example fleets that users can start from. The repository keeps each one's plan as a regression baseline. */
-export const scenarioPresets: readonly ScenarioPreset[] = [
-  {id: "one", label: "1 cluster", input: {clusters: 1, machines: 3}},
-  {id: "small", label: "20 clusters", input: {clusters: 20}},
-  {id: "medium", label: "60 clusters", input: {clusters: 60}},
-  {id: "large", label: "300 clusters", input: {clusters: 300}},
-  {id: "edge", label: "1,000 single-node clusters", input: {clusters: 1_000, machines: 1_000}},
-  {
-    id: "regional",
-    label: "1,800 clusters, 3 regions",
-    input: {clusters: 1_800, machines: 45_000, regions: splitEvenly("us-west", "us-east", "eu")}
-  },
-  {
-    id: "extreme",
-    label: "15,000 clusters, 5 regions",
-    input: {
-      clusters: 15_000,
-      machines: 100_000,
-      regions: splitEvenly("us-west", "us-east", "eu-west", "eu-central", "apac")
-    }
-  }
-];

@@ -1,9 +1,8 @@
-// Reprices the same fleet under alternatives: other price books, other commitments and managed metrics.
+// Reprices the same fleet under alternatives: other price books and managed metrics.
 
 import {sum} from "d3-array";
 import {type PriceBook, type PriceBookId, priceBookIds, priceBookLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type CommitmentTerm, commitmentTerms} from "../catalog/vocabulary.js";
 import {buildPaymentSchedule, type PaymentSchedule, type PlanCostBreakdown} from "../cost/cost.js";
 import {convertVcpuToCores, getCpuOvercommitRatios} from "../cost/host-packing.js";
 import {findNearestByCoordinates, getLikelyCostParameter, type PricingContext} from "../cost/pricing.js";
@@ -68,30 +67,6 @@ export function switchScenarioPriceBook(
     priceBook: book.id,
     ownBook: book.customName
   };
-}
-
-/** The cost of a fleet under one cloud commitment, such as on-demand or a 3-year term. */
-export interface CostUnderCloudCommitment extends Pick<PlanCostBreakdown, "month" | "year" | "upfront" | "eachMonth"> {
-  readonly commitment: CommitmentTerm;
-  /** The amortized saving over on-demand pricing, in USD per month. */
-  readonly saving: number;
-  /** The saving as a fraction of the on-demand cost. */
-  readonly savingShare: number;
-}
-
-/** Prices a fleet with each cloud commitment. Returns an empty list on premises or without prices. */
-export function compareCloudCommitmentCosts(input: ScenarioInput, catalog: Catalog): CostUnderCloudCommitment[] {
-  if (!catalog.prices || catalog.prices.id === "onprem") return [];
-  const costs = commitmentTerms.flatMap((commitment) => {
-    const {cost} = plan({...input, commitment}, catalog);
-    return cost ? [{commitment, cost}] : [];
-  });
-
-  const onDemand = costs[0]?.cost.month.plan ?? 0;
-  return costs.map(({commitment, cost: {month, year, upfront, eachMonth}}) => {
-    const saving = Math.round((onDemand - month.plan) * 100) / 100;
-    return {commitment, month, year, upfront, eachMonth, saving, savingShare: onDemand ? saving / onDemand : 0};
-  });
 }
 
 /**

@@ -3,7 +3,7 @@ import type {AddressInfo} from "node:net";
 import {afterEach, describe, expect, test} from "vitest";
 import {loadBuiltInPriceBook} from "../../../src/data/tables.js";
 import type {CliEnvironment} from "../../../src/lib/cli/environment.js";
-import {parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
+import {loadCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {cloudPricingApiClients} from "../../../src/system/price-lists.js";
 import {commandLine} from "../../cli-files.js";
 
@@ -81,7 +81,7 @@ describe("headroom prices", () => {
       response.end(JSON.stringify({Items: items, NextPageLink: next}));
     });
     const {text, said: messages, stream} = await fetchPrices("--cloud azure --region westeurope --out book.csv", from);
-    const book = parseCustomPriceBook(text, await loadBuiltInPriceBook("azure"));
+    const {book} = loadCustomPriceBook(text, await loadBuiltInPriceBook("azure"));
     const findPrice = (term: string) =>
       book.instances.find(({id}) => id === `azure/westeurope/Standard_D4s_v5/${term}`);
     expect(findPrice("on-demand")).toMatchObject({usd: 0.25, asOf: "2026-12-01", allUpfront: false});
@@ -149,7 +149,7 @@ describe("headroom prices", () => {
       setTimeout(() => response.end(lines.slice(300)), 5);
     });
     const {text} = await fetchPrices("--cloud AWS --region eu-west-1", from);
-    const book = parseCustomPriceBook(text, await loadBuiltInPriceBook("aws"));
+    const {book} = loadCustomPriceBook(text, await loadBuiltInPriceBook("aws"));
     const findPrice = (term: string) => book.instances.find(({id}) => id === `aws/eu-west-1/m6i.xlarge/${term}`);
     expect(paths).toEqual(["/list/eu-west-1/index.csv"]);
     expect(findPrice("on-demand")).toMatchObject({usd: 0.3, asOf: "2026-12-18"});
@@ -190,7 +190,7 @@ describe("headroom prices", () => {
       response.end(JSON.stringify({skus, nextPageToken: isFirst ? "next" : ""}));
     });
     const {text} = await fetchPrices("--cloud gcp --region us-central1 --key-file key", from);
-    const book = parseCustomPriceBook(text, await loadBuiltInPriceBook("gcp"));
+    const {book} = loadCustomPriceBook(text, await loadBuiltInPriceBook("gcp"));
     const findPrice = (term: string) =>
       book.instances.find(({id}) => id === `gcp/us-central1/n2-standard-4/${term}`)?.usd;
     expect(findPrice("on-demand")).toBeCloseTo(4 * 0.031 + 16 * 0.004, 9);

@@ -9,8 +9,8 @@ import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../../src/lib/eng
 import type {PlanBomLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
+import {scenarioPresets} from "../../presets.js";
 import {aws} from "../../price-books.js";
 
 const pricePlan = (payable: ModelValuesAsNumbers<PlanForPricing>, book: PriceBook) =>

@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import {onPremCostInputMinimums, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
-import {formatPriceBookCsv, parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
+import {formatPriceBookCsv, loadCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {findSuspiciousPrices} from "../../../src/lib/cost/price-table.js";
 import {hostBook} from "../../fixtures/host-book.js";
 
@@ -12,7 +12,7 @@ const [onprem, aws] = books as [(typeof books)[0], (typeof books)[0]];
 
 const HEADER = "id,region,item,term,usd,unit,vcpu,memory_gib,continent,latitude,longitude\n";
 const NEW_ROW = "aws/lab-1/x9.large/on-demand,lab-1,x9.large,on-demand,0.5,USD/h,16,128,europe,52,4.5\n";
-const parse = (...lines: string[]) => parseCustomPriceBook(lines.join("\n"), aws);
+const parse = (...lines: string[]) => loadCustomPriceBook(lines.join("\n"), aws).book;
 const price = (book: typeof aws, id: string) => [...book.instances, ...book.services].find((row) => row.id === id);
 
 describe("price book CSV export", () => {
@@ -43,7 +43,7 @@ describe("price book CSV export", () => {
 describe("price book CSV import", () => {
   test("round-trips every built-in price book", () => {
     for (const book of books) {
-      const {customName, version, ...read} = parseCustomPriceBook(formatPriceBookCsv(book), book, {name: "mine"});
+      const {customName, version, ...read} = loadCustomPriceBook(formatPriceBookCsv(book), book, {name: "mine"}).book;
       expect({customName: "", version: book.version, ...read}).toEqual(book);
       expect(customName).toBe("mine");
       expect(version).toMatch(new RegExp(`^${book.version}\\+[0-9a-f]{8}$`));
@@ -69,7 +69,7 @@ describe("price book CSV import", () => {
   });
 
   test('fills a parameter\'s empty "low" and "high" columns from its "likely" column', () => {
-    const book = parseCustomPriceBook(
+    const {book} = loadCustomPriceBook(
       "id,usd,likely,low,high\nonprem/pue,,1.2,,\ntraffic/queried-share,,0.1,0.05,0.3\n",
       onprem
     );
@@ -83,7 +83,7 @@ describe("price book CSV import", () => {
   });
 
   test("adds a new instance type and region whose details appear in only one row", () => {
-    const book = parseCustomPriceBook(
+    const {book} = loadCustomPriceBook(
       `${HEADER}${NEW_ROW}aws/lab-1/x9.large/3yr,lab-1,x9.large,3yr,0.2,USD/h,,,,,\naws/lab-1/gp3/capacity,lab-1,gp3/capacity,,0.09,USD/GiB-month,,,,,\n`,
       aws
     );
@@ -130,7 +130,7 @@ describe("price book CSV import", () => {
   });
 
   test("rejects zero for a parameter that is used as a divisor", () => {
-    const read = (row: string) => () => parseCustomPriceBook(`id,usd,low,likely,high\n${row}`, onprem);
+    const read = (row: string) => () => loadCustomPriceBook(`id,usd,low,likely,high\n${row}`, onprem).book;
     expect(read("onprem/overcommit,,,0,")).toThrowErrorMatchingInlineSnapshot(
       `[Error: row 2, column likely: must be a number of at least 0.1, got 0]`
     );
@@ -184,7 +184,7 @@ describe("price book CSV import", () => {
         .replace(/^20(\d\d)-(\d\d)$/, (_, year, month) => `${monthsInGerman[Number(month) - 1]} ${year}`);
     for (const book of books)
       for (const text of [savedByExcel(book, ",", english), savedByExcel(book, ";", german)]) {
-        const {customName: _, version: __, ...read} = parseCustomPriceBook(text, book);
+        const {customName: _, version: __, ...read} = loadCustomPriceBook(text, book).book;
         expect({customName: "", version: book.version, ...read}).toEqual(book);
       }
   });
@@ -196,7 +196,7 @@ describe("implausible price warnings", () => {
     const shipped = hostBook();
     const findWarnings = (row: string, changed = {}) =>
       Object.fromEntries(
-        findSuspiciousPrices(parseCustomPriceBook(`id,likely,low,high\n${row}`, shipped), changed, shipped)
+        findSuspiciousPrices(loadCustomPriceBook(`id,likely,low,high\n${row}`, shipped).book, changed, shipped)
       );
     expect(findWarnings("onprem/server-usd,43.75,,")).toEqual({
       "onprem/server-usd": "onprem/server-usd: 43.75 is 1,000× lower than Headroom's 43,750"
@@ -217,7 +217,7 @@ describe("implausible price warnings", () => {
 
 describe("a hand-written price book CSV", () => {
   test("accepts a parameter's value in the usd column and an uppercase confidence level", () => {
-    const book = parseCustomPriceBook("id,usd,confidence\nonprem/server-usd,41355,MEDIUM", onprem);
+    const {book} = loadCustomPriceBook("id,usd,confidence\nonprem/server-usd,41355,MEDIUM", onprem);
     expect(book.host.find(({id}) => id === "onprem/server-usd")).toMatchObject({likely: 41_355, confidence: "medium"});
   });
 });

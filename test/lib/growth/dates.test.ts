@@ -2,12 +2,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {addDays, addMonths, countDaysBetweenIsoDates} from "../../../src/lib/growth/dates.js";
 import type {FleetSizeMilestone} from "../../../src/lib/scenario/field-kinds.js";
-import {
-  formatMilestones,
-  formatMilestonesAsTsv,
-  parseMilestones,
-  validateMilestones
-} from "../../../src/lib/scenario/milestones.js";
+import {formatMilestones, parseMilestones, validateMilestones} from "../../../src/lib/scenario/milestones.js";
 import {parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
 import {parseDate} from "../../../src/lib/text/dates.js";
 
@@ -95,11 +90,8 @@ describe("a list of growth milestones (fleet sizes by date)", () => {
       expect(validateMilestones(value)).toEqual({problem});
   });
 
-  test("serializes to a URL parameter and to TSV", () => {
+  test("serializes to a URL parameter", () => {
     expect(formatMilestones(twoMilestones)).toBe("2027-01:300:6000,2027-07-15:1400:28000");
-    expect(formatMilestonesAsTsv(twoMilestones)).toBe(
-      "date\tclusters\tmachines\n2027-01-01\t300\t6000\n2027-07-15\t1400\t28000"
-    );
   });
 
   test("round-trips through a URL parameter, TSV and JSON", () => {
@@ -116,7 +108,8 @@ describe("a list of growth milestones (fleet sizes by date)", () => {
           return {date, clusters, machines: clusters + extraMachines};
         });
         expect(parseMilestones(formatMilestones(milestones))).toEqual({milestones});
-        expect(parseMilestonesTable(formatMilestonesAsTsv(milestones))).toEqual({milestones});
+        const lines = milestones.map(({date, clusters, machines}) => [date, clusters, machines].join("\t"));
+        expect(parseMilestonesTable(["date\tclusters\tmachines", ...lines].join("\n"))).toEqual({milestones});
         expect(validateMilestones(JSON.parse(JSON.stringify(milestones)))).toEqual({milestones});
       })
     );

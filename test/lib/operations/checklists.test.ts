@@ -4,9 +4,9 @@ import {createChecklistPlaceholderResolver} from "../../../src/lib/operations/ch
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, operations} from "../../library.js";
 import {plainText} from "../../plain-text.js";
+import {scenarioPresets} from "../../presets.js";
 
 const listGroups = (input: ScenarioInput, list = 0) =>
   buildScalingChecklists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];

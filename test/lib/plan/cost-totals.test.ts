@@ -6,14 +6,10 @@ import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
 import {lowPlanHighKeys} from "../../../src/lib/engine/estimates.js";
 import {buildCostTableRows} from "../../../src/lib/export/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {
-  listNonHardwareCosts,
-  sumBomByComponentRole,
-  sumBomByRegion,
-  sumBomByTier
-} from "../../../src/lib/plan/roll-up.js";
+import {listNonHardwareCosts} from "../../../src/lib/plan/roll-up.js";
 import {managementLayoutIds, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {billRecords} from "../../bill-records.js";
+import {sumBomByComponentRole, sumBomByTier} from "../../bom-subtotals.js";
 import {pricedCatalog} from "../../library.js";
 import {sampleCases} from "../../tries.js";
 
@@ -54,7 +50,7 @@ describe("BOM cost totals", () => {
       for (const bound of lowPlanHighKeys) {
         const total = inCents(cost?.month[bound]);
         expect(total).toBeGreaterThan(0);
-        for (const rollUp of [sumBomByTier, sumBomByComponentRole, sumBomByRegion])
+        for (const rollUp of [sumBomByTier, sumBomByComponentRole])
           expect(sum([...rollUp(planned), ...extras].map(({month}) => month?.[bound]))).toBe(total);
       }
       const totalCents = inCents(cost?.month.plan);

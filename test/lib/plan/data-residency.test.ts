@@ -5,7 +5,7 @@ import {formatPlanComparisonSummary} from "../../../src/lib/export/compare.js";
 import {computeBlastRadiusPerFailureDomain} from "../../../src/lib/failure/losses.js";
 import {describeWorstRegionFailure} from "../../../src/lib/layout/compare.js";
 import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../src/lib/layout/layouts.js";
-import {formatCostHeadline, formatPlanHeadline, isInfeasible} from "../../../src/lib/plan/headline.js";
+import {formatPlanHeadline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -39,7 +39,6 @@ describe("data residency", () => {
     const planned = plan(single, priced);
     const answers = [
       formatPlanHeadline(planned, priced),
-      formatCostHeadline(planned, priced),
       describeWorstRegionFailure(
         planned,
         evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(planned, priced)),

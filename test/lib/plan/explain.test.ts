@@ -6,11 +6,11 @@ import {type Explanation, evaluateWithExplanations} from "../../../src/lib/model
 import {explain} from "../../../src/lib/plan/explain.js";
 import {buildTraceablePlan, type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {scenarioFields} from "../../../src/lib/scenario/fields.js";
-import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {escapeDottedPathSegment} from "../../../src/lib/text/format.js";
 import {createExplanationChecker, evaluate} from "../../explanation-checker.js";
 import {collectExplanationInputs} from "../../explanation-inputs.js";
 import {catalog} from "../../library.js";
+import {scenarioPresets} from "../../presets.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 

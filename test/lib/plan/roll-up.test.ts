@@ -4,16 +4,11 @@ import {describe, expect, test} from "vitest";
 import {bomLineRoleIds, getBomRoleDisplayName} from "../../../src/lib/catalog/vocabulary.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {
-  type BomSubtotal,
-  groupIdenticalBomLines,
-  sumBomByComponentRole,
-  sumBomByRegion,
-  sumBomByTier
-} from "../../../src/lib/plan/roll-up.js";
-import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
+import {type BomSubtotal, groupIdenticalBomLines} from "../../../src/lib/plan/roll-up.js";
 import {billRecords} from "../../bill-records.js";
+import {sumBomByComponentRole, sumBomByTier} from "../../bom-subtotals.js";
 import {catalog} from "../../library.js";
+import {scenarioPresets} from "../../presets.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
@@ -29,7 +24,6 @@ describe("a grouped BOM", () => {
         for (const rows of [
           sumBomByTier(planned),
           sumBomByComponentRole(planned),
-          sumBomByRegion(planned),
           groupIdenticalBomLines(planned).map(({sum}) => sum)
         ]) {
           expect(total(rows, ({nodes}) => nodes.plan)).toBe(totals.nodes.plan);

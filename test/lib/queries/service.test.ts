@@ -3,6 +3,7 @@ import {buildExportedGrowthForecast} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {PlannerQueryInputs} from "../../../src/lib/queries/protocol.js";
 import {createPlannerQueryService} from "../../../src/lib/queries/service.js";
+import {simulateScenario} from "../../../src/lib/queries/simulation.js";
 import {parseSimulationUrlQuery} from "../../../src/lib/risk/link.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {
@@ -11,7 +12,7 @@ import {
   planAtParameterExtremes
 } from "../../../src/lib/risk/sensitivity.js";
 import {createEqualRegions} from "../../../src/lib/scenario/parse.js";
-import {catalog, priceBook, pricedCatalog} from "../../library.js";
+import {catalog, priceBook} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 
 const fewDraws = "u.draws=200";
@@ -19,34 +20,17 @@ const setting: PlannerQueryInputs = {input: {clusters: 300}, uncertainty: fewDra
 const createService = () => createPlannerQueryService({catalog: async () => catalog, book: priceBook});
 
 describe("the Web Worker's query service", () => {
-  test("answers a risk query with the simulation summary, omitting the plan", async () => {
-    const service = createService();
-    const {risk} = simulatePlanRisk(
-      {clusters: 300},
-      await pricedCatalog("onprem"),
-      parseSimulationUrlQuery(fewDraws).uncertainty
-    );
-    const {plan: _plan, parameters: _parameters, ...summary} = risk;
-    expect(await service.answer(setting, {type: "risk"})).toEqual({risk: summary, problems: []});
-  });
-
   test("gives the same risk results whether a parameter is set to a constant in the URL or in its data table", async () => {
     const fixed = {...setting, uncertainty: `${fewDraws}&u.constant/object-size=5`};
     const rows = catalog.constants.map((row) =>
       row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
     );
-    const editedService = createPlannerQueryService({
-      catalog: async () => ({...catalog, constants: rows}),
-      book: priceBook
-    });
-    const {limits} = (await createService().answer(fixed, {type: "risk"})).risk;
+    const {limits} = simulateScenario(fixed, priced).run.risk;
     const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
     expect(utilisations(limits)).toEqual(
-      utilisations((await editedService.answer(setting, {type: "risk"})).risk.limits)
+      utilisations(simulateScenario(setting, {...priced, constants: rows}).run.risk.limits)
     );
-    expect(utilisations(limits)).not.toEqual(
-      utilisations((await createService().answer(setting, {type: "risk"})).risk.limits)
-    );
+    expect(utilisations(limits)).not.toEqual(utilisations(simulateScenario(setting, priced).run.risk.limits));
     const {correlations} = await createService().answer(fixed, {type: "outcome", outcome: "limit/etcd-db"});
     expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
   });
@@ -77,14 +61,14 @@ describe("the Web Worker's query service", () => {
     expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
   });
 
-  test("runs 500 simulations for a large plan unless a count is requested", async () => {
-    const countDraws = async (managementClusters: number, uncertainty: string) => {
+  test("runs 500 simulations for a large plan unless a count is requested", () => {
+    const countDraws = (managementClusters: number, uncertainty: string) => {
       const input = {clusters: 900, machines: 9_000, layout: "multi", managementClusters} as const;
-      return (await createService().answer({input, uncertainty}, {type: "risk"})).risk.draws;
+      return simulateScenario({input, uncertainty}, catalog).run.risk.draws;
     };
-    expect(await countDraws(9, "")).toBe(500);
-    expect(await countDraws(9, fewDraws)).toBe(200);
-    expect(await countDraws(8, "u.draws=600")).toBe(600);
+    expect(countDraws(9, "")).toBe(500);
+    expect(countDraws(9, fewDraws)).toBe(200);
+    expect(countDraws(8, "u.draws=600")).toBe(600);
   });
 
   test("answers overview and forecast queries with structured-cloneable data", async () => {

@@ -15,8 +15,9 @@ import {
   simulatePlans
 } from "../../../src/lib/risk/simulate.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {completeScenario, scenarioPresets} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
+import {scenarioPresets} from "../../presets.js";
 import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 import {applySampledValues} from "./sampled-catalog.js";

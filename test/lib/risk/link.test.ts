@@ -1,7 +1,11 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {parseSimulationUrlQuery} from "../../../src/lib/risk/link.js";
-import {keepValidDistributionOverrides, parseDistribution} from "../../../src/lib/risk/overrides.js";
+import {
+  findDistributionOverrideProblem,
+  keepValidDistributionOverrides,
+  parseDistribution
+} from "../../../src/lib/risk/overrides.js";
 import {defaultSimulationSettings, listUncertainModelParameters} from "../../../src/lib/risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {catalog, pricedCatalog} from "../../library.js";
@@ -57,11 +61,11 @@ describe("parsing uncertainty ranges from URL parameters", () => {
     ]);
     const parameters = listUncertainModelParameters(plan({}, catalog), catalog, {});
     expect(keepValidDistributionOverrides(uncertainty.marks, parameters)).toEqual({
-      marks: {"input/clusters": uncertainty.marks["input/clusters"]},
-      problems: [
-        "u.__proto__ is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth; using the plan's default"
-      ]
+      "input/clusters": uncertainty.marks["input/clusters"]
     });
+    expect(findDistributionOverrideProblem("__proto__", {kind: "pert", low: 1, likely: 2, high: 3}, parameters)).toBe(
+      "is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth"
+    );
   });
 
   test("rejects a range outside the parameter's minimum and maximum", () => {
@@ -72,10 +76,11 @@ describe("parsing uncertainty ranges from URL parameters", () => {
       "guide/medium/control-plane": pert(0, 0.5, 1.5),
       "constant/fragmentation": pert(-1, 1, 2)
     };
-    expect(keepValidDistributionOverrides(marks, parameters).problems).toEqual([
-      "u.input/clusters must be from 1 to 50000, got 0; using the plan's default",
-      "u.guide/medium/control-plane must be from 0 to 1, got 1.5; using the plan's default",
-      "u.constant/fragmentation must be at least 0, got -1; using the plan's default"
+    expect(keepValidDistributionOverrides(marks, parameters)).toEqual({});
+    expect(Object.entries(marks).map(([id, range]) => findDistributionOverrideProblem(id, range, parameters))).toEqual([
+      "must be from 1 to 50000, got 0",
+      "must be from 0 to 1, got 1.5",
+      "must be at least 0, got -1"
     ]);
   });
 });

@@ -8,7 +8,7 @@ import {
   toClusterProfileFormRows,
   toRegionFormRows
 } from "../../../src/lib/scenario/drafts.js";
-import {parseClusterProfiles, typicalClusterProfiles} from "../../../src/lib/scenario/parse.js";
+import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
 
 const drafts = toClusterProfileFormRows(parseClusterProfiles("edge:36:1:0:0,standard:18:3:17:1"));
 const editRow = (row: number, change: Partial<ClusterProfileFormRow>) =>
@@ -16,9 +16,8 @@ const editRow = (row: number, change: Partial<ClusterProfileFormRow>) =>
 
 describe("cluster profile form rows", () => {
   test("round-trip cluster profiles", () => {
-    expect(parseClusterProfileFormRows(toClusterProfileFormRows(typicalClusterProfiles))).toEqual(
-      typicalClusterProfiles
-    );
+    const profiles = parseClusterProfiles("edge:6:1:0:0,standard:3:3:17:1,large:1:3:97:1");
+    expect(parseClusterProfileFormRows(toClusterProfileFormRows(profiles))).toEqual(profiles);
     expect(parseClusterProfileFormRows([])).toEqual([]);
   });
 

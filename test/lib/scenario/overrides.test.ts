@@ -67,7 +67,7 @@ describe("an override", () => {
         {input, uncertainty: "", book: {id: "onprem"}},
         {type: "money", today: TODAY}
       );
-      expect(answer.money?.tco).toBeCloseTo(forecastGrowth(fleet, tables, TODAY).money?.tco ?? Number.NaN);
+      expect(answer?.tco).toBeCloseTo(forecastGrowth(fleet, tables, TODAY).money?.tco ?? Number.NaN);
     }
   });
 

@@ -2,8 +2,8 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
+import {scenarioPresets} from "../../presets.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 

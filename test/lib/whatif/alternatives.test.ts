@@ -1,21 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../../../src/lib/catalog/price-books.js";
-import {computeTotalPaidAfterMonths} from "../../../src/lib/cost/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {compareCloudCommitmentCosts, comparePriceBooks} from "../../../src/lib/whatif/alternatives.js";
+import {comparePriceBooks} from "../../../src/lib/whatif/alternatives.js";
 import {pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
-
-describe("cumulative payments", () => {
-  test("include each commitment's prepayment at the start of its term", () => {
-    const yearly = {upfront: 1_200, termMonths: 12, month: 10};
-    expect([0, 1, 12, 13, 24, 25].map((months) => computeTotalPaidAfterMonths(yearly, months))).toEqual([
-      1_200, 1_210, 1_320, 2_530, 2_640, 3_850
-    ]);
-    expect(computeTotalPaidAfterMonths({upfront: 0, termMonths: 12, month: 7}, 3)).toBe(21);
-    expect(computeTotalPaidAfterMonths({...yearly, once: 5}, 25)).toBe(3_855);
-  });
-});
 
 const catalogs = Object.fromEntries(await Promise.all(priceBookIds.map(async (id) => [id, await pricedCatalog(id)])));
 const compareByBook = (input: Parameters<typeof comparePriceBooks>[0]) =>
@@ -57,19 +45,14 @@ describe("price book comparison", () => {
   });
 });
 
-describe("commitment comparison", () => {
-  test("reports the cost of each commitment and its saving over on-demand", () => {
+describe("cloud commitments", () => {
+  test.each(["1yr", "3yr"] as const)("%s costs less than on-demand", (commitment) => {
     const input = {clusters: 300, priceBook: "aws"} as const;
-    const rows = compareCloudCommitmentCosts(input, aws);
-    expect(rows.map(({commitment}) => commitment)).toEqual(["on-demand", "1yr", "3yr"]);
-    const [onDemand, ...others] = rows;
-    expect(onDemand).toMatchObject({saving: 0, savingShare: 0, upfront: {plan: 0}});
-    for (const {commitment, month, year, saving, savingShare, upfront} of others) {
-      const {cost} = plan({...input, commitment}, aws);
-      expect({month, year, upfront}).toEqual({month: cost?.month, year: cost?.year, upfront: cost?.upfront});
-      expect(saving).toBeCloseTo((onDemand?.month.plan ?? 0) - month.plan, 6);
-      expect(savingShare).toBeGreaterThan(0);
-      expect(savingShare).toBeLessThan(1);
-    }
+    const onDemand = plan({...input, commitment: "on-demand"}, aws).cost;
+    const committed = plan({...input, commitment}, aws).cost;
+
+    expect(onDemand?.upfront.plan).toBe(0);
+    expect(committed?.month.plan).toBeGreaterThan(0);
+    expect(committed?.month.plan).toBeLessThan(onDemand?.month.plan ?? 0);
   });
 });

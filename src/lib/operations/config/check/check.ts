@@ -146,14 +146,8 @@ export function validateFlagsAndServiceAccounts(
   return {...result, sentence: formatSummary(result)};
 }
 
-/** Returns the errors and warnings for flags that have already been parsed. */
-export const validateFlagOccurrences = (
-  uses: readonly FlagOccurrence[],
-  versions: VersionsToValidateAgainst,
-  tables: DeploymentConfigTables
-): FlagValidationIssue[] => uses.flatMap((use) => checkFlagUse(use, versions, tables).finding ?? []);
-
-function checkFlagUse(
+/** Validates one parsed flag. The result has a `finding` if the flag causes an error or a warning. */
+export function checkFlagUse(
   original: FlagOccurrence,
   versions: VersionsToValidateAgainst,
   tables: DeploymentConfigTables

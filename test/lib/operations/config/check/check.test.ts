@@ -1,10 +1,7 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
-import {
-  validateFlagOccurrences,
-  validateFlagsAndServiceAccounts
-} from "../../../../../src/lib/operations/config/check/check.js";
+import {checkFlagUse, validateFlagsAndServiceAccounts} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatEnvsubstPlaceholder} from "../../../../../src/lib/operations/config/context.js";
 import {newest, tables} from "../../../../config-context.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
@@ -330,14 +327,10 @@ describe("flag check: findings", () => {
 
   test("suggests the replacement for every entry in wrong-flags.csv", () => {
     for (const {component, name, replacement, what} of tables.wrongFlags) {
-      const [finding] =
+      const finding =
         what === "flag"
-          ? validateFlagOccurrences(
-              [{component, name, value: "", hasValue: false, line: 0, isGuess: false}],
-              newest,
-              tables
-            )
-          : check(`system:serviceaccount:${name.replace("/", ":")}`).findings;
+          ? checkFlagUse({component, name, value: "", hasValue: false, line: 0, isGuess: false}, newest, tables).finding
+          : check(`system:serviceaccount:${name.replace("/", ":")}`).findings[0];
       expect(finding, `${component} ${name}`).toMatchObject({replacement});
       expect(finding?.message).toContain(replacement === "nothing" ? "Remove the flag" : replacement);
     }

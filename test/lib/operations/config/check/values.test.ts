@@ -1,20 +1,16 @@
 import {describe, expect, test} from "vitest";
 import type {ConfigurableComponentId} from "../../../../../src/lib/catalog/flags.js";
 import {compareVersions} from "../../../../../src/lib/catalog/versions.js";
-import {
-  validateFlagOccurrences,
-  validateFlagsAndServiceAccounts
-} from "../../../../../src/lib/operations/config/check/check.js";
+import {checkFlagUse, validateFlagsAndServiceAccounts} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatEnvsubstPlaceholder} from "../../../../../src/lib/operations/config/context.js";
 import {listFlagHistory} from "../../../../../src/lib/operations/config/flags.js";
 import {newest, tables} from "../../../../config-context.js";
 
-const problems = (component: ConfigurableComponentId, name: string, value: string, versions = {}) =>
-  validateFlagOccurrences(
-    [{component, name, value, line: 1, isGuess: false, hasValue: true}],
-    {...newest, ...versions},
-    tables
-  ).map(({problem}) => problem);
+function problems(component: ConfigurableComponentId, name: string, value: string, versions = {}) {
+  const use = {component, name, value, line: 1, isGuess: false, hasValue: true};
+  const {finding} = checkFlagUse(use, {...newest, ...versions}, tables);
+  return finding ? [finding.problem] : [];
+}
 
 describe("flag value validation", () => {
   test("rejects values that Go cannot parse as the flag's type", () => {
@@ -55,7 +51,7 @@ describe("flag value validation", () => {
       isGuess: false,
       hasValue: false
     } as const;
-    expect(validateFlagOccurrences([flag], newest, tables)).toEqual([]);
+    expect(checkFlagUse(flag, newest, tables).finding).toBeUndefined();
   });
 
   test("accepts values within each documented range and rejects values outside it", () => {
@@ -81,7 +77,8 @@ describe("flag value validation", () => {
             .at(-1) ?? "";
         const findProblems = (value: string) => {
           const use = {component, name, value: value + unit, line: 1, isGuess: false, hasValue: true, version} as const;
-          return validateFlagOccurrences([use], newest, tables).map(({problem}) => problem);
+          const {finding} = checkFlagUse(use, newest, tables);
+          return finding ? [finding.problem] : [];
         };
         expect([component, rows.length > 0]).toEqual([component, true]);
         for (const value of inside)
