@@ -36,6 +36,7 @@
         actions:
           - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
           - "By April 2027: Upgrade CAPX v1.10 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
+        regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
         managedAfter:
           - site
@@ -71,6 +72,7 @@
         actions:
           - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
           - "By April 2027: Upgrade CAPX v1.10 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
+        regionBlastRadius: 1
         redundancyGap: ""
         managedAfter:
           - site
@@ -230,7 +232,7 @@
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it can recover from the failure of a management cluster within hard limits and without a restore."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -292,12 +294,12 @@
     - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
     - "look: AHV network IP addresses per management cluster, not specified, 3600"
   books:
-    - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":378.87},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"payments":{"once":0,"upfront":0,"termMonths":60,"month":179.92},"unpriced":0}'
-    - '{"book":"aws","month":{"low":1593,"plan":1596.1,"high":1658.2},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":36.275,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1596.1},"unpriced":0}'
-    - '{"book":"gcp","month":{"low":1230.8,"plan":1232.4,"high":1263.5},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":28.009,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1232.4},"unpriced":0}'
-    - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1741.3},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1741.3},"unpriced":0}'
-    - '{"book":"hetzner","month":{"low":930.93,"plan":930.93,"high":930.93},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":12.249,"payments":{"once":0,"upfront":0,"termMonths":12,"month":930.93},"unpriced":0}'
-    - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"payments":{"once":0,"upfront":0,"termMonths":12,"month":779.99},"unpriced":0}'
+    - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":378.87},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"servers":"","unpriced":0}'
+    - '{"book":"aws","month":{"low":1593,"plan":1596.1,"high":1658.2},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":36.275,"servers":"","unpriced":0}'
+    - '{"book":"gcp","month":{"low":1230.8,"plan":1232.4,"high":1263.5},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":28.009,"servers":"","unpriced":0}'
+    - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1741.3},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"servers":"","unpriced":0}'
+    - '{"book":"hetzner","month":{"low":930.93,"plan":930.93,"high":930.93},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":12.249,"servers":"","unpriced":0}'
+    - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"servers":"","unpriced":0}'
   next: Next management cluster
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
@@ -359,6 +361,7 @@
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
           - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
+        regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
           - site
@@ -402,6 +405,7 @@
           - "By September 2027: Order 6 × r6i.xlarge. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters"
           - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
+        regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
           - site
@@ -442,6 +446,7 @@
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
           - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
+        regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
           - site
@@ -457,7 +462,7 @@
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
       - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover for today's fleet would require 36 spare vCPU and 144 GiB of spare RAM (+$1,319/month, amortized).
-    decision: Approve the selected design without failover capacity, and launch 8 × m6a.2xlarge and 6 × m6a.xlarge.
+    decision: "Approve the selected design without failover capacity, and launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Growth requires another step by May 2027: order 2 × m6a.2xlarge."
     openIssues:
       - "The nodes fit the likely load, but not the high estimate. Platform workers: with one node down, each node could need 105 GiB and has 32. Its likely memory utilization is 78%. The high estimate causes 2 other shortfalls. Watch usage as the fleet grows."
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
@@ -609,7 +614,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $157,406. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $7,829 lower, but that option does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,723 lower, but that option does not tolerate the failure of a region."
+    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $157,406. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $7,829 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $7,723 lower, but that option must rebuild its management plane after the failure of a region. With option C, a region failure affects 100% of the fleet instead of 50%."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -662,12 +667,12 @@
     - "look: Security groups per network interface, 5 groups, undefined"
     - "look: Prefix delegation, not specified, undefined"
   books:
-    - '{"book":"onprem","month":{"low":3021.1,"plan":3021.1,"high":3021.1},"upfront":{"low":117600,"plan":117600,"high":117600},"threads":1024,"perThread":2.9503,"payments":{"once":0,"upfront":117600,"termMonths":60,"month":1061.1},"unpriced":0}'
-    - '{"book":"aws","month":{"low":3324.7,"plan":3360.4,"high":5162.3},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":38.186,"payments":{"once":0,"upfront":0,"termMonths":12,"month":3360.4},"unpriced":0}'
-    - '{"book":"gcp","month":{"low":2658.6,"plan":2676.4,"high":4033.5},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":30.413,"payments":{"once":0,"upfront":0,"termMonths":12,"month":2676.4},"unpriced":0}'
-    - '{"book":"azure","month":{"low":3623.1,"plan":3623.1,"high":5163.2},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"payments":{"once":0,"upfront":0,"termMonths":12,"month":3623.1},"unpriced":0}'
-    - '{"book":"hetzner","month":{"low":1919.1,"plan":1919.1,"high":2615.3},"upfront":{"low":0,"plan":0,"high":0},"threads":120,"perThread":15.992,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1919.1},"unpriced":0}'
-    - '{"book":"oci","month":{"low":1533.5,"plan":1533.5,"high":2224.1},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":17.426,"payments":{"once":0,"upfront":0,"termMonths":12,"month":1533.5},"unpriced":0}'
+    - '{"book":"onprem","month":{"low":3021.1,"plan":3021.1,"high":3021.1},"upfront":{"low":117600,"plan":117600,"high":117600},"threads":1024,"perThread":2.9503,"servers":"8 new servers with 64 cores","unpriced":0}'
+    - '{"book":"aws","month":{"low":3324.7,"plan":3360.4,"high":5162.3},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":38.186,"servers":"","unpriced":0}'
+    - '{"book":"gcp","month":{"low":2658.6,"plan":2676.4,"high":4033.5},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":30.413,"servers":"","unpriced":0}'
+    - '{"book":"azure","month":{"low":3623.1,"plan":3623.1,"high":5163.2},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"servers":"","unpriced":0}'
+    - '{"book":"hetzner","month":{"low":1919.1,"plan":1919.1,"high":2615.3},"upfront":{"low":0,"plan":0,"high":0},"threads":120,"perThread":15.992,"servers":"","unpriced":0}'
+    - '{"book":"oci","month":{"low":1533.5,"plan":1533.5,"high":2224.1},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":17.426,"servers":"","unpriced":0}'
   next: Next management cluster
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
@@ -757,6 +762,7 @@
           - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029, at 249 workload clusters"
           - "By November 2029: Order 5 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in November 2029, at 251 workload clusters"
           - "By December 2029: Order 2 × Standard_D16s_v5 and 1 × Standard_D8s_v5. Platform worker memory runs out in December 2029, at 255 workload clusters"
+        regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
@@ -825,6 +831,7 @@
           - "By October 2029: Order 3 × Standard_D8s_v5 and 1 × Standard_D16s_v5 to replace 3 × Standard_D4s_v5. Control plane memory runs out in October 2029, at 250 workload clusters"
           - "By November 2029: Order 3 × Standard_D8s_v5 and 1 × Standard_D16s_v5 to replace 3 × Standard_D4s_v5. Control plane memory runs out in November 2029, at 251 workload clusters"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
+        regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
@@ -839,7 +846,7 @@
     fleet: 150 workload clusters with 900 machines
     warnings:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
-    decision: Approve the selected design without failover capacity, and launch 72 × Standard_D16s_v5 and 6 × Standard_D8s_v5.
+    decision: "Approve the selected design without failover capacity, and launch 72 × Standard_D16s_v5 and 6 × Standard_D8s_v5. Growth requires another step by January 2027: order 1 × Standard_D16s_v5."
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
@@ -1044,12 +1051,12 @@
     - The Limits page shows the next bottleneck.
   limits: []
   books:
-    - '{"book":"onprem","month":{"low":9023,"plan":9843.3,"high":18866},"upfront":{"low":366300,"plan":399600,"high":765900},"threads":3072,"perThread":3.2042,"payments":{"once":0,"upfront":399600,"termMonths":60,"month":3183.3},"unpriced":0}'
-    - '{"book":"aws","month":{"low":38356,"plan":41473,"high":81952},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":34.561,"payments":{"once":0,"upfront":0,"termMonths":12,"month":41473},"unpriced":0}'
-    - '{"book":"gcp","month":{"low":31217,"plan":33692,"high":65835},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":28.077,"payments":{"once":0,"upfront":0,"termMonths":12,"month":33692},"unpriced":0}'
-    - '{"book":"azure","month":{"low":43116,"plan":46619,"high":92135},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":38.849,"payments":{"once":0,"upfront":0,"termMonths":12,"month":46619},"unpriced":0}'
-    - '{"book":"hetzner","month":{"low":23822,"plan":25779,"high":51215},"upfront":{"low":0,"plan":0,"high":0},"threads":1224,"perThread":21.061,"payments":{"once":0,"upfront":0,"termMonths":12,"month":25779},"unpriced":0}'
-    - '{"book":"oci","month":{"low":19040,"plan":20695,"high":42205},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":17.246,"payments":{"once":0,"upfront":0,"termMonths":12,"month":20695},"unpriced":0}'
+    - '{"book":"onprem","month":{"low":9023,"plan":9843.3,"high":18866},"upfront":{"low":366300,"plan":399600,"high":765900},"threads":3072,"perThread":3.2042,"servers":"12 new servers with 128 cores","unpriced":0}'
+    - '{"book":"aws","month":{"low":38356,"plan":41473,"high":81952},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":34.561,"servers":"","unpriced":0}'
+    - '{"book":"gcp","month":{"low":31217,"plan":33692,"high":65835},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":28.077,"servers":"","unpriced":0}'
+    - '{"book":"azure","month":{"low":43116,"plan":46619,"high":92135},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":38.849,"servers":"","unpriced":0}'
+    - '{"book":"hetzner","month":{"low":23822,"plan":25779,"high":51215},"upfront":{"low":0,"plan":0,"high":0},"threads":1224,"perThread":21.061,"servers":"","unpriced":0}'
+    - '{"book":"oci","month":{"low":19040,"plan":20695,"high":42205},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":17.246,"servers":"","unpriced":0}'
   next: Next management cluster
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 measured: "316 of 319 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 135 were used to calibrate the model and 38 are only for reference."

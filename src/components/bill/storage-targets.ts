@@ -6,6 +6,7 @@ import {
   type ScalingGuideDiskTargets
 } from "../../lib/bom/disk-targets.js";
 import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/bom/explain.js";
+import {describeEtcdDiskTargets} from "../../lib/bom/prerequisites.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {
   getBomRoleDisplayName,
@@ -14,6 +15,7 @@ import {
 } from "../../lib/catalog/vocabulary.js";
 import {describeInfeasibility} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
+import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {
   findNumericPerformanceTarget,
   getPlanPathOfPerformanceTarget,
@@ -48,6 +50,7 @@ export function renderStorageCaveats({plan, catalog}: PlanRenderContext): HTMLEl
     "span",
     "",
     problem && [el("b", "warning", problem), " "],
+    `${describeEtcdDiskTargets(plan)} `,
     isShared &&
       `In this plan, etcd shares a disk with other workloads, so that disk needs ${formatNumber(sharedIops)} IOPS.`
   );
@@ -58,6 +61,7 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
   const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
   const disks = listDiskRequirements(plan);
+  const showsGuide = plan.scenario.basis !== "demand" || resolvePlatformId(plan.scenario).startsWith("nkp");
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
     Disks: count,
@@ -65,7 +69,7 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
     Type: line.storageClass || "Any",
     "Min. IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
     "p99 write latency": renderExplainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
-    [`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
+    ...(showsGuide && {[`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"})
   }));
 
   const fallback =
@@ -76,7 +80,12 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
     "div",
     "",
     renderTable("Requirements per disk", rows, {hideCaption: true, initialRows: rows.length}),
-    hasEtcd && el("p", "footnote", "The NKP scaling guide sets disk targets only for etcd.", fallback)
+    el(
+      "p",
+      "footnote",
+      "A dash means that the disk has no performance target.",
+      showsGuide && hasEtcd && [" The NKP scaling guide's etcd targets are for comparison.", fallback]
+    )
   );
 }
 

@@ -1,12 +1,12 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
-import {type PriceBookId, priceBookIds} from "../../lib/catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../../lib/catalog/price-books.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../lib/catalog/vocabulary.js";
 import type {CostForecast} from "../../lib/growth/annual-cost.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/scenario/scenario.js";
-import {comparePriceBooks, switchScenarioPriceBook} from "../../lib/whatif/alternatives.js";
+import {comparePriceBooks, findCheaperPurchaseTerms, switchScenarioPriceBook} from "../../lib/whatif/alternatives.js";
 import type {CostOfAddingClusters} from "../../lib/whatif/marginal-cost.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
 import {isCurrentScenario} from "../scenario.js";
@@ -83,6 +83,9 @@ export async function forecastCostPerCommitmentTerm(
 
 export interface ProviderCostForecast extends CostForecast {
   readonly book: PriceBookId;
+  /** The name of the cheaper terms that this row assumes, such as "3-year", or "" for the scenario's own terms. */
+  readonly variant: string;
+  readonly servers: string;
   /**
    * The commitment term that the prices assume: the scenario's term if this provider offers it, otherwise "on-demand".
    */
@@ -105,16 +108,33 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
   );
   if (!isCurrentScenario(input)) return [];
 
-  const catalogs = Object.fromEntries(books.map((prices) => [prices.id, {...tables, prices}]));
-  const options = comparePriceBooks(input, catalogs).map(async ({book, perThread, unpriced}) => {
-    const prices = books[priceBookIds.indexOf(book)];
-    if (!prices) return [];
-
-    const forecast = await (book === currentBook
-      ? requestPlanCostForecast(input)
-      : requestCostForecast(comparisonQueue, book, switchScenarioPriceBook(input, prices, books)));
-    const commitment = prices.instances.find(({term}) => term === input.commitment)?.term ?? "on-demand";
-    return forecast ? [{...forecast, book, commitment, perThread, unpriced}] : [];
+  const options = books.flatMap((prices) => {
+    const catalog = {...tables, prices};
+    const repriced = prices.id === currentBook ? input : switchScenarioPriceBook(input, prices, books);
+    const cheaperTerms = findCheaperPurchaseTerms(repriced, catalog);
+    return [
+      forecastProvider(repriced, catalog, "", repriced === input),
+      ...(cheaperTerms ? [forecastProvider({...repriced, ...cheaperTerms.input}, catalog, cheaperTerms.label)] : [])
+    ];
   });
   return (await Promise.all(options)).flat();
+}
+
+/** Forecasts one row of the provider comparison. The list is empty if the scenario cannot be priced. */
+async function forecastProvider(
+  input: ScenarioInput,
+  catalog: Catalog & {readonly prices: PriceBook},
+  variant: string,
+  isCurrent = false
+): Promise<ProviderCostForecast[]> {
+  const {id: book, instances} = catalog.prices;
+  const [cost] = comparePriceBooks(input, {[book]: catalog});
+  const forecast = await (isCurrent
+    ? requestPlanCostForecast(input)
+    : requestCostForecast(comparisonQueue, `${book}/${variant}`, input));
+  if (!cost || !forecast) return [];
+
+  const commitment = instances.find(({term}) => term === input.commitment)?.term ?? "on-demand";
+  const {perThread, unpriced, servers} = cost;
+  return [{...forecast, book, variant, commitment, perThread, unpriced, servers}];
 }

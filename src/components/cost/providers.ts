@@ -11,7 +11,7 @@ import {
   formatCurrencyWithDecimals,
   formatUsdInCurrency
 } from "../../lib/text/currency.js";
-import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
+import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/text/format.js";
 import {describeSelfHostedVsManagedMetricsCost} from "../../lib/whatif/alternatives.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
@@ -59,6 +59,7 @@ export function renderProviderCostComparison(
   return el(
     "div",
     "",
+    el("p", "", el("b", "", compareCloudWithOnPremises(options, current, currency))),
     el("div", "pair", tcoChart(label, options, currency), renderMoneyTable("Cost by provider", headings, rows)),
     el("p", "footnote", describeAssumptions(result)),
     managedServiceNotes(result)
@@ -79,7 +80,7 @@ function describeAssumptions({
         : `The ${priceBookLabels[book]} TCO includes ${amount} prepaid for usage after the planning horizon.`;
     });
   const notes = [
-    "All rows assume the same fleet and growth. On-premises costs include hardware.",
+    "All rows assume this plan's fleet, growth and Cluster API provider. On-premises costs include hardware, but not its networking.",
     "The last column is the amortized monthly cost per hardware thread, which is not always one vCPU. It excludes licenses and any costs that you entered.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
@@ -88,11 +89,33 @@ function describeAssumptions({
   return notes.filter(Boolean).join(" ");
 }
 
-const getProviderName = ({book}: ProviderCostForecast): string => upperFirst(priceBookLabels[book]);
+const getProviderName = ({book, variant}: ProviderCostForecast): string =>
+  upperFirst(priceBookLabels[book]) + (variant && `, ${variant}`);
+
+/**
+ * Compares the lowest on-premises TCO with the lowest TCO in the plan's cloud or, for an on-premises plan, in any cloud.
+ *
+ * @param options the rows of the comparison, from the lowest TCO to the highest
+ */
+function compareCloudWithOnPremises(
+  options: readonly ProviderCostForecast[],
+  current: ProviderCostForecast,
+  currency: Currency
+): string {
+  const comparable = options.filter(({unpriced, money}) => !unpriced && money.months === current.money.months);
+  const onPremises = comparable.find(({book}) => book === "onprem");
+  const cloud = comparable.find(({book}) => (current.book === "onprem" ? book !== "onprem" : book === current.book));
+  if (!onPremises || !cloud) return "";
+
+  const describe = (option: ProviderCostForecast, place: string) =>
+    `${formatUsdInCurrency(option.money.tco, currency)} ${place} (${lowerFirst(describeTerms(option, current))})`;
+  const inCloud = describe(cloud, `on ${priceBookLabels[cloud.book]}`);
+  return `The lowest ${formatTcoLabel(current.money.months)} is ${inCloud} vs. ${describe(onPremises, "on-premises")}.`;
+}
 
 function describeTerms(option: ProviderCostForecast, current: ProviderCostForecast): string {
   const {book, commitment, unpriced, money} = option;
-  const hosts = money.depreciation > 0 ? "existing hosts" : "new servers";
+  const hosts = money.depreciation > 0 ? "existing hosts" : option.servers || "new servers";
   const terms = [
     option === current && "this plan",
     book === "onprem" ? hosts : cloudCommitmentTermLabels[commitment],
@@ -113,8 +136,8 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,
     height: 44 * options.length,
-    marginLeft: 90,
-    marginRight: 90,
+    marginLeft: 140,
+    marginRight: 80,
     x: {axis: null},
     y: {label: null, tickSize: 0, domain: options.map(getProviderName), padding: 0.35},
     color: {domain: tcoComponentIds, range: tcoComponentIds.map((part) => tcoComponentColors[part])},

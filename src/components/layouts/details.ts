@@ -5,8 +5,13 @@ import {groups} from "d3-array";
 import {memoize} from "../../lib/engine/memoize.js";
 import type {FailureScope} from "../../lib/failure/losses.js";
 import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/failure/messages.js";
-import {buildLayoutCostTable, getLayoutNameAndDescription, roundLayoutCostColumn} from "../../lib/layout/compare.js";
-import {type EvaluatedManagementLayout, planAllLayouts} from "../../lib/layout/layouts.js";
+import {
+  buildLayoutCostTable,
+  explainPlanValueInAnyLayout,
+  getLayoutNameAndDescription,
+  roundLayoutCostColumn
+} from "../../lib/layout/compare.js";
+import {type EvaluatedManagementLayout, planAllLayouts, planLayoutsWithVariants} from "../../lib/layout/layouts.js";
 import {getPlanHardwareTotals} from "../../lib/plan/plan.js";
 import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
 import {scheduleUpgradeStages} from "../../lib/rollout/upgrade-order.js";
@@ -15,6 +20,7 @@ import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {registerReadOnlyPlan} from "../explain.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber, renderExplainablePointEstimate, renderTable} from "../table.js";
@@ -31,8 +37,12 @@ export function renderLayoutCostDifferenceTable({
   currency,
   value
 }: BackgroundCalculationResult<ClusterLayoutComparison>): HTMLElement {
-  const allLayouts = plansByLayout(input, catalog);
-  const options = value.columns.flatMap((column) => allLayouts.filter(({id}) => id === column.id));
+  const allLayouts = planLayoutsWithVariants(input, catalog);
+  const options = value.columns.flatMap((column) =>
+    allLayouts.filter(
+      ({id, plan}) => id === column.id && getLayoutNameAndDescription(plan, catalog).name === column.name
+    )
+  );
   const costItems = buildLayoutCostTable(options, catalog);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const amountCell = (amount: number | undefined, path: string) => {
@@ -48,13 +58,17 @@ export function renderLayoutCostDifferenceTable({
       totalUsd,
       currency
     );
-    return {
-      name: getLayoutNameAndDescription(plan, catalog).name,
-      cells: cells.map(({path}, row) => amountCell(amounts[row], path)),
-      total: renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) =>
-        formatUsdInCurrency(usd, currency)
-      )
-    };
+    const total = renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) =>
+      formatUsdInCurrency(usd, currency)
+    );
+    const numbers = cells.map(({path}, row) => amountCell(amounts[row], path));
+
+    // A variant shares its ID with another layout, so its numbers must be explained from its own plan.
+    if (allLayouts.find((layout) => layout.id === id)?.plan !== plan) {
+      registerReadOnlyPlan(plan, catalog, "variant", explainPlanValueInAnyLayout);
+      for (const cell of [...numbers, total]) if (cell instanceof HTMLElement) cell.dataset.plan = "variant";
+    }
+    return {name: getLayoutNameAndDescription(plan, catalog).name, cells: numbers, total};
   });
 
   const rows = costItems.map(({name}, row) => ({

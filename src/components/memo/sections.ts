@@ -1,6 +1,7 @@
 // Renders the memo sections that describe the selected option: diagram, BOM, action plan, open issues and assumptions.
 
 import {buildArchitectureDiagram} from "../../lib/bom/architecture.js";
+import {describePrerequisites} from "../../lib/bom/prerequisites.js";
 import {renderArchitectureSvg} from "../../lib/export/architecture-svg.js";
 import {formatActionDeadline} from "../../lib/growth/actions.js";
 import {describeServersToOrder} from "../../lib/plan/headline.js";
@@ -38,6 +39,7 @@ export function renderMemoBomTable(live: PlanRenderContext, state?: DecisionMemo
       "p",
       "footnote",
       servers && [el("b", "", servers), " "],
+      `${describePrerequisites(live.plan)} `,
       "IOPS and latency are the strictest per-disk targets in each row.",
       cost?.priceBook === "onprem" && " Server cost is allocated to the rows by vCPU, memory and disk.",
       ` ${COST_ROUNDING_NOTE}`

@@ -57,8 +57,8 @@ export function renderPlanWarningsAndNotes({
     return renderEntry(`${text}.`, "info", `${id}-offer`, button);
   });
 
-  const serverOptions = value.serverOptions.map(({id, input, text}) => {
-    const name = id === "bare-metal" ? "bare metal" : "smaller servers";
+  const serverOptions = value.serverOptions.map(({id, input, text, label}) => {
+    const name = id === "bare-metal" ? "bare metal" : label;
     const button = createScenarioChangeButton(`Use ${name}`, input, `The plan now uses ${name}.`);
     button.classList.add("text-link");
     return renderEntry(`${text}.`, "info", `${id}-offer`, button);

@@ -18,7 +18,7 @@ import {
   type EvaluatedManagementLayout,
   explainWhyLayoutIsRuledOut,
   isLayoutNoBetterThan,
-  planAllLayouts
+  planLayoutsWithVariants
 } from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
@@ -325,7 +325,7 @@ const MAX_LAYOUT_OPTIONS = 3;
  * layout is skipped if another is at least as good in both cost and blast radius.
  */
 export function shortlistLayoutScenarios(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
-  const options = planAllLayouts(input, catalog);
+  const options = planLayoutsWithVariants(input, catalog);
   const others = options.filter(
     ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !explainWhyLayoutIsRuledOut(plan)
   );
@@ -338,7 +338,8 @@ export function shortlistLayoutScenarios(input: ScenarioInput, catalog: Catalog)
     return !others.some(isBeaten) && !(current && isLayoutNoBetterThan(option, current));
   });
   const better = undominated.filter((option) => current && isLayoutNoBetterThan(current, option));
-  const chosen = [...new Set([...better, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
+  const regional = undominated.filter(({id}) => id === "regional");
+  const chosen = [...new Set([...better, ...regional, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
   return [input, ...chosen.map((option) => withLayoutInName(input, option))];
 }
 

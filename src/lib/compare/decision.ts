@@ -1,9 +1,11 @@
 // Writes the parts of a decision memo that call for action: what to approve, and how to add failover capacity.
 
 import type {Catalog} from "../catalog/tables.js";
+import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {type FailureAnalysisRow, findWorstFailure, recoversWithoutRestore} from "../failure/messages.js";
 import {buildActionPlan} from "../growth/actions.js";
+import {addMonths, formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {describeCapacityToBorrow} from "../growth/rebalancing.js";
 import {formatMessage} from "../model/messages.js";
@@ -17,11 +19,17 @@ import {formatUsdDelta, lowerFirst} from "../text/format.js";
 /** States what the memo's readers are asked to approve: the design, and the hardware that it requires at the start. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {
   const {catalog, growth} = forecast;
-  const steps = buildActionPlan(forecast, catalog)
-    .filter(({kind, neededBy}) => (kind === "order" || kind === "reserve") && neededBy <= growth.start)
-    .map(({what}) => lowerFirst(what));
+  const purchases = buildActionPlan(forecast, catalog).filter(({kind}) => kind === "order" || kind === "reserve");
+  const steps = purchases.filter(({neededBy}) => neededBy <= growth.start).map(({what}) => lowerFirst(what));
   const decision = formatMessage(catalog, "memo-decision", {steps, lacksFailover});
-  return [decision, ...describeCapacityToBorrow(forecast)].join(" ");
+
+  // A purchase that is due within a year affects the same budget.
+  const inOneYear = addMonths(growth.today, MONTHS_PER_YEAR);
+  const next = purchases.find(({neededBy, date}) => neededBy > growth.start && date <= inOneYear);
+  const followUp =
+    next &&
+    formatMessage(catalog, "memo-next-purchase", {date: formatForecastDate(next.date), step: lowerFirst(next.what)});
+  return [decision, ...describeCapacityToBorrow(forecast), followUp].filter(Boolean).join(" ");
 }
 
 /**
@@ -45,7 +53,12 @@ export function describeFailoverRemedy(planned: Plan, catalog: Catalog): string 
     if (!isLarger && !vcpu && !memoryGiB) return "";
 
     const usd = (diffPlans(planned, changed, catalog).month ?? 0) + (spare.month ?? 0);
-    const params = {clusters: isLarger && managementClusters, vcpu, memoryGiB, price: formatUsdDelta(Math.round(usd))};
+    const params = {
+      clusters: isLarger && managementClusters,
+      vcpu,
+      memoryGiB,
+      price: Math.round(usd) !== 0 && formatUsdDelta(Math.round(usd))
+    };
     return formatMessage(catalog, "memo-failover", params);
   }
   return "";

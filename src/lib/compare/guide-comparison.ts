@@ -82,12 +82,12 @@ export function compareWithScalingGuide(
     reasons: explainBomTierDifference(row, designs, evidence)
   }));
   const matchingChanges = findMatchingChanges(designs, rows);
-  const [result = "", ...causes] = summarize(scaleTier, designs, rows);
+  const overhead = describeEditionOverhead(designs.guide, catalog);
   const likeForLike = describeLikeForLikeGap(designs, matchingChanges, catalog);
   return {
     ...designs,
     scaleTier,
-    summary: [result, likeForLike, ...causes, describeEditionOverhead(designs.guide, catalog)].filter(Boolean),
+    summary: [...summarize(scaleTier, designs, rows), overhead, likeForLike].filter(Boolean),
     clusterCountReasons: explainManagementClusterCounts(designs, catalog),
     rows,
     mismatches: findMismatches(designs, rows),
@@ -127,7 +127,7 @@ function describeLikeForLikeGap(
   if (!Object.keys(changes).length) return "";
 
   const matched = buildPlanAndBom({...calculated.plan.scenario, ...changes}, catalog);
-  const size = `With the guide's components, the calculated sizing is ${formatNumber(matched.totals.vcpu)} vCPU.`;
+  const size = `Adding the guide's extra components would bring the calculated sizing to ${formatNumber(matched.totals.vcpu)} vCPU.`;
   return `${size} The guide then ${describeGap({guide, calculated: matched})}.`;
 }
 

@@ -9,7 +9,8 @@ import {findChangedSettings} from "../scenario/describe-changes.js";
 import {type FieldKey, fieldKeys, listFieldsInGroup, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {formatScenarioQuery} from "../scenario/link.js";
 import {initialExampleScenario} from "../scenario/scale-tiers.js";
-import {formatCount, upperFirst} from "../text/format.js";
+import {formatCount} from "../text/format.js";
+import {toSentenceCase} from "../text/sentence-case.js";
 import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 
@@ -118,7 +119,7 @@ export function namePlansByDifferingSettings(plans: readonly Plan[], catalog: Ca
 
   return plans.map(({scenario: {name, clusters}}, index) => {
     if (hasUniqueName(name)) return name;
-    return upperFirst([name, names[index] || formatCount(clusters, "clusters")].filter(Boolean).join(", "));
+    return toSentenceCase([name, names[index] || formatCount(clusters, "clusters")].filter(Boolean).join(", "));
   });
 }
 

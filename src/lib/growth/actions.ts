@@ -389,7 +389,8 @@ function purchaseTasks(
 
   const task = (kind: "order" | "reserve", what: string, shortage?: CapacityShortage): Task => {
     const id = shortage || !month ? kind : "renewal";
-    const note = month && shortage && purchase.onHosts ? describeCoverage(purchase, forecast) : "";
+    const lacksEndDate = month ? shortage : !reserved && !until;
+    const note = lacksEndDate && purchase.onHosts ? describeCoverage(purchase, forecast) : "";
     return {kind, id, deadline: purchase, params: {...params, what}, shortage, note, path: vcpuPathAt(month)};
   };
 
@@ -425,11 +426,10 @@ function describeReservedGrowth(
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, laterManagers: Math.max(0, added)};
 }
 
-/** States how much growth a later purchase covers. Returns "" if it covers only the month in which it is needed. */
+/** States how much growth a purchase covers. Returns "" if it covers none. */
 function describeCoverage({month, lastsTo}: ScheduledHardwarePurchase, {months, catalog}: GrowthForecast): string {
-  if (lastsTo === month) return "";
-
   const {clusters, date} = (months[lastsTo] as GrowthForecastMonth).fleet;
+  if (clusters <= (months[month] as GrowthForecastMonth).fleet.clusters) return "";
   return formatMessage(catalog, "reason/coverage", {clusters, date: formatForecastDate(date)});
 }
 

@@ -58,7 +58,9 @@ export function describeCapacityToBorrow({months, purchases: [first], catalog}: 
     const vcpu = Math.max(0, peak.vcpu - reserved.vcpu);
     const memoryGiB = Math.max(0, peak.memoryGiB - reserved.memoryGiB);
     const date = formatForecastDate(after.fleet.date);
-    return vcpu || memoryGiB ? formatMessage(catalog, "reserve-now/borrow", {vcpu, memoryGiB, date}) : [];
+    return vcpu || memoryGiB
+      ? formatMessage(catalog, "reserve-now/borrow", {vcpu, memoryGiB, date, clusters: after.plan.management.clusters})
+      : [];
   });
 }
 

@@ -40,6 +40,26 @@ export function planAllLayouts(input: ScenarioInput, catalog: Catalog): Evaluate
 }
 
 /**
+ * Plans a fleet in every layout. If the Regional layout leaves a region without a management cluster, the list also has
+ * a variant with one in every region, which has a smaller blast radius.
+ */
+export function planLayoutsWithVariants(input: ScenarioInput, catalog: Catalog): EvaluatedManagementLayout[] {
+  const countRegions = ({management}: Plan) =>
+    management.regions.filter(({managementClusters}) => managementClusters).length;
+
+  return planAllLayouts(input, catalog).flatMap((option) => {
+    if (option.id !== "regional" || countRegions(option.plan) === option.plan.scenario.regions.length) return option;
+
+    const variantInput = {...option.input, layout: "regional", managementClusters: "auto"} as const;
+    const variant = plan(variantInput, catalog);
+    if (countRegions(variant) <= countRegions(option.plan)) return option;
+
+    const figures = evaluateAsNumbers(() => computeLayoutBlastRadiusAndLatency(variant, catalog));
+    return [option, {...option, ...figures, isCurrent: false, input: variantInput, plan: variant}];
+  });
+}
+
+/**
  * The fewest management clusters in the Centralized layout. With only one, it would be the same as the Single layout.
  */
 const MIN_CENTRALIZED_CLUSTERS = 2;

@@ -1,6 +1,6 @@
 // Prices the alternatives to a plan's new servers: smaller servers, and bare-metal nodes.
 
-import {least} from "d3-array";
+import {sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {smallServerSizes} from "../cost/servers.js";
 import {formatMessage} from "../model/messages.js";
@@ -23,21 +23,23 @@ export function listServerPurchaseAlternatives(planned: Plan, catalog: Catalog):
   const {scenario, cost} = planned;
   if (!cost?.hosts.length || scenario.bareMetal) return [];
 
-  const findCheapest = (id: ServerPurchaseAlternative["id"], inputs: readonly ScenarioInput[]) =>
-    least(
+  const priceAll = (id: ServerPurchaseAlternative["id"], inputs: readonly ScenarioInput[]) =>
+    sort(
       inputs.flatMap((input) => priceOption(id, input, planned, catalog) ?? []),
       ({month}) => month
     );
+
+  // Every cheaper size is listed, because the cheapest for today's fleet can cost more once the fleet grows.
   const sizes = scenario.serverSize === "auto" ? smallServerSizes : [];
-  const smaller = findCheapest(
+  const smaller = priceAll(
     "smaller-servers",
     sizes.map((serverSize) => ({serverSize}))
   );
   const compact =
     scenario.managementTopology === "standard" ? [{bareMetal: true, managementTopology: "compact"} as const] : [];
-  const bareMetal = findCheapest("bare-metal", [{bareMetal: true}, ...compact]);
+  const bareMetal = priceAll("bare-metal", [{bareMetal: true}, ...compact]);
 
-  return [smaller && smaller.month < 0 ? smaller : [], bareMetal ?? []].flat();
+  return [...smaller.filter(({month}) => month < 0), ...bareMetal.slice(0, 1)];
 }
 
 /** Prices one alternative. Returns `undefined` if the nodes do not fit the requested servers. */

@@ -11,7 +11,12 @@ import {formatForecastDate} from "../growth/dates.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
 import {buildPlanForForecastMonth, forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
-import {type EvaluatedManagementLayout, explainWhyLayoutIsRuledOut, planAllLayouts} from "../layout/layouts.js";
+import {
+  type EvaluatedManagementLayout,
+  explainWhyLayoutIsRuledOut,
+  planAllLayouts,
+  planLayoutsWithVariants
+} from "../layout/layouts.js";
 import {formatMessage} from "../model/messages.js";
 import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -88,7 +93,7 @@ export function forecastAlternativeLayouts(
   catalog: Catalog,
   today: string
 ): AlternativeLayoutForecasts {
-  const options = planAllLayouts(input, catalog).filter(({id, isCurrent, plan: {management}}) => {
+  const options = planLayoutsWithVariants(input, catalog).filter(({id, isCurrent, plan: {management}}) => {
     const duplicatesSingleLayout =
       management.clusters === (management.environments?.length ?? 1) && !["single", "sharded"].includes(id);
     return isCurrent || !duplicatesSingleLayout;

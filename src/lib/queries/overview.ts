@@ -14,6 +14,7 @@ import {
 } from "../growth/headroom/table.js";
 import type {GrowthForecastMonth} from "../growth/inventory.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
+import {describeCapacityToBorrow} from "../growth/rebalancing.js";
 import {
   describeHardwareToReserveNow,
   findLargestPlanOnInitialHardware,
@@ -45,6 +46,8 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
    * `undefined` if no hardware is reserved for growth.
    */
   readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
+  /** Sentences on the capacity that a scale-out temporarily requires in addition to `reserve`. */
+  readonly temporaryCapacity: readonly string[];
   readonly actions: readonly ActionPlanStep[];
   /** A sentence or two on whether the planned hardware is sufficient for the growing fleet, and until when. */
   readonly verdict: string;
@@ -64,6 +67,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     addedPurchase: findExtraHostPurchase(plan, money),
     reserve: describeHardwareToReserveNow(forecast),
     reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
+    temporaryCapacity: describeCapacityToBorrow(forecast),
     actions: buildActionPlan(forecast, catalog),
     verdict: [
       describeEtcdQuotaAlarm(plan, catalog),

@@ -3,15 +3,17 @@
 import {sum} from "d3-array";
 import {type PriceBook, type PriceBookId, priceBookIds, priceBookLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {buildPaymentSchedule, type PaymentSchedule, type PlanCostBreakdown} from "../cost/cost.js";
+import type {PlanCostBreakdown} from "../cost/cost.js";
 import {convertVcpuToCores, getCpuOvercommitRatios} from "../cost/host-packing.js";
 import {findNearestByCoordinates, getLikelyCostParameter, type PricingContext} from "../cost/pricing.js";
 import type {ProvisionedHardware} from "../cost/purchase-summary.js";
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import {type Plan, plan} from "../plan/plan.js";
+import {listServerPurchaseAlternatives} from "../plan/server-options.js";
 import type {Region} from "../scenario/field-kinds.js";
 import type {ScenarioInput} from "../scenario/fields.js";
+import {formatCount} from "../text/format.js";
 
 /** The cost of a fleet under one price book, which is the price list of one cloud or of on-premises hardware. */
 export interface CostUnderPriceBook extends Pick<PlanCostBreakdown, "month" | "upfront"> {
@@ -20,7 +22,8 @@ export interface CostUnderPriceBook extends Pick<PlanCostBreakdown, "month" | "u
   readonly threads: number;
   /** The amortized USD per month for each thread, excluding licenses and other costs that the user entered. */
   readonly perThread: number;
-  readonly payments: PaymentSchedule;
+  /** The servers that today's fleet requires, such as "4 new servers with 64 cores", or "" if the plan buys none. */
+  readonly servers: string;
   /** The number of items that have no price, and so are missing from the totals. */
   readonly unpriced: number;
 }
@@ -38,6 +41,7 @@ export function comparePriceBooks(
     if (!catalog || !cost || !bought || !scenario) return [];
 
     const threads = countHardwareThreads(bought, {book, scenario, catalog});
+    const order = bought.orders.find(({id}) => id === "host");
     const userEnteredUsd = cost.byRole.find(({id}) => id === "own")?.month.plan ?? 0;
     return {
       book: book.id,
@@ -45,10 +49,29 @@ export function comparePriceBooks(
       upfront: cost.upfront,
       threads,
       perThread: threads ? (cost.month.plan - userEnteredUsd) / threads : 0,
-      payments: buildPaymentSchedule(cost, scenario, book),
+      servers: order ? `${formatCount(order.count.plan, "new servers")} with ${order.cores} cores` : "",
       unpriced: cost.unpriced.length
     };
   });
+}
+
+/**
+ * Returns the usual way to pay less for the same fleet: a 3-year commitment in a cloud, or smaller servers on-premises.
+ * Returns `undefined` if the scenario already uses it, or the price book does not offer it.
+ */
+export function findCheaperPurchaseTerms(
+  input: ScenarioInput,
+  catalog: Catalog
+): {readonly label: string; readonly input: ScenarioInput} | undefined {
+  if (catalog.prices?.id === "onprem") {
+    const smaller = listServerPurchaseAlternatives(plan(input, catalog), catalog).find(
+      ({id}) => id === "smaller-servers"
+    );
+    return smaller && {label: "smaller", input: smaller.input};
+  }
+
+  const canCommit = input.commitment !== "3yr" && catalog.prices?.instances.some(({term}) => term === "3yr");
+  return canCommit ? {label: "3-year", input: {commitment: "3yr"}} : undefined;
 }
 
 /**

@@ -24,12 +24,12 @@ describe("comparison with the NKP scaling guide for an XL fleet in three regions
   test("states how many vCPU the guide adds for NKP Ultimate", () => {
     const ultimate = compare({...input, edition: "ultimate"});
     const added = ultimate.guide.totals.vcpu - comparison.guide.totals.vcpu;
-    expect(ultimate.summary.at(-1)).toMatch(new RegExp(`40–50% .* Ultimate, which accounts for ${added} `));
+    expect(ultimate.summary.join(" ")).toMatch(new RegExp(`40–50% .* Ultimate, which accounts for ${added} `));
   });
 
   test("states the calculated vCPU with the same components as the guide", () => {
     const matched = compare({...input, ...comparison.matchingChanges});
-    expect(comparison.summary[1]).toContain(`is ${matched.calculated.totals.vcpu} vCPU`);
+    expect(comparison.summary.at(-1)).toContain(`to ${matched.calculated.totals.vcpu} vCPU`);
   });
 
   // NKP + Cluster API Advanced Scaling Guide, "Tier: XL". The first three rows are per region.

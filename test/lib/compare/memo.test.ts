@@ -55,7 +55,7 @@ describe("decision memo summary", () => {
   test('describes a costlier option that the user chose as "selected", never "recommended"', () => {
     const summary = summarize([inCloud, threeInCloud], 1);
     expect(summary).toMatch(/^Option B is selected/);
-    expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but that option does not tolerate`);
+    expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but that option must rebuild`);
     expect(summary).not.toMatch(/recommend|lowest/i);
   });
 
@@ -162,5 +162,21 @@ describe("the decision that a memo requests", () => {
     const [warning] = buildMemo([{clusters: 60}]).warnings;
     expect(warning).toContain("would require 2 management clusters (");
     expect(warning).toContain(`+${monthly}/month`);
+  });
+});
+
+describe("the options of a memo", () => {
+  // 14,000 VMs require two Prism Centrals, so one of the three regions is managed remotely.
+  const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
+
+  test("include one management cluster per region, with its smaller blast radius", () => {
+    const options = shortlistLayoutScenarios({clusters: 699, regions}, priced);
+    expect(options).toContainEqual(expect.objectContaining({layout: "regional"}));
+    expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 67%");
+  });
+
+  test("are compared directly if only the server delivery date separates their forecasts", () => {
+    const summary = summarize([{clusters: 200}, {clusters: 200, hosts: "new"}], 1);
+    expect(summary).toMatch(/Option A's 3-year TCO is \S+ lower/);
   });
 });

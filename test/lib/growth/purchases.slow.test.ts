@@ -1,7 +1,6 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {buildPaymentSchedule} from "../../../src/lib/cost/cost.js";
 import {formatForecastReport, formatPurchasesCsv} from "../../../src/lib/export/growth.js";
 import {buildActionPlan, buildHardwareAndCostForecast} from "../../../src/lib/growth/actions.js";
 import {subtractLeadTime} from "../../../src/lib/growth/fleet.js";
@@ -97,18 +96,16 @@ describe("forecast payments", () => {
   });
 });
 
-function expectAgreement({months, payments, purchases, growth}: GrowthForecast, priceBook: keyof typeof books): void {
+function expectAgreement({months, payments, purchases}: GrowthForecast, priceBook: keyof typeof books): void {
   const [start, ...years] = payments;
   const {cost} = months[0]?.plan ?? {};
-  const book = books[priceBook].prices;
-  if (!cost || !book || !start) throw new Error("The plan has no prices.");
-  const planPayments = buildPaymentSchedule(cost, growth.scenario, book);
+  if (!cost || !start) throw new Error("The plan has no prices.");
   const forGrowth = months.slice(0, 1).flatMap(listHardwareBoughtForGrowth);
   expect(start.total).toBeCloseTo(
-    planPayments.upfront + sum(forGrowth.map(({units, upfrontPerUnit}) => units * upfrontPerUnit)),
+    cost.upfront.plan + sum(forGrowth.map(({units, upfrontPerUnit}) => units * upfrontPerUnit)),
     2
   );
-  expect(months[0]?.paid?.byMonth).toBeCloseTo(planPayments.month, 1);
+  expect(months[0]?.paid?.byMonth).toBeCloseTo(cost.eachMonth.plan, 1);
   if (!forGrowth.length) expect(months[0]?.cost).toEqual(cost.month);
   const paidFor = purchases
     .filter(({month, onHosts}) => onHosts || month < months.length - 1)
@@ -119,7 +116,7 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
   // Total payments equal the amortized cost so far plus the residual value of servers and commitments.
   const residual = sum(payments.map(({total}) => total)) - (months.at(-1)?.spent?.plan ?? Number.NaN);
   expect(residual).toBeGreaterThan(-0.005);
-  if (planPayments.upfront === 0 && purchases.every(({upfront}) => upfront === 0)) expect(residual).toBeCloseTo(0, 1);
+  if (cost.upfront.plan === 0 && purchases.every(({upfront}) => upfront === 0)) expect(residual).toBeCloseTo(0, 1);
   for (const {month, costBefore, costAfter} of purchases)
     expect([costBefore, costAfter]).toEqual([months[month - 1]?.cost?.plan, months[month]?.cost?.plan]);
 }

@@ -9,6 +9,7 @@ import {promisify} from "node:util";
 import {describe, expect, onTestFinished, test} from "vitest";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../lab/processes.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
+import {buildDiskAcceptanceTest} from "../../../../src/lib/operations/health-check/disk-acceptance.js";
 import {
   buildFioCommand,
   checkFioAgainstTargets,
@@ -48,6 +49,28 @@ describe("disk benchmark with a real fio", () => {
     expect(checkFioAgainstTargets(results, fleet, verify()).rows.every(({status}) => status !== "not measured")).toBe(
       true
     );
+  });
+
+  test("reports every field that the acceptance test has a pass criterion for", () => {
+    const {command, criteria} = buildDiskAcceptanceTest(fleet, fioOptions);
+    const shortened = command
+      .replaceAll("/var/lib/etcd", folder)
+      .replace(/--size=\w+/g, "--size=2m")
+      .replace(/--runtime=\d+/, "--runtime=1");
+    execFileSync("bash", ["-ec", shortened], {cwd: folder, stdio: "ignore"});
+    const jobs = ["headroom-fio.json", "throughput.json"].flatMap(
+      (file) => JSON.parse(readFileSync(join(folder, file), "utf8")).jobs
+    );
+
+    expect(criteria).toHaveLength(4);
+    for (const {job, field} of criteria) {
+      const keys = field.match(/[a-z_]+|\d+\.\d+/g) ?? [];
+      const result = jobs.find(({jobname}) => jobname === job);
+      expect(
+        keys.reduce((value, key) => value[key], result),
+        field
+      ).toBeGreaterThan(0);
+    }
   });
 
   test("rejects output from the NKP scaling guide's mixed read/write command and suggests a fix", () => {
