@@ -19,7 +19,7 @@ import {formatLimitUsage} from "../../lib/sizing/base/limits.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
-import {dimElementWhenStale, el} from "../dom.js";
+import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
@@ -61,14 +61,16 @@ export function renderLayoutCostDifferenceTable({
     const total = renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) =>
       formatUsdInCurrency(usd, currency)
     );
+    const {name} = getLayoutNameAndDescription(plan, catalog);
     const numbers = cells.map(({path}, row) => amountCell(amounts[row], path));
 
     // A variant shares its ID with another layout, so its numbers must be explained from its own plan.
     if (allLayouts.find((layout) => layout.id === id)?.plan !== plan) {
       registerReadOnlyPlan(plan, catalog, "variant", explainPlanValueInAnyLayout);
-      for (const cell of [...numbers, total]) if (cell instanceof HTMLElement) cell.dataset.plan = "variant";
+      const inVariant = (cell: ElementChild) => el("span", {"data-plan": "variant"}, cell);
+      return {name, cells: numbers.map(inVariant), total: inVariant(total)};
     }
-    return {name: getLayoutNameAndDescription(plan, catalog).name, cells: numbers, total};
+    return {name, cells: numbers, total};
   });
 
   const rows = costItems.map(({name}, row) => ({

@@ -35,14 +35,21 @@ export function computeRebalancingOverlap(before: Plan, after: Plan): Rebalancin
 }
 
 /** Describes how the existing management clusters shrink after a scale-out in a forecast month, or returns "". */
-export function describeRebalancing(month: number, {months, catalog}: GrowthForecast): string {
+export function describeRebalancing(month: number, {months, purchases, catalog}: GrowthForecast): string {
   const before = months[month - 1]?.plan;
   const after = months[month]?.plan;
   const overlap = before && after && computeRebalancingOverlap(before, after);
   if (!overlap) return "";
 
   const {released, peak} = overlap;
-  return formatMessage(catalog, "reason/rebalancing", {...released, peakVcpu: peak.vcpu, peakGiB: peak.memoryGiB});
+  const reserved = purchases.findLast((purchase) => purchase.month <= month)?.reserved?.after;
+  const exceedsReservation = reserved && (peak.vcpu > reserved.vcpu || peak.memoryGiB > reserved.memoryGiB);
+  return formatMessage(catalog, "reason/rebalancing", {
+    ...released,
+    exceedsReservation,
+    peakVcpu: peak.vcpu,
+    peakGiB: peak.memoryGiB
+  });
 }
 
 /**

@@ -167,7 +167,8 @@ function checkEditionLimit({plan: {scenario}, parts, catalog}: NoticeInput) {
     row.per === "fleet" ? scenario.clusters : Math.max(...parts.map((fleetShare) => fleetShare.clusters));
   if (clusters <= row.clustersHigh) return undefined;
 
-  const params = {edition: row.label, recommended: row.printedClusters, clusters};
+  const recommended = `${row.clustersLow}-${row.clustersHigh}${row.openEnded ? "+" : ""}`;
+  const params = {edition: row.label, recommended, clusters};
   return createNotice(catalog, `edition-limit/${row.per}`, params, {
     level: row.openEnded ? "info" : "warning",
     source: row.source

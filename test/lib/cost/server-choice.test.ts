@@ -84,8 +84,8 @@ describe("bare-metal nodes", () => {
 
 describe("suggested server alternatives", () => {
   test("include smaller servers and a three-node bare-metal cluster for a small fleet", () => {
-    const [smaller, bareMetal] = listServerPurchaseAlternatives(planServers({clusters: 15}), onprem);
-    expect(smaller).toMatchObject({id: "smaller-servers"});
+    const [smallest, smaller, bareMetal] = listServerPurchaseAlternatives(planServers({clusters: 15}), onprem);
+    expect([smallest?.input, smaller?.input]).toEqual([{serverSize: "16-cores"}, {serverSize: "32-cores"}]);
     expect(bareMetal?.input).toEqual({bareMetal: true, managementTopology: "compact"});
     expect(bareMetal?.text).toContain("−$26,800 upfront"); // 4 × ($14,700 − $8,000)
   });

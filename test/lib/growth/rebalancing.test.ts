@@ -28,7 +28,9 @@ describe("capacity during a scale-out", () => {
 
   test("gives the peak in the step that adds the management cluster", () => {
     const steps = buildActionPlan(forecastGrowth(nearlyFull, catalog, TODAY), catalog);
-    expect(steps.find(({kind}) => kind === "management-clusters")?.why).toContain("requires 72 vCPU");
+    expect(steps.find(({kind}) => kind === "management-clusters")?.why).toMatch(
+      /requires 72 vCPU.* exceeds the reservation/
+    );
   });
 
   test("asks for temporary capacity if the peak exceeds the first reservation", () => {
