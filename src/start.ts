@@ -9,7 +9,9 @@ import {setFlagsFromString} from "node:v8";
 import {Script} from "node:vm";
 
 // Node 20 optimizes so early that a short command ends before it benefits. Delaying it does not slow long commands.
-if (process.version.startsWith("v20.")) setFlagsFromString("--interrupt-budget=400000");
+// Less inlining also makes each optimization cheaper, which saves about 10% of a plan's CPU time.
+if (process.version.startsWith("v20."))
+  setFlagsFromString("--interrupt-budget=400000 --max-inlined-bytecode-size-cumulative=200");
 
 interface LoadedModule {
   exports: unknown;

@@ -270,7 +270,7 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters || (fleet.month > 0 && causesShortageIn(current, fleet.month));
 
-  const row = {
+  return {
     id,
     name: toSentenceCase(formatMessage(catalog, `room/${kind}`, params)),
     note: formatMessage(catalog, `room-note/${kind}`, params),
@@ -278,13 +278,9 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
     used,
     capacity: capacity ?? gaugeAt(Math.max(1, maxClusters))?.used ?? used,
     later: hasForecast ? (gaugeAt(months.at(-1)?.fleet.clusters ?? 1)?.used ?? 0) : null,
-    clusters: hasCeiling ? maxClusters : null
+    clusters: hasCeiling ? maxClusters : null,
+    runsOut: hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null
   };
-
-  // Finding the date requires a search in every month with a shortage, and the CLI prints only the first few rows.
-  return defineLazyProperties(row, {
-    runsOut: () => (hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null)
-  });
 }
 
 /** The display text of each column in a table row that shows a resource's usage and when it runs out. */
