@@ -7,7 +7,7 @@ import type {
   ClusterLayoutComparison,
   LayoutCostAndBlastRadius
 } from "../lib/queries/layout-forecast.js";
-import type {OverviewPageDetails} from "../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../lib/queries/overview-details.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {renderMoneyDeltaFromBaseline} from "./delta.js";

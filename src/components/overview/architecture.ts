@@ -13,7 +13,7 @@ import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/bom/groups.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/bom/switches.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";

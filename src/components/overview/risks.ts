@@ -1,7 +1,7 @@
 // Renders the Overview's list of risks and assumptions.
 
 import {noticeCodesDuplicatingForecastActions} from "../../lib/plan/notices.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";

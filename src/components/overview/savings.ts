@@ -1,7 +1,7 @@
 // Renders the row below the Overview's key figures that offers lower-cost designs.
 
 import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
 import {listCostSavings} from "../../lib/queries/savings.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {dimElementWhenStale, el} from "../dom.js";

@@ -2,7 +2,7 @@
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import {formatResourceHeadroomRow} from "../../lib/growth/headroom/table.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview.js";
+import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
 import {formatPercent} from "../../lib/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {BackgroundCalculationResult} from "../live-plan.js";

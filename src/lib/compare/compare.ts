@@ -338,8 +338,8 @@ export function shortlistLayoutScenarios(input: ScenarioInput, catalog: Catalog)
     return !others.some(isBeaten) && !(current && isLayoutNoBetterThan(option, current));
   });
   const better = undominated.filter((option) => current && isLayoutNoBetterThan(current, option));
-  const regional = undominated.filter(({id}) => id === "regional");
-  const chosen = [...new Set([...better, ...regional, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
+  const variants = undominated.filter(({id}) => id === current?.id);
+  const chosen = [...new Set([...better, ...variants, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
   return [input, ...chosen.map((option) => withLayoutInName(input, option))];
 }
 

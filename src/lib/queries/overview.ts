@@ -1,17 +1,11 @@
-// Computes the slow parts of the Overview page. They run in a Web Worker, starting with the forecast.
+// Summarizes a growth forecast for the Overview, the BOM page and the decision memo.
 
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
-import {describeFailureTolerance} from "../failure/messages.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {describeEtcdQuotaAlarm} from "../growth/existing-node-check.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {buildForecastHeadline} from "../growth/headline.js";
-import {
-  forecastRemainingCapacity,
-  type RemainingCapacityForecast,
-  type ResourceHeadroomRow
-} from "../growth/headroom/table.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/headroom/table.js";
 import type {GrowthForecastMonth} from "../growth/inventory.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
 import {describeCapacityToBorrow} from "../growth/rebalancing.js";
@@ -20,19 +14,6 @@ import {
   findLargestPlanOnInitialHardware,
   type HardwareToReserveNow
 } from "../growth/reserve.js";
-import {listManagementDesignAlternatives, type ManagementDesignAlternative} from "../plan/design-options.js";
-import {listServerPurchaseAlternatives, type ServerPurchaseAlternative} from "../plan/server-options.js";
-import {describeCostOfEnablingBomTier} from "../plan/tier-quote.js";
-import {
-  type CanaryClusterCostEstimate,
-  describeDefaultPlatformCostShare,
-  estimateCanaryClusterCost,
-  estimateManagedControlPlaneCost,
-  type ManagedControlPlaneCostEstimate,
-  type PricedScenarioChange,
-  priceRemovingAssumedPlatform,
-  summarizeBomTiers
-} from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
@@ -76,41 +57,5 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     ]
       .filter(Boolean)
       .join(" ")
-  };
-}
-
-/** The Overview page's utilization, optional BOM tier costs and failure tolerance, which load after the forecast. */
-export interface OverviewPageDetails {
-  readonly utilization: readonly ResourceHeadroomRow[];
-  /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
-  readonly tierPrices: Readonly<Record<string, string>>;
-  readonly managed: ManagedControlPlaneCostEstimate | undefined;
-  readonly designOptions: readonly ManagementDesignAlternative[];
-  readonly serverOptions: readonly ServerPurchaseAlternative[];
-  readonly withoutPlatform: PricedScenarioChange | undefined;
-  readonly canary: CanaryClusterCostEstimate | undefined;
-  /** Text that says which platform, such as NKP, the plan assumes, or `undefined` if the user chose a platform. */
-  readonly platform: string | undefined;
-  /** Text that says which failures the management plane tolerates. */
-  readonly resilience: string;
-}
-
-/** Computes the utilization, the cost of optional BOM tiers and the failure tolerance for the Overview page. */
-export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPageDetails {
-  const {catalog} = forecast;
-  const {plan} = forecast.months[0] as GrowthForecastMonth;
-  const prices = summarizeBomTiers(plan, catalog).flatMap(({id, added}) =>
-    added ? [[id, describeCostOfEnablingBomTier(added, plan, catalog)]] : []
-  );
-  return {
-    utilization: forecastRemainingCapacity(forecast).rows,
-    tierPrices: Object.fromEntries(prices),
-    managed: estimateManagedControlPlaneCost(plan, catalog),
-    designOptions: listManagementDesignAlternatives(plan, catalog),
-    serverOptions: listServerPurchaseAlternatives(plan, catalog),
-    withoutPlatform: priceRemovingAssumedPlatform(plan, catalog),
-    canary: estimateCanaryClusterCost(plan, catalog),
-    platform: describeDefaultPlatformCostShare(plan, catalog),
-    resilience: describeFailureTolerance(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog)
   };
 }

@@ -13,7 +13,8 @@ import type {SliderRange} from "../scenario/slider-range.js";
 import type {FleetSizeWithClusterProfiles, ScaleMapPlanSummary} from "../sweep/fleet-summary.js";
 import type {CostOfAddingClusters} from "../whatif/marginal-cost.js";
 import type {AlternativeLayoutForecasts, ClusterLayoutComparison} from "./layout-forecast.js";
-import type {OverviewPageDetails, OverviewPageGrowthForecast} from "./overview.js";
+import type {OverviewPageGrowthForecast} from "./overview.js";
+import type {OverviewPageDetails} from "./overview-details.js";
 
 /**
  * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web

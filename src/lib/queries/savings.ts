@@ -5,7 +5,7 @@ import {formatTcoLabel} from "../cost/cost.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatCount, formatUsdDelta} from "../text/format.js";
 import type {ClusterLayoutComparison} from "./layout-forecast.js";
-import type {OverviewPageDetails} from "./overview.js";
+import type {OverviewPageDetails} from "./overview-details.js";
 
 /** A change to the scenario that lowers its cost. */
 export interface CostSaving {

@@ -76,7 +76,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.type === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
     if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
-    if (query.type === "overview") return (await import("./overview.js")).computeOverviewPageDetails(forecast);
+    if (query.type === "overview") return (await import("./overview-details.js")).computeOverviewPageDetails(forecast);
     return forecast.money;
   }
 

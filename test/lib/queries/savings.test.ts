@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {compareClusterLayoutsOverForecast} from "../../../src/lib/queries/layout-forecast.js";
-import {computeOverviewPageDetails} from "../../../src/lib/queries/overview.js";
+import {computeOverviewPageDetails} from "../../../src/lib/queries/overview-details.js";
 import {listCostSavings} from "../../../src/lib/queries/savings.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {pricedCatalog} from "../../library.js";

@@ -1,0 +1,56 @@
+// Computes the Overview page's utilization, priced alternatives and failure tolerance, in a Web Worker.
+
+import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
+import {describeFailureTolerance} from "../failure/messages.js";
+import type {GrowthForecast} from "../growth/forecast.js";
+import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../growth/headroom/table.js";
+import type {GrowthForecastMonth} from "../growth/inventory.js";
+import {listManagementDesignAlternatives, type ManagementDesignAlternative} from "../plan/design-options.js";
+import {listServerPurchaseAlternatives, type ServerPurchaseAlternative} from "../plan/server-options.js";
+import {describeCostOfEnablingBomTier} from "../plan/tier-quote.js";
+import {
+  type CanaryClusterCostEstimate,
+  describeDefaultPlatformCostShare,
+  estimateCanaryClusterCost,
+  estimateManagedControlPlaneCost,
+  type ManagedControlPlaneCostEstimate,
+  type PricedScenarioChange,
+  priceRemovingAssumedPlatform,
+  summarizeBomTiers
+} from "../plan/tiers.js";
+
+/** The Overview page's utilization, optional BOM tier costs and failure tolerance, which load after the forecast. */
+export interface OverviewPageDetails {
+  readonly utilization: readonly ResourceHeadroomRow[];
+  /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
+  readonly tierPrices: Readonly<Record<string, string>>;
+  readonly managed: ManagedControlPlaneCostEstimate | undefined;
+  readonly designOptions: readonly ManagementDesignAlternative[];
+  readonly serverOptions: readonly ServerPurchaseAlternative[];
+  readonly withoutPlatform: PricedScenarioChange | undefined;
+  readonly canary: CanaryClusterCostEstimate | undefined;
+  /** Text that says which platform, such as NKP, the plan assumes, or `undefined` if the user chose a platform. */
+  readonly platform: string | undefined;
+  /** Text that says which failures the management plane tolerates. */
+  readonly resilience: string;
+}
+
+/** Computes the utilization, the cost of optional BOM tiers and the failure tolerance for the Overview page. */
+export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPageDetails {
+  const {catalog} = forecast;
+  const {plan} = forecast.months[0] as GrowthForecastMonth;
+  const prices = summarizeBomTiers(plan, catalog).flatMap(({id, added}) =>
+    added ? [[id, describeCostOfEnablingBomTier(added, plan, catalog)]] : []
+  );
+  return {
+    utilization: forecastRemainingCapacity(forecast).rows,
+    tierPrices: Object.fromEntries(prices),
+    managed: estimateManagedControlPlaneCost(plan, catalog),
+    designOptions: listManagementDesignAlternatives(plan, catalog),
+    serverOptions: listServerPurchaseAlternatives(plan, catalog),
+    withoutPlatform: priceRemovingAssumedPlatform(plan, catalog),
+    canary: estimateCanaryClusterCost(plan, catalog),
+    platform: describeDefaultPlatformCostShare(plan, catalog),
+    resilience: describeFailureTolerance(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog)
+  };
+}
