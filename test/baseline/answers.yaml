@@ -87,7 +87,7 @@
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). Failover for today's fleet would require 2 management clusters (+$379/month, amortized)."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). Management cluster failover for today's fleet would require 2 management clusters (+$379/month, amortized)."
     decision: Approve the selected design without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029).
     openIssues:
       - Reserve surge capacity for 120 machines on the hosts that run your workload clusters. A controller upgrade on management cluster mc1 can trigger a rollout in all of its workload clusters at once.
@@ -461,7 +461,7 @@
     selected: 0
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover for today's fleet would require 36 spare vCPU and 144 GiB of spare RAM (+$1,319/month, amortized).
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Management cluster failover for today's fleet would require 36 spare vCPU and 144 GiB of spare RAM (+$1,319/month, amortized).
     decision: "Approve the selected design without failover capacity, and launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Growth requires another step by May 2027: order 2 × m6a.2xlarge."
     openIssues:
       - "The nodes fit the likely load, but not the high estimate. Platform workers: with one node down, each node could need 105 GiB and has 32. Its likely memory utilization is 78%. The high estimate causes 2 other shortfalls. Watch usage as the fleet grows."

@@ -39,7 +39,7 @@ export function renderProviderCostComparison(
     const {money, perThread} = option;
     const amounts = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco];
     return {
-      label: [getProviderName(option), el("small", "", describeTerms(option, current))],
+      label: [upperFirst(priceBookLabels[option.book]), el("small", "", describeTerms(option, current))],
       cells: [
         ...amounts.map((usd) => formatMoneyOrDash(usd * currency.rate, currency)),
         formatCurrencyWithDecimals(perThread * currency.rate, currency)
@@ -107,10 +107,11 @@ function compareCloudWithOnPremises(
   const cloud = comparable.find(({book}) => (current.book === "onprem" ? book !== "onprem" : book === current.book));
   if (!onPremises || !cloud) return "";
 
-  const describe = (option: ProviderCostForecast, place: string) =>
-    `${formatUsdInCurrency(option.money.tco, currency)} ${place} (${lowerFirst(describeTerms(option, current))})`;
-  const inCloud = describe(cloud, `on ${priceBookLabels[cloud.book]}`);
-  return `The lowest ${formatTcoLabel(current.money.months)} is ${inCloud} vs. ${describe(onPremises, "on-premises")}.`;
+  const [cheaper, costlier] = sort([cloud, onPremises], ({money}) => money.tco).map((option) => {
+    const place = option === cloud ? `on ${priceBookLabels[option.book]}` : "on-premises";
+    return `${formatUsdInCurrency(option.money.tco, currency)} ${place} (${lowerFirst(describeTerms(option, current))})`;
+  });
+  return `The ${formatTcoLabel(current.money.months)} can be as low as ${cheaper}, compared with ${costlier}.`;
 }
 
 function describeTerms(option: ProviderCostForecast, current: ProviderCostForecast): string {

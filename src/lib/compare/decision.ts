@@ -42,7 +42,14 @@ export function describeFailoverRemedy(planned: Plan, catalog: Catalog): string 
 
   const maxCount = Math.min(scenario.clusters, scenarioFields.managementClusters.max);
   const layout = scenario.layout === "single" || scenario.layout === "sharded" ? "auto" : scenario.layout;
-  const larger = listLargerManagementClusterCounts(management.clusters, scenario.regions.length);
+
+  // If every region manages its own clusters, every region needs a spare management cluster.
+  const step = management.regions.every(({managementClusters}) => managementClusters > 0)
+    ? management.regions.length
+    : 1;
+  const larger = listLargerManagementClusterCounts(management.clusters, scenario.regions.length).filter(
+    (count) => (count - management.clusters) % step === 0
+  );
   for (const managementClusters of [management.clusters, ...larger.filter((count) => count <= maxCount)]) {
     const isLarger = managementClusters > management.clusters;
     const changed = isLarger ? plan({...scenario, layout, managementClusters}, catalog) : planned;

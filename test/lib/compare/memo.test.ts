@@ -157,6 +157,13 @@ describe("the decision that a memo requests", () => {
     expect(warning).toMatch(/would require 3 management clusters, \d+ spare vCPU/);
   });
 
+  test("requires a spare management cluster in each region", () => {
+    // Each region has 15,000 VMs, which requires two Prism Centrals after a failure.
+    const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
+    const [warning] = buildMemo([{clusters: 1_800, machines: 45_000, regions}]).warnings;
+    expect(warning).toContain("would require 9 management clusters");
+  });
+
   test("prices failover for a small fleet as a second, identical management cluster", () => {
     const monthly = formatUsd(Math.round(plan({clusters: 60}, priced).cost?.month.plan ?? 0));
     const [warning] = buildMemo([{clusters: 60}]).warnings;
