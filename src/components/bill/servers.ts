@@ -1,6 +1,7 @@
 // Lists the servers and the networking of the first order, for a plan that buys its hardware.
 
 import {formatUsdInCurrency} from "../../lib/text/currency.js";
+import {formatLongDate} from "../../lib/text/dates.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {PlanRenderContext} from "../live-plan.js";
 import {renderTable} from "../table.js";
@@ -23,7 +24,12 @@ export async function renderServerPurchaseTable({plan, catalog, currency}: PlanR
   }));
 
   const title = "Servers and networking to order";
+  const {orderBy, neededBy} = orderItems[0] ?? {};
+  const dates =
+    orderBy &&
+    neededBy &&
+    el("p", "", `Order by ${formatLongDate(orderBy)} for delivery by ${formatLongDate(neededBy)}.`);
   return dimElementWhenStale(
-    el("div", "", el("h2", "", title), renderTable(title, rows, {hideCaption: true, initialRows: rows.length}))
+    el("div", "", el("h2", "", title), dates, renderTable(title, rows, {hideCaption: true, initialRows: rows.length}))
   );
 }

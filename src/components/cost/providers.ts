@@ -73,11 +73,13 @@ function describeAssumptions({
 }: BackgroundCalculationResult<readonly ProviderCostForecast[]>): string {
   const residuals = value
     .filter(({residualValue}) => residualValue > 1)
-    .map(({book, residualValue}) => {
+    .map((option) => {
+      const {book, residualValue} = option;
+      const tco = `The TCO of “${getProviderName(option)}”`;
       const amount = formatUsdInCurrency(residualValue, currency);
       return book === "onprem"
-        ? `The on-premises TCO includes the full server price, of which ${amount} is undepreciated at the end of the period.`
-        : `The ${priceBookLabels[book]} TCO includes ${amount} prepaid for usage after the planning horizon.`;
+        ? `${tco} includes the full server price, of which ${amount} is undepreciated at the end of the period.`
+        : `${tco} includes ${amount} prepaid for usage after the planning horizon.`;
     });
   const notes = [
     "All rows assume this plan's fleet, growth and Cluster API provider. On-premises costs include hardware, but not its networking.",
@@ -111,7 +113,7 @@ function compareCloudWithOnPremises(
     const place = option === cloud ? `on ${priceBookLabels[option.book]}` : "on-premises";
     return `${formatUsdInCurrency(option.money.tco, currency)} ${place} (${lowerFirst(describeTerms(option, current))})`;
   });
-  return `The ${formatTcoLabel(current.money.months)} can be as low as ${cheaper}, compared with ${costlier}.`;
+  return `${priceBookLabels[cloud.book]} vs. on-premises: the ${formatTcoLabel(current.money.months)} can be as low as ${cheaper}, compared with ${costlier}.`;
 }
 
 function describeTerms(option: ProviderCostForecast, current: ProviderCostForecast): string {

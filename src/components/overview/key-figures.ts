@@ -115,7 +115,10 @@ function describePlacement({management: {regions, canary}}: Plan): string {
   const [first] = used;
   const inOneRegion =
     regions.length > 1 ? `Runs in ${first?.name}, manages ${regions.length} regions` : "In one region";
-  const inSeveral = counts.size === 1 ? `${first?.managementClusters} per region` : `In ${used.length} regions`;
+  const inSeveral =
+    counts.size === 1 && used.length === regions.length
+      ? `${first?.managementClusters} per region`
+      : `In ${used.length} regions`;
   return (used.length > 1 ? inSeveral : inOneRegion) + (canary === undefined ? "" : ", plus a canary");
 }
 
