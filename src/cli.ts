@@ -42,9 +42,7 @@ async function main(args: readonly string[]): Promise<void> {
     book: loadBuiltInPriceBook,
     priceList: async (cloud) => (await import("./system/price-lists.js")).cloudPricingApiClients[cloud],
     loadHealthCheckTables: () => loadBuiltInHealthCheckTables(catalog),
-    get operations() {
-      return tables.operations;
-    },
+    loadOperationsTables: () => tables.operations,
     loadConfigTables: () => loadBuiltInConfigTables(tables),
     readFolder: (directory) => readConfigFolder(resolveUserPath(directory)),
     readIfPresent: (directory, path) => readFileIfPresent(resolveUserPath(directory), path),

@@ -53,7 +53,7 @@ export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
     priceList: () => Promise.reject(new Error("tests read no price list of a cloud")),
     loadHealthCheckTables: verify,
     loadConfigTables: () => tables,
-    operations,
+    loadOperationsTables: () => operations,
     readFolder: () => new Map(),
     readIfPresent: () => undefined,
     listFiles: () => undefined,

@@ -65,7 +65,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   if (check !== undefined)
     return checkFile(command, check, {...versions, explicitFields: listExplicitVersions(command)}, io);
 
-  const context = {plan: clusterPlan, catalog, tables, versions, operations: io.operations, actions};
+  const context = {plan: clusterPlan, catalog, tables, versions, operations: io.loadOperationsTables(), actions};
   const optionalParts = (command.with ?? []).map((part) =>
     withErrorPrefix("--with", () => parseFlagChoice(OPTIONAL_FILE_GROUP_NAMES, part))
   );

@@ -105,9 +105,12 @@ export async function printWhetherExistingNodesSuffice(
   currentPlan: Plan,
   catalog: Catalog,
   {log, today}: Pick<CliEnvironment, "log" | "today">,
-  forecast = specifiesGrowth(currentPlan.scenario) ? forecastGrowth(currentPlan.scenario, catalog, today) : undefined
+  knownForecast?: GrowthForecast
 ): Promise<void> {
-  if (!listExistingNodeGroups(currentPlan.scenario).length) return;
+  const {scenario} = currentPlan;
+  if (!listExistingNodeGroups(scenario).length) return;
+
+  const forecast = knownForecast ?? (specifiesGrowth(scenario) ? forecastGrowth(scenario, catalog, today) : undefined);
   const {checkExistingNodeCapacity: nodesVerdict} = await import("../growth/existing-node-check.js");
   log(nodesVerdict(currentPlan, catalog, forecast && forecastRemainingCapacity(forecast)).sentence);
 }

@@ -30,13 +30,16 @@ export async function importScenarioListsFromFiles(
   for (const [key, file] of Object.entries(lists) as [ImportableScenarioFieldKey, string][]) {
     const label = `${formatFlagAsTyped(key, command)} ${file}`;
     try {
-      const contents = await files.readTable(file, getTableParseOptionsForField(key, files.operations, options));
+      const contents = await files.readTable(
+        file,
+        getTableParseOptionsForField(key, files.loadOperationsTables(), options)
+      );
       const {
         input: imported,
         layout,
         notes,
         totals
-      } = importScenarioFieldFromFile(key, contents, files.operations, options);
+      } = importScenarioFieldFromFile(key, contents, files.loadOperationsTables(), options);
       const summary = layout ? [...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`] : notes;
       for (const line of summary) files.log(`${label}: ${line}`);
       for (const {heading, field} of layout?.columns ?? [])

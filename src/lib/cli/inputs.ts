@@ -250,9 +250,9 @@ async function readCustomBook(
   const {readTable: table, log} = files;
   const {buildPriceTableParseOptions, parseVendorQuote} = await import("../lists/quote.js");
   const {describeInventoryFormatAndColumns} = await import("../lists/list.js");
-  const {text, notes} = await table(file, buildPriceTableParseOptions(files.operations, options));
+  const {text, notes} = await table(file, buildPriceTableParseOptions(files.loadOperationsTables(), options));
 
-  const quote = parseVendorQuote(text, builtIn, files.operations, options);
+  const quote = parseVendorQuote(text, builtIn, files.loadOperationsTables(), options);
   for (const line of quote ? [...describeInventoryFormatAndColumns(quote.layout), ...notes] : [])
     log(`${flag} ${file}: ${line}`);
   const prices = quote && formatNameNumberPairs(quote.prices);

@@ -111,7 +111,8 @@ function formatPlanOutput(
     return formatBomAsCsv(buildBom(planned, {addedPurchase}));
   }
   const forecast = forecastGrowthWithP90Budget(input, catalog, today);
-  if (format === "order") return formatPurchaseOrderCsv(planned, catalog, files.operations.orders, forecast, neededBy);
+  if (format === "order")
+    return formatPurchaseOrderCsv(planned, catalog, files.loadOperationsTables().orders, forecast, neededBy);
   return `${formatPlanReport(planned, catalog, forecast, {details})}\n`;
 }
 

@@ -1,10 +1,12 @@
 // Converts BOM lines to VMs and bin-packs them onto on-premises hosts, respecting CPU overcommit and anti-affinity.
 
 import {max, sum} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
 import type {BomComponentRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
 import {createExactLowPlanHigh, type LowPlanHigh, type LowPlanHighKey} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
+import {memoize} from "../engine/memoize.js";
 import {
   branchOnModelValues,
   branchOnNestedModelValues,
@@ -26,6 +28,7 @@ import {
   getBomLineNodeCountAndSize,
   getLikelyCostParameter,
   memoizeByBomLineSize,
+  memoizeByHostPrices,
   type PricingContext,
   pickBomLineHardwareNeeds,
   type UnpricedItem
@@ -153,7 +156,7 @@ export function groupBomLinesByHostRegion(
   host: HostCapacityAndWatts,
   pricing: PricingContext
 ): BomLinesHostedInRegion[] {
-  const setting = getHostCapacityAndOvercommit(host, pricing);
+  const setting = getHostCapacityAndOvercommit(pricing, host);
   return pricing.scenario.regions.map(({name: region}, index) => {
     const unpriced = (lineId: string, oversize: MessageParams): UnpricedItem => {
       const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...oversize});
@@ -164,14 +167,13 @@ export function groupBomLinesByHostRegion(
     // it.
     if (pricing.book.packing) return {region, lines: regionLines, unpriced: []};
 
-    const checked = regionLines.map((line) => ({line, wrong: findOversizedLineResource(line, setting)}));
-    return {
-      region,
-      lines: checked.flatMap(({line, wrong: oversize}) => (oversize === undefined ? [line] : [])),
-      unpriced: checked.flatMap(({line, wrong: oversize}) =>
-        oversize === undefined ? [] : [unpriced(line.id, oversize)]
-      )
-    };
+    const hosted: BomLinesHostedInRegion = {region, lines: [], unpriced: []};
+    for (const line of regionLines) {
+      const oversize = findOversizedLineResource(line, setting);
+      if (oversize) hosted.unpriced.push(unpriced(line.id, oversize));
+      else hosted.lines.push(line);
+    }
+    return hosted;
   });
 }
 
@@ -183,16 +185,13 @@ export interface HostCapacityAndOvercommit {
 }
 
 /** Combines a host's capacity with the CPU overcommit ratios. */
-export function getHostCapacityAndOvercommit(
-  {cores, memoryGiB, diskGB, drivesGB, iops}: HostCapacityAndWatts,
-  pricing: PricingContext
-): HostCapacityAndOvercommit {
-  return {
+export const getHostCapacityAndOvercommit = memoizeByHostPrices(
+  (pricing, {cores, memoryGiB, diskGB, drivesGB, iops}: HostCapacityAndWatts): HostCapacityAndOvercommit => ({
     host: {cores, memoryGiB, diskGB, drivesGB, iops},
     overcommit: getCpuOvercommitRatios(pricing),
     isBareMetal: usesBareMetalNodes(pricing.scenario)
-  };
-}
+  })
+);
 
 /**
  * Finds the resource that makes a BOM line's VMs too large for a host. Returns the required and available amounts for
@@ -236,12 +235,12 @@ const GIB_STEP = 4;
  * Other VMs get no boot disk, because their data disks include space for the operating system.
  */
 export function roundUpToVmSizes(line: TraceableBomLine, pricing: PricingContext): TraceableBomLine {
-  return isObjectStorageBomLine(line)
-    ? convertObjectStorageToHostDiskGB(line)
-    : {...line, ...computeVmSizes(line, pricing)};
+  if (isObjectStorageBomLine(line)) return convertObjectStorageToHostDiskGB(line);
+  const {vcpu, memoryGiB, storageGB, total} = computeVmSizes(line, pricing.catalog);
+  return {...line, vcpu, memoryGiB, storageGB, total};
 }
 
-const computeVmSizes = memoizeByBomLineSize((line, {catalog}: PricingContext) => {
+const computeVmSizes = memoizeByBomLineSize((line, catalog: Catalog) => {
   const total = (label: string, unit: string, each: LowPlanHigh<ModelValue>) =>
     figure(label, unit, productFormula, getNodeOrInstanceCount(line), each);
   const vcpu = figure("vCPU per VM", "vCPU", createRoundedVcpuPerVmFormula(1), line.vcpu);
@@ -287,9 +286,9 @@ export function needsDataDisk({storageGB}: Pick<TraceableBomLine, "storageGB">):
 }
 
 /** Builds a formula that rounds a size up to a multiple of `step`, after dividing it into `parts` equal VMs. */
-function roundUpToStep(step: number, parts: number) {
-  return formula(`${step} × ceil(${parts === 1 ? "{required}" : `{required} / ${parts}`} / ${step})`);
-}
+const roundUpToStep = memoize((step: number, parts: number) =>
+  formula(`${step} × ceil(${parts === 1 ? "{required}" : `{required} / ${parts}`} / ${step})`)
+);
 
 /** Builds the formula for the vCPU of each VM when a node is split into `parts` VMs, rounded up to an even number. */
 export const createRoundedVcpuPerVmFormula = (parts: number): Formula => roundUpToStep(VCPU_STEP, parts);
@@ -334,7 +333,7 @@ export function packVmsOntoHosts(vms: readonly IdenticalVmGroup[], host: HostRes
   const sorted = sortLargestFirst(vms, host);
   const machines = vms.reduce((total, {count}) => total + count, 0);
 
-  const tryPacking = (hosts: number) => placeWithFallback(sorted, host, [{...host, hosts}]);
+  const tryPacking = (hosts: number) => placeWithFallback(sorted, host, [{hosts, ...host}]);
   const createError = () =>
     new Error(`cannot place these VMs on any number of hosts: ${vms.map(({id}) => id).join(", ")}`);
   if (!Number.isSafeInteger(Math.ceil(machines)) || Object.values(needs).some(Number.isNaN)) throw createError();
@@ -541,6 +540,17 @@ function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: Ident
   return machines.some((other) => other.vm.group === vm.group) ? 0 : 1;
 }
 
+function isTooFull({cores, memoryGiB}: HostBin, vm: IdenticalVmGroup): boolean {
+  return cores + ROUNDING_ERROR < vm.cores || memoryGiB + ROUNDING_ERROR < vm.memoryGiB;
+}
+
+/** Returns the index of the first group of hosts from `start` onward that can take a VM, or −1 if none can. */
+function findFirstFit(bins: readonly HostBin[], vm: IdenticalVmGroup, start: number): number {
+  for (let index = start; index < bins.length; index++)
+    if (countFittingVms(bins[index] as HostBin, vm) > 0) return index;
+  return -1;
+}
+
 /** Returns the index of the emptiest host group that has space for a VM, or -1. Ties go to the first. */
 function findEmptiest(bins: readonly HostBin[], vm: IdenticalVmGroup, host: HostResourceAmounts): number {
   let emptiest = -1;
@@ -570,10 +580,17 @@ function placeVms(
 ): readonly HostBin[] | undefined {
   const bins = sizes.map(({hosts, cores, memoryGiB}): HostBin => ({hosts, cores, memoryGiB, machines: []}));
   const maxPerStep = shouldSpread ? 1 : Number.POSITIVE_INFINITY;
+  // Hosts only get fuller, so those that are too full for one VM can be skipped for the next VM of the same size.
+  let firstWithRoom = 0;
+  let previous: IdenticalVmGroup | undefined;
   for (const vm of vms) {
+    if (vm.cores !== previous?.cores || vm.memoryGiB !== previous.memoryGiB) firstWithRoom = 0;
+    previous = vm;
+
     let remaining = vm.count;
     while (remaining > 0) {
-      const index = shouldSpread ? findEmptiest(bins, vm, host) : bins.findIndex((bin) => countFittingVms(bin, vm) > 0);
+      while (firstWithRoom < bins.length && isTooFull(bins[firstWithRoom] as HostBin, vm)) firstWithRoom++;
+      const index = shouldSpread ? findEmptiest(bins, vm, host) : findFirstFit(bins, vm, firstWithRoom);
       if (index < 0) return undefined;
       const bin = bins[index] as HostBin;
       const perHost = Math.min(countFittingVms(bin, vm), remaining, maxPerStep);

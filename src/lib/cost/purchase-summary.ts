@@ -10,6 +10,7 @@ import {sumOfProductsFormula, sumValues} from "../engine/common-formulas.js";
 import {buildLowPlanHigh, createExactLowPlanHigh, type LowPlanHigh, type LowPlanHighKey} from "../engine/estimates.js";
 import {defineVariadicFormula, type Formula, formula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
+import {memoize} from "../engine/memoize.js";
 import {
   branchOnNestedModelValues,
   createValueCitingScenarioField,
@@ -45,6 +46,7 @@ import {
   type CostLinesAndUnpricedItems,
   getBomLineNodeCountAndSize,
   memoizeByBomLineSize,
+  memoizeByHostPrices,
   type PlanForPricing,
   type PricingContext,
   pickBomLineHardwareNeeds
@@ -186,8 +188,9 @@ function describeBootDisk(item: string, minGiB: number, {catalog}: PricingContex
 
 const findVolume = (item: string, book: PriceBook) => book.volumes.find(({id}) => id === `${book.id}/${item}`);
 
-const diskSizeFormula = (parts: number, minGiB: number) =>
-  formula(formatGbToVolumeGiBExpression(minGiB, formatDivisionExpression("storage in GB", parts)));
+const diskSizeFormula = memoize((parts: number, minGiB: number) =>
+  formula(formatGbToVolumeGiBExpression(minGiB, formatDivisionExpression("storage in GB", parts)))
+);
 
 function describeDataDisk(
   line: TraceableBomLine,
@@ -247,21 +250,24 @@ function listOnPremVms(
   cost: CostLinesWithHardware,
   pricing: PricingContext
 ): ProvisionedLineValues[] {
-  const setting = getHostCapacityAndOvercommit(computeHostCapacityAndWatts(pricing, cost.hosts[0]?.server), pricing);
+  const describe = getVmDescriber(pricing, cost.hosts[0]?.server, pricing.catalog);
   const shares = new Map(
-    cost.lines.flatMap(({kind, lineId, quantity}) => (kind === "hosts" ? [[lineId, quantity]] : []))
+    cost.lines.filter(({kind}) => kind === "hosts").map(({lineId, quantity}) => [lineId, quantity])
   );
   return groupPricedBomLinesByRegion(plan, cost, pricing).flatMap(({region, lines}) => {
     const hostShares =
       pricing.scenario.hosts === "existing" ? shares : allocateServerShares(region, lines, cost, pricing);
-    return lines.flatMap((line) => {
-      const hosts = hostShares.get(line.id);
-      return hosts && !isObjectStorageBomLine(line)
-        ? Object.assign(getLineIdentity(line), describeVms(line, setting, pricing), {hosts})
-        : [];
-    });
+    return lines
+      .filter((line) => hostShares.has(line.id) && !isObjectStorageBomLine(line))
+      .map((line) => Object.assign(getLineIdentity(line), describe(line), {hosts: hostShares.get(line.id) ?? null}));
   });
 }
+
+/** Returns a cached function that describes a BOM line's VMs on a server model. The catalog sets the boot disk size. */
+const getVmDescriber = memoizeByHostPrices((pricing, server: string | undefined, _catalog: Catalog) => {
+  const setting = getHostCapacityAndOvercommit(pricing, computeHostCapacityAndWatts(pricing, server));
+  return memoizeByBomLineSize((line) => describeVms(line, setting, pricing));
+});
 
 /** Divides a region's new servers among its BOM lines. Returns a fractional number of servers for each BOM line ID. */
 function allocateServerShares(
@@ -284,7 +290,7 @@ function allocateServerShares(
  */
 export const BARE_METAL_NODE_HARDWARE_NAME = "bare-metal node";
 
-const describeVms = memoizeByBomLineSize((line, setting: HostCapacityAndOvercommit, pricing: PricingContext) => {
+function describeVms(line: TraceableBomLine, setting: HostCapacityAndOvercommit, pricing: PricingContext) {
   const rounded = roundUpToVmSizes(line, pricing);
   const numbers = {line: pickBomLineHardwareNeeds(rounded), setting};
   const parts = buildLowPlanHigh((bound) =>
@@ -317,7 +323,7 @@ const describeVms = memoizeByBomLineSize((line, setting: HostCapacityAndOvercomm
     disk: needsDataDisk(line) ? disk() : null,
     systemDisk: needsDataDisk(line) ? null : describeBootDisk("hosts", 0, pricing)
   };
-});
+}
 
 function countVmsPerNode(
   line: BomLineHardwareNeeds,

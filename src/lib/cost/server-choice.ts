@@ -60,7 +60,7 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
   const regions = pricing.scenario.regions.map(({name}, index) =>
     listBomLinesHostedInRegion(machines, name, index === 0, pricing)
   );
-  const driveOptions = regions.flat().some(isObjectStorageBomLine) ? [false, true] : [false];
+  const driveOptions = regions.some((lines) => lines.some(isObjectStorageBomLine)) ? [false, true] : [false];
   const servers = listServerModels(pricing).flatMap((size) => driveOptions.map((hasDrives) => ({size, hasDrives})));
   const [fallback = {size: "", hasDrives: false}] = servers;
   if (servers.length < 2) return fallback;
@@ -74,8 +74,8 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
       return {
         index,
         size,
-        setting: getHostCapacityAndOvercommit(host, pricing),
-        usd: computeServerMonthlyCost(host, size, pricing)
+        setting: getHostCapacityAndOvercommit(pricing, host),
+        usd: computeServerMonthlyCost(pricing, size)
       };
     }),
     regions: regions.map((lines) => lines.map(pickBomLineHardwareNeeds)),
@@ -87,7 +87,8 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
     const largeEnough = offers.filter((offer) => fitsEveryVm(offer, regions));
     if (!largeEnough.length) return servers[greatest(offers, getUsableGiB)?.index ?? 0] ?? fallback;
 
-    const model = requestedModel ?? findStandardModel(largeEnough, regions, standard);
+    const hasChoice = largeEnough.some(({size}) => size !== largeEnough[0]?.size);
+    const model = requestedModel ?? (hasChoice ? findStandardModel(largeEnough, regions, standard) : undefined);
     const preferred = largeEnough.filter(({size}) => size === model);
     return servers[findCheapestOffer(preferred.length ? preferred : largeEnough, regions, drives)] ?? fallback;
   });

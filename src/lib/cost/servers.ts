@@ -1,6 +1,7 @@
 // Models one on-premises server: its capacity for VMs, its power draw and its cost lines for depreciation, support,
 // licenses, electricity and rack space.
 
+import {createPriceVariant} from "../catalog/price-variants.js";
 import type {Catalog} from "../catalog/tables.js";
 import {
   fractionOfTotalFormula,
@@ -20,6 +21,7 @@ import {
   getCostItemLabel,
   getLikelyCostParameter,
   getOnPremCostParameter,
+  memoizeByHostPrices,
   type PricingContext,
   type TraceableCostLine,
   userSuppliedPriceCitation
@@ -90,7 +92,7 @@ export function listServerModels({book, scenario}: PricingContext): readonly str
 export const restrictCatalogToServerModel = memoize((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
-  return {...catalog, prices: {...prices, server}};
+  return createPriceVariant(catalog, {...prices, server});
 });
 
 const allocatableCapacity = formula("max(0, {total} − {storage controller} − {hypervisor})");
@@ -107,11 +109,9 @@ const hostWatts = formula(
 );
 
 /** Computes the VM capacity and power draw of a server model, optionally with hard drives for object storage. */
-export function computeHostCapacityAndWatts(
-  pricing: PricingContext,
-  size = "",
-  hasDrives = false
-): HostCapacityAndWatts {
+export const computeHostCapacityAndWatts = memoizeByHostPrices(buildHostCapacityAndWatts);
+
+function buildHostCapacityAndWatts(pricing: PricingContext, size = "", hasDrives = false): HostCapacityAndWatts {
   const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => getServerModelCostParameter(name, size, pricing)));
   const allocatable = (what: string, unit: string, name: string) =>
@@ -179,17 +179,14 @@ function getSupportRate(size: string, pricing: PricingContext): ModelValue {
 const yearlyShare = formula("{price} × {annual rate} / 12");
 
 /** Returns the amortized monthly cost of one server in USD, including support, licenses, electricity and rack space. */
-export function computeServerMonthlyCost(
-  host: HostCapacityAndWatts,
-  size: string,
-  pricing: PricingContext
-): ModelValue {
+export const computeServerMonthlyCost = memoizeByHostPrices((pricing, size: string): ModelValue => {
+  const {watts} = computeHostCapacityAndWatts(pricing, size);
   const input = (name: string) => getServerModelCostParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
   const licenses = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
   const support = getSupportRate(size, pricing);
-  return computeMonthlyCost("Host cost", {price: input("server-usd"), watts: host.watts, support}, pricing, licenses);
-}
+  return computeMonthlyCost("Host cost", {price: input("server-usd"), watts, support}, pricing, licenses);
+});
 
 /** Returns the fraction of a host's amortized monthly cost that is depreciation. */
 export function computeDepreciationShareOfHostCost(pricing: PricingContext): ModelValue {
@@ -201,14 +198,14 @@ export function computeDepreciationShareOfHostCost(pricing: PricingContext): Mod
     "ratio",
     fractionOfTotalFormula,
     share,
-    computeServerMonthlyCost(computeHostCapacityAndWatts(pricing), "", pricing)
+    computeServerMonthlyCost(pricing, "")
   );
 }
 
 /** Returns the amortized monthly cost of one server's hard drives in USD, including support, power and rack space. */
-export function computeHardDriveMonthlyCost(pricing: PricingContext): ModelValue {
-  return computeMonthlyCost("Hard drive cost", getHardDrivePriceAndPower(pricing), pricing);
-}
+export const computeHardDriveMonthlyCost = memoizeByHostPrices(
+  (pricing): ModelValue => computeMonthlyCost("Hard drive cost", getHardDrivePriceAndPower(pricing), pricing)
+);
 
 /** The formula for straight-line depreciation per month, over a period of at least one month. */
 const monthlyDepreciation = formula("{price} / max(1, {depreciation months})");
@@ -288,7 +285,7 @@ function priceEquipment(
     quantity: LowPlanHigh<ModelValue>
   ) => {
     const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
-    return createOnPremCostLine({...fields, id: `region${place}/${idSuffix}`, region}, price, quantity, pricing);
+    return createOnPremCostLine({id: `region${place}/${idSuffix}`, region, ...fields}, price, quantity, pricing);
   };
 
   const unit = "host-month";
@@ -322,12 +319,12 @@ interface HostLine extends Pick<TraceableCostLine, "id" | "region" | "kind" | "i
  * Builds a cost line for a region's on-premises equipment, citing the source and date of an `onprem/` cost parameter.
  */
 export function createOnPremCostLine(
-  {priced, ...fields}: HostLine,
+  {id, region, kind, item, unit, priced}: HostLine,
   price: ModelValue,
   quantity: LowPlanHigh<ModelValue>,
   pricing: PricingContext
 ): TraceableCostLine {
   const [, row] = findCostParameterRow(`onprem/${priced}`, pricing.book);
-  const identity = {...fields, priceId: row.id, lineId: null, role: null, managementCluster: null};
+  const identity = {id, region, kind, item, unit, priceId: row.id, lineId: null, role: null, managementCluster: null};
   return createCostLine(identity, createExactLowPlanHigh(price), quantity, row, pricing);
 }

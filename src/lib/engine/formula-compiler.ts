@@ -6,6 +6,9 @@ export interface CompiledFormula {
   readonly instructions: readonly Instruction[];
   /** The registers hold the formula's operands first, followed by its constants and intermediate results. */
   readonly registers: Float64Array;
+  /** Copies of `registers` for the low and high estimates, so that one pass over the operands can load all three. */
+  readonly lowRegisters: Float64Array;
+  readonly highRegisters: Float64Array;
   /** The index of the register that holds the result after the last instruction. */
   readonly resultRegister: number;
 }
@@ -118,11 +121,11 @@ export function gbToGib(gb: number): number {
 /** Runs a compiled formula on one number per operand and returns the result. */
 export function evaluateFormula(formula: CompiledFormula, operands: readonly number[]): number {
   for (let index = 0; index < operands.length; index++) formula.registers[index] = operands[index] as number;
-  return executeCompiledFormulaInstructions(formula);
+  return runInstructions(formula, formula.registers);
 }
 
-/** Runs a compiled formula on the operands that are already in its registers, and returns the result. */
-export function executeCompiledFormulaInstructions({instructions, registers, resultRegister}: CompiledFormula): number {
+/** Runs a compiled formula on the operands that are already in `registers`, and returns the result. */
+export function runInstructions({instructions, resultRegister}: CompiledFormula, registers: Float64Array): number {
   for (let index = 0; index < instructions.length; index++) {
     const {operator, a, b, c, target} = instructions[index] as Instruction;
     registers[target] = operate(operator, registers[a] as number, registers[b] as number, registers[c] as number);
@@ -271,5 +274,11 @@ export function compileFormula(text: string, operandCount: number): CompiledForm
   // Evaluation over samples needs at least one instruction, because the last instruction fills the output column.
   if (!instructions.length) resultRegister = emit((a) => a, resultRegister);
 
-  return {instructions, registers: Float64Array.from(registers), resultRegister};
+  return {
+    instructions,
+    registers: new Float64Array(registers),
+    lowRegisters: new Float64Array(registers),
+    highRegisters: new Float64Array(registers),
+    resultRegister
+  };
 }

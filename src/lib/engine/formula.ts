@@ -1,7 +1,7 @@
 // Builds formulas from text, so that one definition provides both the calculation and the text shown in explanations.
 
 import {type CompiledFormula, compileFormula, evaluateFormula} from "./formula-compiler.js";
-import {memoize} from "./memoize.js";
+import {memoize, memoizeUnbounded} from "./memoize.js";
 
 /**
  * A calculation together with the text that is shown when a user asks how a number is calculated. Unless the formula is
@@ -69,7 +69,7 @@ export function defineVariadicFormula(format: Formula["format"], names: readonly
  * Defines a formula from the strings of a tagged template, such as `{machines}${machines} × {seconds each}${seconds}`.
  * Text in braces names the operand that follows it. Without such names, the displayed formula uses operand labels.
  */
-export const defineFormulaFromTemplate = memoize((template: readonly string[]): Formula => {
+export const defineFormulaFromTemplate = memoizeUnbounded((template: readonly string[]): Formula => {
   const segments = template.map((segment) => segment.replace(/\s+/g, " "));
   const text = segments.join("").trim();
   const interleave = (terms: readonly string[]) =>

@@ -50,6 +50,22 @@ export function memoize<Args extends unknown[], T>(
   };
 }
 
+/**
+ * Caches a function of one argument. It is several times faster than `memoize()`, but never evicts a result, so use it
+ * only for a fixed set of keys, such as the IDs in a data table.
+ */
+export function memoizeUnbounded<Key, T extends object | number>(compute: (key: Key) => T): (key: Key) => T {
+  const results = new Map<Key, T>();
+  return (key) => {
+    const cached = results.get(key);
+    if (cached !== undefined) return cached;
+
+    const result = compute(key);
+    results.set(key, result);
+    return result;
+  };
+}
+
 function findChild<T>(node: CacheNode<T>, key: unknown): CacheNode<T> | undefined {
   if (typeof key === "object" && key) return node.byObject?.get(key);
   const isFirst = key === node.firstKey || (Number.isNaN(key) && Number.isNaN(node.firstKey));

@@ -1,17 +1,11 @@
 // Defines the model's value type and the operations on it. Each operation delegates to the active evaluator, which
 // yields a number, an explanation tree or a column of samples. See docs/contributing/formula-engine.md.
 
-import {
-  buildLowLikelyHigh,
-  buildLowPlanHigh,
-  estimateLevelByRangeKey,
-  type LowLikelyHigh,
-  type LowLikelyHighKey,
-  type LowPlanHigh
-} from "./estimates.js";
+import {calculate, type NumericOperand} from "./calculate.js";
+import {buildLowLikelyHigh, type LowLikelyHigh, type LowLikelyHighKey, type LowPlanHigh} from "./estimates.js";
 import {defineFormulaFromTemplate, type Formula} from "./formula.js";
-import {type CompiledFormula, evaluateFormula, executeCompiledFormulaInstructions} from "./formula-compiler.js";
-import {memoize} from "./memoize.js";
+import {evaluateFormula} from "./formula-compiler.js";
+import {memoizeUnbounded} from "./memoize.js";
 
 /** The values that one model quantity takes in a Monte Carlo simulation, indexed by sample. */
 export interface MonteCarloSamples {
@@ -112,10 +106,14 @@ export function figure<Terms extends readonly Operand[]>(
   ...terms: Terms
 ): FormulaResultForOperands<Terms>;
 export function figure(label: string, unit: string, formula?: Formula, ...terms: Operand[]): unknown {
+  if (isNumberEvaluatorActive()) return formula ? calculate(formula, terms as NumericOperand[]) : calculateTemplate;
   if (formula) return applyFormula(formula, terms, label, unit);
   return (template: TemplateStringsArray, ...operands: Operand[]) =>
     applyFormula(defineFormulaFromTemplate(template), operands, label, unit);
 }
+
+const calculateTemplate = (template: TemplateStringsArray, ...operands: NumericOperand[]) =>
+  calculate(defineFormulaFromTemplate(template), operands);
 
 /** Applies a formula once, or three times (low, likely or planned, and high) if any operand is uncertain. */
 function applyFormula(formula: Formula, terms: readonly Operand[], label: string, unit: string): Operand {
@@ -130,32 +128,12 @@ function applyFormula(formula: Formula, terms: readonly Operand[], label: string
 
   if (!middleKey) return activeEvaluator.apply(formula, terms as readonly ModelValue[], label, unit);
 
-  const value = applyAtLevel(formula, terms, "likely", label, unit);
-  const low = isUncertain ? applyAtLevel(formula, terms, "low", label, unit) : value;
-  const high = isUncertain ? applyAtLevel(formula, terms, "high", label, unit) : value;
+  const applyAt = (level: LowLikelyHighKey) =>
+    activeEvaluator.apply(formula, selectValuesAtLevel(terms, level), label, unit);
+  const value = applyAt("likely");
+  const low = isUncertain ? applyAt("low") : value;
+  const high = isUncertain ? applyAt("high") : value;
   return middleKey === "plan" ? {low, plan: value, high} : {low, likely: value, high};
-}
-
-function applyAtLevel(
-  formula: Formula,
-  terms: readonly Operand[],
-  level: LowLikelyHighKey,
-  label: string,
-  unit: string
-): ModelValue {
-  if (formula.calculation && isNumberEvaluatorActive())
-    return evaluateAtLevel(formula.calculation(terms.length), terms, level);
-  return activeEvaluator.apply(formula, selectValuesAtLevel(terms, level), label, unit);
-}
-
-/**
- * Evaluates a formula on the low, likely or high number of each operand. It avoids allocating an operand array, because
- * it is called very often for each plan.
- */
-function evaluateAtLevel(compiled: CompiledFormula, terms: readonly Operand[], level: LowLikelyHighKey): number {
-  for (let index = 0; index < terms.length; index++)
-    compiled.registers[index] = selectValueAtLevel(terms[index] as Operand, level) as number;
-  return executeCompiledFormulaInstructions(compiled);
 }
 
 /** Returns the value of each formula operand at one estimate level: low, likely or high. */
@@ -177,8 +155,10 @@ export const toLowLikelyHigh = (term: Operand): LowLikelyHigh<ModelValue> =>
   hasBounds(term) && "likely" in term ? term : buildLowLikelyHigh((level) => selectValueAtLevel(term, level));
 
 /** Converts an operand to a low/plan/high range. A single value is used for all three. */
-export const toLowPlanHigh = (term: Operand): LowPlanHigh<ModelValue> =>
-  buildLowPlanHigh((bound) => selectValueAtLevel(term, estimateLevelByRangeKey[bound]));
+export function toLowPlanHigh(term: Operand): LowPlanHigh<ModelValue> {
+  if (!hasBounds(term)) return {low: term, plan: term, high: term};
+  return "plan" in term ? term : {low: term.low, plan: term.likely, high: term.high};
+}
 
 function hasBounds(term: Operand): term is LowLikelyHigh<ModelValue> | LowPlanHigh<ModelValue> {
   return typeof term === "object" && "low" in term;
@@ -250,7 +230,7 @@ interface HasLazyGetters {
 }
 
 /** Returns one shared getter per property name, so that objects with the same lazy properties share a V8 shape. */
-const getLazyDescriptor = memoize(
+const getLazyDescriptor = memoizeUnbounded(
   (key: string): PropertyDescriptor => ({
     get(this: HasLazyGetters) {
       return this[lazyGetters]?.[key]?.();
@@ -393,7 +373,8 @@ export const numberEvaluator: Evaluator<number> = {
 
 let activeEvaluator = numberEvaluator as unknown as Evaluator;
 
-const isNumberEvaluatorActive = () => activeEvaluator === (numberEvaluator as unknown);
+/** Returns whether every model value is currently a plain number that comes from the scenario or the data tables. */
+export const isNumberEvaluatorActive = (): boolean => activeEvaluator === (numberEvaluator as unknown);
 
 /**
  * Runs a synchronous function with the given evaluator active, then restores the previous one. Wrap deferred work in

@@ -4,7 +4,8 @@ import type {ScalingGuideBomRow} from "../catalog/schemas.js";
 import type {BomComponentRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
 import {createExactLowPlanHigh, type LowPlanHigh} from "../engine/estimates.js";
-import {figure, type ModelValue, type ModelValuesAsNumbers} from "../engine/value.js";
+import {memoize} from "../engine/memoize.js";
+import {figure, isNumberEvaluatorActive, type ModelValue, type ModelValuesAsNumbers} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
@@ -74,18 +75,39 @@ export function createBomHardwareFromScalingGuide(
 
 /** Builds a BOM line's hardware, with totals that are the size of one node or instance multiplied by `count`. */
 export function createBomLineHardware(
-  row: Omit<BomLineHardware, keyof LineSizes | "total">,
+  row: LineIdentity,
   sizes: LineSizes,
   count: LowPlanHigh<ModelValue>
 ): BomLineHardware {
+  const total = isNumberEvaluatorActive() ? computeSharedTotals(row, sizes, count) : computeTotals(row, sizes, count);
+  const {role, component, hostsEtcd, storageClass, basis, source} = row;
+  const {nodes, vcpu, memoryGiB, storageGB} = sizes;
+  return {role, component, hostsEtcd, nodes, vcpu, memoryGiB, storageGB, total, storageClass, basis, source};
+}
+
+type LineIdentity = Omit<BomLineHardware, keyof LineSizes | "total">;
+
+/**
+ * Returns the same totals object for all lines of one role and size. Sizes are rounded, so they repeat across plans,
+ * and pricing caches its results by this object.
+ */
+const computeSharedTotals = memoize(
+  computeTotals,
+  ({role}, {nodes, vcpu, memoryGiB, storageGB}, count) => [
+    role,
+    [count, nodes, vcpu, memoryGiB, storageGB].map(({low, plan, high}) => `${low} ${plan} ${high}`).join()
+  ],
+  500
+);
+
+function computeTotals(row: LineIdentity, sizes: LineSizes, count: LowPlanHigh<ModelValue>): BomLineHardware["total"] {
   const total = (resource: string, unit: string, size: LowPlanHigh<ModelValue>) =>
     figure(`${row.component}: total ${resource}`, unit, productFormula, count, size);
-  const vcpu = total("vCPU", "vCPU", sizes.vcpu);
-  const memoryGiB = total("memory", "GiB", sizes.memoryGiB);
-  const storageGB = total("disk", "GB", sizes.storageGB);
-
-  const {role, component, hostsEtcd, storageClass, basis, source} = row;
-  return {role, component, hostsEtcd, ...sizes, total: {vcpu, memoryGiB, storageGB}, storageClass, basis, source};
+  return {
+    vcpu: total("vCPU", "vCPU", sizes.vcpu),
+    memoryGiB: total("memory", "GiB", sizes.memoryGiB),
+    storageGB: total("disk", "GB", sizes.storageGB)
+  };
 }
 
 /** Returns the instance count of a BOM line, or its node count if it has no instances. */

@@ -3,7 +3,6 @@
 import type {ModelParameterRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {buildLowLikelyHigh, type LowLikelyHigh} from "../engine/estimates.js";
-import {memoize} from "../engine/memoize.js";
 import {createValueCitingTableCell, type DataRowWithCitation, type ModelValue} from "../engine/value.js";
 
 /** Returns the low, likely and high estimates in the table row with the given ID. */
@@ -26,7 +25,7 @@ export function getManagementLayoutParameter(id: string, {layoutConstants}: Cata
   return getThreePointEstimateByRowId("layouts/constants.csv", layoutConstants, id);
 }
 
-const indexRowsById = memoize((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
+const indexesByTable = new WeakMap<object, ReadonlyMap<string, unknown>>();
 
 /**
  * Returns the table row with the given ID.
@@ -34,7 +33,13 @@ const indexRowsById = memoize((rows: readonly {readonly id: string}[]) => new Ma
  * @throws Error that names `file` if there is no such row
  */
 export function getRowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
-  const row = indexRowsById(rows).get(id) as R | undefined;
+  let index = indexesByTable.get(rows);
+  if (!index) {
+    index = new Map(rows.map((row) => [row.id, row]));
+    indexesByTable.set(rows, index);
+  }
+
+  const row = index.get(id) as R | undefined;
   if (!row) throw new Error(`${file}: row ${id} is missing`);
   return row;
 }

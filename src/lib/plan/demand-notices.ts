@@ -3,6 +3,7 @@
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type BomComponentRole, getLimitSubjectDisplayName, getProviderMetadata} from "../catalog/vocabulary.js";
+import {memoize} from "../engine/memoize.js";
 import {toNumberBranchingOnSamples} from "../engine/value.js";
 import type {Notice, TraceableBomLine} from "../model/bill.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
@@ -16,6 +17,7 @@ import {
   isUnraisableHardLimitExceeded,
   toNumericLimitUsage
 } from "../sizing/base/limits.js";
+import {listCpuAndMemoryByComponent} from "../sizing/cluster/platform-breakdown.js";
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
 import {checkCoefficientsAgainstMeasuredRange} from "../sizing/demand/demand.js";
 import {
@@ -41,32 +43,33 @@ type PlanWithoutNotices = Omit<TraceablePlan, "notices">;
  * Builds a plan's warnings and informational messages about exceeded capacity limits, provider quotas, extrapolation
  * beyond benchmarks, and the model's assumptions.
  *
- * @param skipComparison whether to omit the comparison with the NKP scaling guide, which sizes the fleet again
+ * @param skipSlowNotes whether to omit the informational notes that are slow to build. No warning is omitted.
  */
 export function buildCapacityAndAssumptionNotices(
   plan: PlanWithoutNotices,
   sizing: UnpricedPlanWithSizingDetails,
-  skipComparison = false
+  skipSlowNotes = false
 ): Notice[] {
   const {sized, bills, context} = sizing;
   const {catalog} = context;
   const notices = [
     buildExceededLimitNotices(plan, catalog),
-    checkRequiredFlags(plan, catalog),
-    checkRecommendedObjectCount(plan, catalog),
+    !skipSlowNotes && checkRequiredFlags(plan, catalog),
+    !skipSlowNotes && checkRecommendedObjectCount(plan, catalog),
     buildQuotaActionRequiredNotice(plan, catalog),
     checkQuotaNames(plan, catalog),
-    explainAddedClusters(plan, sizing),
+    !skipSlowNotes && explainAddedClusters(plan, sizing),
     checkSharedProviderLimit(plan, catalog),
-    !skipComparison && compareGuideWithDemand(plan, bills, catalog),
-    checkExtrapolation(plan, sized, catalog),
+    !skipSlowNotes && compareGuideWithDemand(plan, bills, catalog),
+    checkLargestMeasuredFleet(sized, catalog),
+    !skipSlowNotes && checkExtrapolation(plan, catalog),
     plan.platform && buildPlatformNotices(sized, context),
-    checkGitOpsSync(plan, catalog),
-    checkNodeMemory(plan, catalog),
+    !skipSlowNotes && checkGitOpsSync(plan, catalog),
+    plan.platform && checkNodeMemory(plan, sized.concat(sizing.canary ?? []), catalog),
     checkCustomOperatorQueue(plan, sized, catalog),
     checkSmallFleet(plan, catalog),
-    checkSeriesEstimate(plan, catalog),
-    buildMetricsStorageSavingsNotice(plan, catalog),
+    !skipSlowNotes && checkSeriesEstimate(plan, catalog),
+    !skipSlowNotes && buildMetricsStorageSavingsNotice(plan, catalog),
     buildVersionNotices(plan.scenario, catalog),
     checkProviderMeasurements(plan, catalog),
     checkMachinePools(plan, catalog),
@@ -165,19 +168,13 @@ const MAX_NAMED_CONSTANTS = 3;
  * Another message is added if a management cluster has more workload clusters than were ever measured. Estimated
  * constants are skipped, because they are uncertain at every size.
  */
-function checkExtrapolation(
-  plan: PlanWithoutNotices,
-  sized: readonly SizedManagementCluster[],
-  catalog: Catalog
-): Notice[] {
-  const maxClusters = Math.max(...sized.map(({fleetShare}) => toNumberBranchingOnSamples(fleetShare.clusters)));
-  const {value: known, source} = getModelParameterRow(catalog, "measured-clusters");
+function checkExtrapolation(plan: PlanWithoutNotices, catalog: Catalog): Notice[] {
   const exceeded = checkCoefficientsAgainstMeasuredRange(plan, catalog).flatMap(
     ({constant, planValue, isExtrapolated}) =>
       isExtrapolated && constant.kind !== "estimate" ? {...constant, ...planValue} : []
   );
 
-  const notices = groups(exceeded, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
+  return groups(exceeded, ({measuredUnit}) => measuredUnit ?? "").map(([unit, rows]) => {
     const {value = 0, source = ""} = rows[0] ?? {};
     const here = formatQuantity(Math.round(value), unit === "database MB" ? "MB of etcd data" : unit);
     const figures = rows.map(({label}) => (label.startsWith("Ironic") ? label : lowerFirst(label)));
@@ -193,9 +190,13 @@ function checkExtrapolation(
       source
     });
   });
-  return maxClusters > known
-    ? [createNotice(catalog, "extrapolated/fleet", {known, most: maxClusters}, {source}), ...notices]
-    : notices;
+}
+
+/** Warns if a management cluster manages more workload clusters than any measurement covers. */
+function checkLargestMeasuredFleet(sized: readonly SizedManagementCluster[], catalog: Catalog) {
+  const maxClusters = Math.max(...sized.map(({fleetShare}) => toNumberBranchingOnSamples(fleetShare.clusters)));
+  const {value: known, source} = getModelParameterRow(catalog, "measured-clusters");
+  return maxClusters > known && createNotice(catalog, "extrapolated/fleet", {known, most: maxClusters}, {source});
 }
 
 /** Reports the ratio of the NKP scaling guide's hardware to the calculated hardware, and which nodes cause the gap. */
@@ -358,11 +359,16 @@ function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog)
  * Warns if the components request more memory than the nodes have, which can happen when the vendor fixes the node
  * count.
  */
-function checkNodeMemory({platform, bill}: PlanWithoutNotices, catalog: Catalog) {
+function checkNodeMemory({bill}: PlanWithoutNotices, clusters: readonly SizedManagementCluster[], catalog: Catalog) {
   const managementLines = bill.filter(
     ({managementCluster, role}) => managementCluster && role !== "hosted-control-planes"
   );
-  const requestedGiB = sum(platform?.parts ?? [], ({memoryGiB}) => toNumberBranchingOnSamples(memoryGiB.plan));
+  const sumRequestedGiB = memoize(
+    (cluster: SizedManagementCluster) =>
+      sum(listCpuAndMemoryByComponent(cluster), ({memoryGiB}) => toNumberBranchingOnSamples(memoryGiB.plan)),
+    ({rows}) => [rows()] // Identical management clusters share their rows.
+  );
+  const requestedGiB = sum(clusters, (cluster) => sumRequestedGiB(cluster));
   const availableGiB = sum(managementLines, ({total}) => toNumberBranchingOnSamples(total.memoryGiB.plan));
   return (
     managementLines.length > 0 &&

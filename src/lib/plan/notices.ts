@@ -42,7 +42,7 @@ interface NoticeInput {
 export function buildPlanNotices(
   plan: NoticeInput["plan"],
   sizing: UnpricedPlanWithSizingDetails,
-  skipComparison = false
+  skipSlowNotes = false
 ): Notice[] {
   const {catalog} = sizing.context;
   const parts = sizing.sized.map(({fleetShare}) => toNumbersFromOneSample(fleetShare));
@@ -58,7 +58,7 @@ export function buildPlanNotices(
     ...applicableChecks.flatMap((check) => check(facts) || []),
     ...buildClusterPlacementNotices(plan, sizing),
     ...buildCompactClusterNotices(sizing),
-    ...buildCapacityAndAssumptionNotices(plan, sizing, skipComparison)
+    ...buildCapacityAndAssumptionNotices(plan, sizing, skipSlowNotes)
   ]);
 }
 

@@ -22,7 +22,7 @@ import {
   type NodeGroupSizeField
 } from "../sizing/base/guide.js";
 import type {ManagementClusterDemand} from "../sizing/demand/demand.js";
-import {findLimitForcingMoreManagementClusters} from "../sizing/fleet/cluster-count.js";
+import {findLimitForcingMoreManagementClusters, findPeakScaleOutUtilization} from "../sizing/fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../sizing/fleet/quotas.js";
 import {findLargestManagementCluster, sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {buildNodeOverflowNotices, NODE_OVERFLOW_NOTICE_CODE} from "./node-utilization.js";
@@ -65,36 +65,47 @@ export function buildTraceablePlan(input: ScenarioInput, tables: Catalog): Trace
     notices
   });
 
-  blockingNoticesByPlan.set(
-    plan,
-    lazy(() => sortWarningsFirst(buildInfeasibilityNotices(plan, sizing)))
-  );
-  sizingWarningsByPlan.set(
-    plan,
-    lazy(() => buildPlanNotices(plan, sizing, true).filter(isWarning))
-  );
-  countLimitByPlan.set(
-    plan,
-    lazy(() => findLimitForcingMoreManagementClusters(sizing)?.id)
-  );
+  detailsByPlan.set(plan, {
+    blockingNotices: lazy(() => sortWarningsFirst(buildInfeasibilityNotices(plan, sizing))),
+    sizingWarnings: lazy(() => buildPlanNotices(plan, sizing, true).filter(isWarning)),
+    countLimitId: lazy(() => findLimitForcingMoreManagementClusters(sizing)?.id),
+    scaleOutUtilization: lazy(() => findPeakScaleOutUtilization(sizing.subfleets))
+  });
   return addCost(plan, notices, catalog);
 }
 
-const countLimitByPlan = new WeakMap<object, () => string | undefined>();
+/** Lazy results that are not part of a plan's JSON. A copied or parsed plan does not have them. */
+interface PlanDetails {
+  /** Returns only the messages that can make a plan infeasible, so that checking feasibility skips all others. */
+  readonly blockingNotices: () => readonly Notice[];
+  readonly sizingWarnings: () => readonly Notice[];
+  readonly countLimitId: () => string | undefined;
+  readonly scaleOutUtilization: () => number | undefined;
+}
+
+const detailsByPlan = new WeakMap<object, PlanDetails>();
+
+/**
+ * Estimates the number of workload clusters at which a plan's management clusters are full, assuming that load is
+ * proportional to fleet size. Returns `undefined` if limits do not determine the management cluster count.
+ */
+export function estimateClustersAtScaleOut(plan: Plan): number | undefined {
+  const utilization = detailsByPlan.get(plan)?.scaleOutUtilization();
+  return utilization ? Math.floor(plan.scenario.clusters / utilization) : undefined;
+}
 
 /** Returns the ID of the limit that made a plan add management clusters, or `undefined` if no limit did. */
-export const getLimitIdThatAddedManagementClusters = (plan: Plan): string | undefined => countLimitByPlan.get(plan)?.();
+export const getLimitIdThatAddedManagementClusters = (plan: Plan): string | undefined =>
+  detailsByPlan.get(plan)?.countLimitId();
 
 const isWarning = ({level}: Notice) => level === "warning";
-
-const sizingWarningsByPlan = new WeakMap<object, () => readonly Notice[]>();
 
 /**
  * Returns the warnings in `plan.notices`, in the same order. It is much faster than filtering `plan.notices`, because
  * it skips informational messages that require planning the fleet a second time.
  */
 export function listPlanWarnings(plan: Plan, catalog: Catalog): Notice[] {
-  const sizingWarnings = sizingWarningsByPlan.get(plan)?.();
+  const sizingWarnings = detailsByPlan.get(plan)?.sizingWarnings();
   if (!sizingWarnings) return plan.notices.filter(isWarning);
 
   const costNotices = evaluateAsNumbers(() => {
@@ -106,15 +117,12 @@ export function listPlanWarnings(plan: Plan, catalog: Catalog): Notice[] {
 
 /** Returns a plan's warnings about sizing and layout, without pricing the plan. */
 export function listSizingWarnings(plan: Plan): readonly Notice[] {
-  return sizingWarningsByPlan.get(plan)?.() ?? plan.notices.filter(isWarning);
+  return detailsByPlan.get(plan)?.sizingWarnings() ?? plan.notices.filter(isWarning);
 }
-
-/** Holds each plan's lazily built infeasibility messages, so that checking feasibility skips all other messages. */
-const blockingNoticesByPlan = new WeakMap<object, () => readonly Notice[]>();
 
 /** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
 export const listInfeasibilityReasons = (plan: Pick<Plan, "notices">): string[] =>
-  (blockingNoticesByPlan.get(plan)?.() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
+  (detailsByPlan.get(plan)?.blockingNotices() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
 
 /**
  * Returns a priced copy of a plan that was built without prices. `scenario` may differ from `plan.scenario` only in
@@ -202,8 +210,9 @@ export interface PlanHardwareTotals extends Readonly<Record<NodeGroupSizeField, 
  * Returns the total hardware that a plan buys or, if it has no prices, the total that it requires. The purchased total
  * can exceed the required total, because instances come in fixed sizes and pod-based components need VMs to run on.
  */
-export function getPlanHardwareTotals({bought, totals}: Pick<Plan, "bought" | "totals">): PlanHardwareTotals {
-  if (!bought) return {...totals, paths: buildTotalPaths("totals", "nodes")};
+export function getPlanHardwareTotals(plan: Pick<Plan, "bought" | "totals">): PlanHardwareTotals {
+  const {bought} = plan;
+  if (!bought) return {...plan.totals, paths: buildTotalPaths("totals", "nodes")};
   const hosts = getPurchasedServerCount(bought);
   const machines = {
     ...bought.totals,

@@ -7,6 +7,7 @@ import {memoize} from "../../engine/memoize.js";
 import {defineLazyProperties, lazy} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
+import {estimateClustersAtScaleOut} from "../../plan/plan.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {
   type ClusterCountSearchBounds,
@@ -265,6 +266,8 @@ function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
   if (probe.installed.isUnlimited) return MAX_WORKLOAD_CLUSTERS;
 
   const bounds = probe.forecastBounds();
+  const guess = probe.kind === "management" && bounds.fits > 0 && estimateClustersAtScaleOut(probe.planAt(bounds.fits));
+  if (guess) return findCapacityByExponentialSearch(probe.exceedsAt, {...bounds, guess, firstStep: 1});
   if (bounds.exceeds === undefined) return searchBeyondForecast(state, probe, bounds.fits);
 
   const shared =

@@ -2,6 +2,7 @@
 // of machines and Kubernetes objects.
 
 import type {EtcdFootprintRow, ManagementClusterLimitRow, UncertainParameterRow} from "../../catalog/demand-schemas.js";
+import {getOriginalCatalog} from "../../catalog/price-variants.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
@@ -15,7 +16,7 @@ import {
 import {nonNegativeDifferenceFormula, sumOfProductsFormula, sumValues} from "../../engine/common-formulas.js";
 import type {LowLikelyHigh} from "../../engine/estimates.js";
 import type {Formula} from "../../engine/formula.js";
-import {memoize} from "../../engine/memoize.js";
+import {memoize, memoizeUnbounded} from "../../engine/memoize.js";
 import {
   createValueCitingScenarioField,
   createValueCitingTableCell,
@@ -60,21 +61,23 @@ export interface SizingContext {
  * them.
  */
 const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
-  constant: memoize((id: string) =>
+  constant: memoizeUnbounded((id: string) =>
     getLoadCoefficientEstimate(resolveCoefficientIdForCapiVersion(id, isBeforeV15, catalog), catalog)
   ),
-  rule: memoize((id: string) => getModelParameterValue(catalog, id)),
-  limit: memoize((id: string) => createValueCitingTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")),
+  rule: memoizeUnbounded((id: string) => getModelParameterValue(catalog, id)),
+  limit: memoizeUnbounded((id: string) =>
+    createValueCitingTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")
+  ),
   getUnitCounts: memoize((provider: InfrastructureProviderId) => computeUnitCounts(catalog, provider))
 }));
 
 /** Bundles a scenario and a catalog for the sizing formulas. The result is cached, so it can be a memoization key. */
 export const createSizingContext = memoize(
   (scenario: Scenario, tables: Catalog): SizingContext => {
-    const catalog = applyOverrides(tables, scenario);
+    const catalog = applyOverrides(getOriginalCatalog(tables), scenario);
     const isBeforeV15 = isBeforeCapiV1_5(scenario.capiVersion);
     const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
-    const input = memoize((key: FieldKey) => {
+    const input = memoizeUnbounded((key: FieldKey) => {
       const {label, unit = ""}: FieldDefinition = scenarioFields[key];
       return createValueCitingScenarioField(key, label, unit, Number(scenario[key]));
     });

@@ -10,6 +10,7 @@ import {type Formula, formula} from "../../engine/formula.js";
 import {
   branchOnModelValues,
   createValueCitingScenarioField,
+  defineLazyProperties,
   figure,
   labelValueWithPlanSection,
   type ModelValue,
@@ -49,12 +50,21 @@ export function listPeakUsagePerCapacityLimit(
   context: SizingContext
 ): CapacityLimitWithPeakUsage[] {
   const value = ({utilisation: utilization}: {utilisation: ModelValue}) => toNumberFromOneSample(utilization);
-  const usages = clusters.flatMap(({id, region, uses: usages}) => usages.map((usage) => ({id, region, use: usage})));
 
-  return Array.from(
-    group(usages, ({use: usage}) => usage.row.id),
-    ([id, items]) => summarizeLimit(id, items, context)
-  ).sort(
+  // Identical management clusters share their list of usages, and only the first of them can be reported.
+  const seen = new Set<ClusterLimitUsages["uses"]>();
+  const usagesByLimit = new Map<string, LocatedLimitUsage[]>();
+  for (const {id, region, uses} of clusters) {
+    if (seen.has(uses)) continue;
+    seen.add(uses);
+    for (const use of uses) {
+      const usages = usagesByLimit.get(use.row.id) ?? [];
+      usages.push({id, region, use});
+      usagesByLimit.set(use.row.id, usages);
+    }
+  }
+
+  return Array.from(usagesByLimit, ([id, items]) => summarizeLimit(id, items, clusters, context)).sort(
     (a, b) => value(b) - value(a) || capacityLimitSeverities.indexOf(a.class) - capacityLimitSeverities.indexOf(b.class)
   );
 }
@@ -64,12 +74,15 @@ type LocatedLimitUsage = Omit<ClusterLimitUsages, "uses"> & {readonly use: Capac
 function summarizeLimit(
   id: string,
   items: readonly LocatedLimitUsage[],
+  clusters: readonly ClusterLimitUsages[],
   context: SizingContext
 ): CapacityLimitWithPeakUsage {
   const worst = selectByMaxValue(items, ({use: usage}) => usage.usableShare);
   const {row, messageRow: wording, of: subject, usable, unit, source, attribution, withoutFlags} = worst.use;
 
-  return {
+  const {demand, capacity, utilisation, status, sentence} = describeUtilization(worst.use, context);
+
+  const summary = {
     id,
     label: formatLimitLabel(row, context.scenario),
     managementCluster: worst.id,
@@ -79,15 +92,21 @@ function summarizeLimit(
       formatNodeSizeSuffix(wording, context.scenario),
     usable,
     unit,
-    ...describeUtilization(worst.use, context),
+    demand,
+    capacity,
+    utilisation,
+    status,
+    sentence,
     low: computeUtilization("low", worst.use),
     high: computeUtilization("high", worst.use),
     by: attribution.by,
     class: row.class,
-    ...(withoutFlags && {withoutFlags: describeUtilization(withoutFlags, context)}),
-    needs: row.mend !== "nothing" ? countRequiredClusters(row.label, items) : null,
-    source
+    source,
+    ...(withoutFlags && {withoutFlags: describeUtilization(withoutFlags, context)})
   };
+  return defineLazyProperties(summary, {
+    needs: () => (row.mend === "nothing" ? null : countRequiredClusters(row, clusters))
+  });
 }
 
 const computeUtilization = (level: LowLikelyHighKey, {messageRow: wording, demand, capacity}: CapacityLimitUsage) =>
@@ -129,7 +148,13 @@ function formatNodeSizeSuffix({id}: ManagementClusterLimitRow, scenario: Pick<Sc
  * Counts the management clusters needed to satisfy a capacity limit. Each management cluster serves one region, so the
  * count is rounded up per region.
  */
-function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[]): ModelValue {
+function countRequiredClusters(
+  {id: limitId, label}: ManagementClusterLimitRow,
+  clusters: readonly ClusterLimitUsages[]
+): ModelValue {
+  const items = clusters.flatMap(({id, region, uses}) =>
+    uses.filter(({row}) => row.id === limitId).map((use) => ({id, region, use}))
+  );
   const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
     const shares = inRegion.map(({id, use: usage}) => labelValueWithPlanSection(id, usage.usableShare));
     const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", shares);

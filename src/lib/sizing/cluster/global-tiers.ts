@@ -84,11 +84,13 @@ function buildComponentLines(
     size.hubs === undefined
       ? [{id: role, region: GLOBAL_REGION}]
       : assignObservabilityHubsToRegions(management, size.hubs);
-  return places.map((place) => ({
-    ...buildLine(role, place, size, countInstancesPerLine(role, size)),
-    ...(size.instances !== undefined && {instanceRange: toLowPlanHigh(size.instances)}),
-    ...estimateDiskWrites(size, context)
-  }));
+  return places.map((place) =>
+    Object.assign(
+      buildLine(role, place, size, countInstancesPerLine(role, size)),
+      size.instances !== undefined && {instanceRange: toLowPlanHigh(size.instances)},
+      estimateDiskWrites(size, context)
+    )
+  );
 }
 
 /**

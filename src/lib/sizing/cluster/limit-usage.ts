@@ -43,7 +43,9 @@ import {
  * Returns a management cluster's usage of each limit that more management clusters would relieve, such as etcd size.
  */
 export function checkLimitsRelievedByScaleOut(checkInput: CapacityLimitCheckInput): CapacityLimitUsage[] {
-  return listScaleOutChecks(checkInput.context.catalog).flatMap(([, check]) => check(checkInput) ?? []);
+  return listScaleOutChecks(checkInput.context.catalog)
+    .map(([, check]) => check(checkInput))
+    .filter((usage) => usage !== undefined);
 }
 
 /**
@@ -54,12 +56,12 @@ export function checkAllCapacityLimits(
   checkInput: CapacityLimitCheckInput,
   scaleOutUsages = checkLimitsRelievedByScaleOut(checkInput)
 ): CapacityLimitUsage[] {
-  return listChecks(checkInput.context.catalog).flatMap(([id, check]) => {
-    const use = isScaleOutLimit(id, checkInput.context.catalog)
-      ? scaleOutUsages.find(({row}) => row.id === id)
-      : check(checkInput);
-    return use ?? [];
-  });
+  const {catalog} = checkInput.context;
+  return listChecks(catalog)
+    .map(([id, check]) =>
+      isScaleOutLimit(id, catalog) ? scaleOutUsages.find(({row}) => row.id === id) : check(checkInput)
+    )
+    .filter((usage) => usage !== undefined);
 }
 
 const isScaleOutLimit = (id: string, catalog: Catalog) => getCapacityLimitRow(id, catalog).mend === "clusters";

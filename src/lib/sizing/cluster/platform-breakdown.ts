@@ -19,6 +19,7 @@ import {
   defineLazyProperties,
   figure,
   labelValueWithPlanSection,
+  lazy,
   type ModelValue,
   type Operand,
   toLowLikelyHigh,
@@ -101,24 +102,26 @@ export function buildPlatformResourceBreakdown(
   sized: readonly SizedManagementCluster[],
   context: SizingContext
 ): PlatformResourceBreakdown {
-  const clusterNodes = sized.map(({fleetShare, demand, rows, context}) => ({
-    fleetShare,
-    demand: demand(),
-    rows: rows(),
-    context
-  }));
+  const clusterNodes = lazy(() =>
+    sized.map(({fleetShare, demand, rows, context}) => ({
+      fleetShare,
+      demand: demand(),
+      rows: rows(),
+      context
+    }))
+  );
   const platform = getPlatformWithEnabledComponents(context);
   const known = {id: platform.row.id, name: platform.row.label};
   return defineLazyProperties(known, {
-    minimum: () => getVendorMinimum(platform, clusterNodes, context),
+    minimum: () => getVendorMinimum(platform, clusterNodes(), context),
     parts: () =>
       sumAcrossClusters(
-        clusterNodes.map((cluster) => ({
+        clusterNodes().map((cluster) => ({
           id: cluster.fleetShare.id,
           parts: listComponentsCached(cluster, platform, cluster.context)
         }))
       ),
-    syncMinutes: () => estimateArgoSyncMinutes(platform, clusterNodes, context)
+    syncMinutes: () => estimateArgoSyncMinutes(platform, clusterNodes(), context)
   });
 }
 
@@ -221,7 +224,7 @@ function listComponents(
   platform: PlatformWithEnabledComponents,
   context: SizingContext
 ): ComponentCpuAndMemory[] {
-  const details = {...cluster, platform, context};
+  const details = {platform, context, ...cluster};
   const coreComponents = [...listControlPlaneComponents(details), ...listClusterApiComponents(details)];
   const {demand, rows} = cluster;
   const role = findHostingRole(["platform"], rows, context);
@@ -230,13 +233,10 @@ function listComponents(
     ...coreComponents,
     ...computePlatformRemainder(coreComponents, details),
     ...platform.components.map((entry) =>
-      createEntry(
-        {...identifyComponent(entry.row), group: "platform", role},
-        estimateComponentRequestRange(entry, demand, context)
-      )
+      createEntry(identifyComponent(entry.row, "platform", role), estimateComponentRequestRange(entry, demand, context))
     ),
     ...platform.onNodes.map((entry) =>
-      createEntry({...identifyComponent(entry.row), group: "node", role: null}, sumPerNodeRequests(entry, details))
+      createEntry(identifyComponent(entry.row, "node", null), sumPerNodeRequests(entry, details))
     )
   ];
 }
@@ -274,10 +274,10 @@ function listControlPlaneComponents(details: ClusterWithPlatform): ComponentCpuA
 function listClusterApiComponents({demand, rows, platform, context}: ClusterWithPlatform): ComponentCpuAndMemory[] {
   const role = findHostingRole(["controllers", "platform"], rows, context);
   const running = [
-    ...demand.controllers.map((entry) => ({...entry, name: capiControllerManagerDisplayNames[entry.id]})),
-    ...demand.operators.map((entry) => ({...entry, name: auxiliaryControllerLabels[entry.id]}))
+    ...demand.controllers.map((entry) => ({entry, name: capiControllerManagerDisplayNames[entry.id]})),
+    ...demand.operators.map((entry) => ({entry, name: auxiliaryControllerLabels[entry.id]}))
   ];
-  const managers = running.map(({id, name, cores: vcpu, memoryGiB}) =>
+  const managers = running.map(({name, entry: {id, cores: vcpu, memoryGiB}}) =>
     createEntry({id, name, group: "cluster-api", role}, {vcpu, memoryGiB})
   );
 
@@ -290,7 +290,11 @@ function listClusterApiComponents({demand, rows, platform, context}: ClusterWith
   return [...managers, createEntry(metrics, estimateMonitoringRequests(platform, demand, context))];
 }
 
-const identifyComponent = ({id, label: name, topic, source}: PlatformComponentRow) => ({id, name, topic, source});
+const identifyComponent = (
+  {id, label: name, topic, source}: PlatformComponentRow,
+  group: ComponentIdentity["group"],
+  role: ComponentIdentity["role"]
+) => ({id, name, group, topic, role, source});
 
 type ComponentIdentity = Pick<ComponentCpuAndMemory, "id" | "name" | "group" | "role"> &
   Partial<Pick<ComponentCpuAndMemory, "topic" | "source">>;
@@ -299,7 +303,16 @@ function createEntry(
   {id, name, group, topic = null, role, source = "headroom"}: ComponentIdentity,
   amount: CpuAndMemory<Operand>
 ): ComponentCpuAndMemory {
-  return {id, name, group, topic, role, ...mapCpuAndMemory((key) => toLowPlanHigh(amount[key])), source};
+  return {
+    id,
+    name,
+    group,
+    topic,
+    role,
+    vcpu: toLowPlanHigh(amount.vcpu),
+    memoryGiB: toLowPlanHigh(amount.memoryGiB),
+    source
+  };
 }
 
 function sumNodes(rows: ClusterNodes["rows"]): LowPlanHigh<ModelValue> {

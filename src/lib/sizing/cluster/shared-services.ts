@@ -139,8 +139,12 @@ export function buildBomLineAtLocation(
 ): TraceableBomLine {
   const {id, region, managementCluster = null} = place;
   const count = instances === undefined ? undefined : toLowPlanHigh(instances);
-  const counted = {...(count && {instances: count.plan}), ...row(count)};
-  return {id, region, managementCluster, ...counted, ...noDiskWriteRequirements};
+  return Object.assign(
+    {id, region, managementCluster},
+    count && {instances: count.plan},
+    row(count),
+    noDiskWriteRequirements
+  );
 }
 
 const onePerLineFormula = formula("1, listed on one BOM line per instance", "count");

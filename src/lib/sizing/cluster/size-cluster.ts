@@ -1,7 +1,6 @@
 // Sizes management clusters from their shares of the fleet. Where a region has many, their nodes all have one
 // standard size.
 
-import {flatGroup, group} from "d3-array";
 import {memoize} from "../../engine/memoize.js";
 import {
   createValueCitingScenarioField,
@@ -9,10 +8,10 @@ import {
   getActiveEvaluator,
   getModelValueCacheKey,
   holdsForAllSamples,
+  isNumberEvaluatorActive,
   labelValueWithPlanSection,
   lazy,
   type ModelValue,
-  numberEvaluator,
   toLowPlanHigh
 } from "../../engine/value.js";
 import type {BomLineHardware} from "../../model/bill.js";
@@ -74,7 +73,7 @@ export interface SizedManagementCluster {
    */
   readonly sizeRatio: ModelValue;
   /** Whether the nodes have the size of those in a fully loaded management cluster. */
-  readonly isStandard?: boolean;
+  readonly isStandard: boolean;
 }
 
 type LayoutSetting = Pick<ManagementClusterPlacement, "layout" | "shards">;
@@ -101,10 +100,11 @@ function sizeOneCluster(
   );
   const rowsWithDisks = lazy(() => {
     const disks = createDiskWriteEstimator(rows(), demand(), targets, context);
-    return rows().map((row) => ({...row, ...disks(row)}));
+    return rows().map((row) => Object.assign({}, row, disks(row)));
   });
 
-  const limitInput = () => ({...setting, demand: demand(), rows: rows(), fleetTier, context});
+  const {layout, shards} = setting;
+  const limitInput = () => ({layout, shards, demand: demand(), rows: rows(), fleetTier, context});
   const scaleOutUsages = lazy(() => checkLimitsRelievedByScaleOut(limitInput()));
   const limitUsages = lazy(() => checkAllCapacityLimits(limitInput(), scaleOutUsages()));
 
@@ -122,7 +122,8 @@ function sizeOneCluster(
     targets,
     limitUsages,
     scaleOutUsages,
-    sizeRatio
+    sizeRatio,
+    isStandard: false
   };
 }
 
@@ -150,44 +151,63 @@ const MIN_STANDARDIZED_CLUSTERS = 3;
 /**
  * Sizes one management cluster for each entry of `fleetShares`. Entries with the same load are sized only once.
  * @param getFullyLoaded returns a management cluster at full capacity. Regions with three or more management clusters
- *   adopt its node sizes. Omit it to size each cluster for its own load.
+ *   adopt its node sizes. Without one, each cluster is sized for its own load.
  */
 export function sizeManagementClusters(
   fleetShares: readonly ManagementClusterFleetShare[],
   {layout, shards}: LayoutSetting,
   context: SizingContext,
-  getFullyLoaded?: () => SizedManagementCluster
+  getFullyLoaded?: () => SizedManagementCluster | undefined
 ): SizedManagementCluster[] {
   const setting = {layout, shards};
   if (fleetShares.length === 1) return fleetShares.map((fleetShare) => sizeOneCluster(fleetShare, setting, context)); // This is the common case.
 
-  const inRegions = group(fleetShares, ({region}) => region);
-  const groups = flatGroup(
-    fleetShares,
-    ({region}) => inRegions.get(region)?.length ?? 1,
-    ({clusters}) => getModelValueCacheKey(clusters),
-    ({machines}) => getModelValueCacheKey(machines)
-  );
+  const result = new Array<SizedManagementCluster>(fleetShares.length);
+  for (const {first, countInRegion, indexes} of groupEqualShares(fleetShares)) {
+    const actual = sizeOneClusterCached(labelAsRepresentative(first, indexes.length), setting, context);
+    const fullyLoaded = countInRegion >= MIN_STANDARDIZED_CLUSTERS && getFullyLoaded?.();
+    const sized = fullyLoaded
+      ? enlargeToStandardSizeCached(actual, fullyLoaded, countInRegion, setting, context)
+      : actual;
 
-  const sizedByShare = new Map<ManagementClusterFleetShare, SizedManagementCluster>();
-  for (const [count, , , equalShares] of groups) {
-    let sized = sizeOneClusterCached(
-      pickRepresentative(equalShares as [ManagementClusterFleetShare, ...ManagementClusterFleetShare[]]),
-      setting,
-      context
-    );
-    if (getFullyLoaded && count >= MIN_STANDARDIZED_CLUSTERS)
-      sized = enlargeToStandardSizeCached(sized, getFullyLoaded(), count, setting, context);
-    const {demand} = sized;
-    for (const fleetShare of equalShares)
-      sizedByShare.set(fleetShare, {
-        ...sized,
-        fleetShare,
-        context,
-        demand: lazy(() => copyDemandToIdenticalCluster(demand(), fleetShare))
-      });
+    for (const index of indexes) {
+      const fleetShare = fleetShares[index] as ManagementClusterFleetShare;
+      const demand = lazy(() => copyDemandToIdenticalCluster(sized.demand(), fleetShare));
+      result[index] = {...sized, fleetShare, context, demand};
+    }
   }
-  return fleetShares.map((fleetShare) => sizedByShare.get(fleetShare) as SizedManagementCluster);
+  return result;
+}
+
+/** Management clusters that get the same size, because they have the same load and as many neighbors in their region. */
+interface EqualShares {
+  readonly first: ManagementClusterFleetShare;
+  readonly countInRegion: number;
+  readonly indexes: number[];
+}
+
+function groupEqualShares(fleetShares: readonly ManagementClusterFleetShare[]): EqualShares[] {
+  const countsByRegion = new Map<string, number>();
+  for (const {region} of fleetShares) countsByRegion.set(region, (countsByRegion.get(region) ?? 0) + 1);
+
+  const isEqual = (a: ModelValue, b: ModelValue) => getModelValueCacheKey(a) === getModelValueCacheKey(b);
+  const groups: EqualShares[] = [];
+  fleetShares.forEach((share, index) => {
+    const count = countsByRegion.get(share.region) ?? 1;
+    const equal = groups.findLast(
+      ({first, countInRegion}) =>
+        countInRegion === count && isEqual(first.clusters, share.clusters) && isEqual(first.machines, share.machines)
+    );
+    if (equal) equal.indexes.push(index);
+    else groups.push({first: share, countInRegion: count, indexes: [index]});
+  });
+  return groups;
+}
+
+/** Returns the first of each set of management clusters that were sized together because their loads are equal. */
+export function listDistinctlyLoadedClusters(sized: readonly SizedManagementCluster[]): SizedManagementCluster[] {
+  const seen = new Set<SizedManagementCluster["rows"]>();
+  return sized.filter(({rows}) => !seen.has(rows) && seen.add(rows));
 }
 
 /** The maximum number of distinct scenario settings for which sized management clusters are cached. */
@@ -206,8 +226,7 @@ function sizeOneClusterCached(
 ): SizedManagementCluster {
   // Forecasts, capacity searches and layout comparisons plan many fleets that split into the same loads. Only plain
   // numbers are reused, because explanations and samples belong to one plan.
-  const isPlainNumbers = getActiveEvaluator() === (numberEvaluator as unknown);
-  return (isPlainNumbers ? getCachedSizer(context) : sizeOneCluster)(fleetShare, setting, context);
+  return (isNumberEvaluatorActive() ? getCachedSizer(context) : sizeOneCluster)(fleetShare, setting, context);
 }
 
 /** Returns a function that sizes one management cluster. Contexts with the same settings share its cached results. */
@@ -227,14 +246,14 @@ const createCachedSizer = memoize(
 );
 
 /** Returns a cache key for the scenario settings that affect a management cluster's size, other than its own load. */
-function serializeClusterSettings(context: SizingContext): string {
+const serializeClusterSettings = memoize((context: SizingContext): string => {
   // The layout and regions only decide how the fleet is divided. The fleet size matters only through its scale tier,
   // and as the total of the cluster profiles.
   const {scenario} = context;
   const fleetSize = !scenario.classes.length && {clusters: 0, machines: 0};
   const settings = {...scenario, ...fleetSize, layout: 0, managementClusters: 0, regions: 0};
   return JSON.stringify([classifyFleetScaleTier(context).id, settings]);
-}
+});
 
 /**
  * Gives the management cluster `actual` the node sizes of a fully loaded one, and caches the result. The layout and
@@ -246,16 +265,10 @@ const enlargeToStandardSizeCached = memoize(enlargeToStandardSize, (actual, full
   countInRegion
 ]);
 
-/**
- * Picks the first of several management clusters with equal load, so that only one has to be sized. Its counts are
- * labeled "one of N identical management clusters" for display.
- */
-function pickRepresentative([first, ...others]: readonly [
-  ManagementClusterFleetShare,
-  ...ManagementClusterFleetShare[]
-]): ManagementClusterFleetShare {
-  if (!others.length) return first;
-  const place = `one of ${others.length + 1} identical management clusters`;
+/** Labels a management cluster's counts "one of N identical management clusters" if it stands for several. */
+function labelAsRepresentative(first: ManagementClusterFleetShare, count: number): ManagementClusterFleetShare {
+  if (count === 1) return first;
+  const place = `one of ${count} identical management clusters`;
   return {
     ...first,
     clusters: labelValueWithPlanSection(place, first.clusters),
@@ -362,11 +375,11 @@ const sizeAtFullLoad = memoize(
     // The first step is exact if usage is proportional to load. The second corrects for an empty cluster's base usage.
     return scaleToLimit(scaleToLimit(size({clusters, machines}), size), size);
   },
-  (machinesPerCluster, {scenario, catalog}) => [
+  (machinesPerCluster, context) => [
     getActiveEvaluator(),
-    catalog,
+    context.catalog,
     getModelValueCacheKey(machinesPerCluster),
-    JSON.stringify({...scenario, clusters: 0, machines: 0})
+    serializeClusterSettings(context)
   ],
   16
 );

@@ -1,11 +1,13 @@
 // Sizes the workers that run hosted control planes, which are workload control planes that run as pods on the
 // management cluster.
 
+import {group, pairs} from "d3-array";
 import type {HostedControlPlaneUsageRow} from "../../catalog/demand-schemas.js";
 import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {maxFormula, minFormula, sumOfProductsFormula, variadicProductFormula} from "../../engine/common-formulas.js";
 import {buildLowPlanHigh, createExactLowPlanHigh, type LowPlanHighKey} from "../../engine/estimates.js";
 import {defineVariadicFormula, formatOperandsInChunks, formula} from "../../engine/formula.js";
+import {memoize} from "../../engine/memoize.js";
 import {
   createValueCitingScenarioField,
   createValueCitingTableCell,
@@ -71,8 +73,12 @@ function listHostedSizes({
   scenario,
   catalog
 }: Pick<SizingContext, "scenario" | "catalog">): readonly HostedControlPlaneUsageRow[] {
-  return catalog.hostedFlavours.filter(({flavour: flavor}) => flavor === scenario.hostedControlPlanes);
+  return groupSizesByProduct(catalog.hostedFlavours).get(scenario.hostedControlPlanes) ?? [];
 }
+
+const groupSizesByProduct = memoize((rows: readonly HostedControlPlaneUsageRow[]) =>
+  group(rows, (row): string => row.flavour)
+);
 
 /** Returns the vendor's data for the smallest control plane size of the selected implementation, such as HyperShift. */
 export function getSmallestHostedControlPlaneSize(
@@ -135,14 +141,11 @@ function sumRequests(
   }
 
   const sizes = listHostedSizes(context);
-  const larger = sizes.slice(1).flatMap((row, index) => {
-    const previous = sizes[index] as HostedControlPlaneUsageRow;
-    return [
-      cell(row),
-      cell(bound === "high" ? row : previous),
-      createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo")
-    ];
-  });
+  const larger: ModelValue[] = [];
+  for (const [previous, row] of pairs(sizes)) {
+    const workers = createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo");
+    larger.push(cell(row), cell(bound === "high" ? row : previous), workers);
+  }
   return figure(
     label,
     unit,
@@ -187,7 +190,7 @@ export function detectUndersizedHostedControlPlanes(
  * Sizes a worker node for hosted control planes. If its limit on attached volumes restricts how many control planes it
  * can run, its CPU and memory are reduced to match.
  */
-function sizeHostedNode(context: SizingContext) {
+const sizeHostedNode = memoize((context: SizingContext) => {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
   const volumes =
@@ -222,7 +225,7 @@ function sizeHostedNode(context: SizingContext) {
     vcpu,
     memoryGiB: shrinkToFit("memoryGiB", "node-memory-floor", node.memoryGiB)
   };
-}
+});
 
 /**
  * Computes the unrounded number of nodes that hosted control planes need for one resource, such as CPU. Extra pods
@@ -287,18 +290,26 @@ export function computeHostedControlPlaneResourceTotals(
   // With other providers, router pods share their node's network interfaces.
   const hasInterfaces = getProviderMetadata(scenario.provider).routersNeedInterfaces;
 
-  const resources = [
-    ["pods", "pods", countHostedControlPlanePods(clusters, context), node.pods, podUtilization, surge],
-    ["vcpu", "cores", getRequests("cores"), node.vcpu, targetUtilization, surge],
-    ["memoryGiB", "memory", getRequests("memoryGiB"), node.memoryGiB, targetUtilization, surge],
-    ["volumes", "volumes", volumes, node.volumes],
-    ["routers", "routers", routers, hasInterfaces && rule("hosted-node-interfaces")]
-  ] as const;
-  return resources.flatMap(([resource, name, used, size, ...shares]) => {
-    if (size === undefined) return [];
-    const nodes = figure(`Nodes required for ${name}`, "nodes", nodeCountFormula, used, size, ...shares);
-    return {resource, name, used, nodes};
-  });
+  const totals: HostedControlPlaneResourceTotal[] = [];
+  const addTotal = (
+    resource: HostedControlPlaneResourceTotal["resource"],
+    name: string,
+    used: ModelValue,
+    ...capacity: ModelValue[]
+  ) =>
+    totals.push({
+      resource,
+      name,
+      used,
+      nodes: figure(`Nodes required for ${name}`, "nodes", nodeCountFormula, used, ...capacity)
+    });
+
+  addTotal("pods", "pods", countHostedControlPlanePods(clusters, context), node.pods, podUtilization, surge);
+  addTotal("vcpu", "cores", getRequests("cores"), node.vcpu, targetUtilization, surge);
+  addTotal("memoryGiB", "memory", getRequests("memoryGiB"), node.memoryGiB, targetUtilization, surge);
+  if (node.volumes !== undefined) addTotal("volumes", "volumes", volumes, node.volumes);
+  if (hasInterfaces) addTotal("routers", "routers", routers, rule("hosted-node-interfaces"));
+  return totals;
 }
 
 const component = "Hosted control plane workers";
@@ -338,7 +349,7 @@ export function buildHostedControlPlaneBomLine(
   };
   const identity = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
   return createBomLineHardware(
-    {...identity, basis: "demand", source: getSmallestHostedControlPlaneSize(context).source},
+    {basis: "demand", source: getSmallestHostedControlPlaneSize(context).source, ...identity},
     sizes,
     nodes
   );

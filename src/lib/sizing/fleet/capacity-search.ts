@@ -81,6 +81,8 @@ export function findCapacityByBisection(
 interface ExponentialSearchStart {
   /** A count that is known to fit. */
   readonly fits: number;
+  /** A count that is known to exceed capacity, if there is one. */
+  readonly exceeds?: number | undefined;
   /** The first count to test. */
   readonly guess: number;
   /** The distance from the first test to the second. */
@@ -88,14 +90,14 @@ interface ExponentialSearchStart {
 }
 
 /**
- * Finds the largest cluster count that fits by exponential search, for use when no upper bound is known. It moves away
- * from a guess in growing steps until it passes the capacity, and then bisects.
+ * Finds the largest cluster count that fits by exponential search, for use with a good guess or without an upper bound.
+ * It moves away from the guess in growing steps until it passes the capacity, and then bisects.
  */
 export function findCapacityByExponentialSearch(
   exceedsAt: ExceedsCapacityPredicate,
-  {fits, guess, firstStep}: ExponentialSearchStart
+  {fits, exceeds, guess, firstStep}: ExponentialSearchStart
 ): number {
-  let bounds: ClusterCountSearchBounds = {fits, exceeds: undefined};
+  let bounds: ClusterCountSearchBounds = {fits, exceeds};
   let clusters = nearestCandidate(guess, bounds);
 
   for (let step = firstStep; isCandidate(clusters, bounds); step *= STEP_GROWTH_FACTOR) {

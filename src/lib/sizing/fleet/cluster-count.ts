@@ -1,13 +1,12 @@
 // Finds the smallest number of management clusters that keeps every scale-out limit within its usable capacity.
 // See docs/contributing/fleet-sizing.md.
 
-import {greatest, group} from "d3-array";
+import {greatest, group, max} from "d3-array";
 import type {ManagementClusterLimitRow} from "../../catalog/demand-schemas.js";
 import {
   branchOnModelValues,
-  branchOnNestedModelValues,
-  holdsForAllSamples,
   lazy,
+  type ModelValue,
   toNumberBranchingOnSamples,
   toNumberFromOneSample
 } from "../../engine/value.js";
@@ -17,6 +16,7 @@ import {listDistinctScaleTiers} from "../base/guide.js";
 import {requiredManagementClustersFormula} from "../base/limits.js";
 import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {
+  listDistinctlyLoadedClusters,
   type SizedManagementCluster,
   sizeFullyLoadedManagementCluster,
   sizeManagementClusters
@@ -81,8 +81,10 @@ export function sizeWithManagementClusterCount(
   const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
   const parts = splitFleetAmongManagementClusters(placement);
 
-  const isStandardized = basis.scaleOutTriggers.includes("size") && isCountRequiredByLimits(placement, context);
-  const sized = sizeManagementClusters(parts, placement, context, isStandardized ? getStandard : undefined);
+  const findStandard = lazy(() =>
+    basis.scaleOutTriggers.includes("size") && isCountRequiredByLimits(placement, context) ? getStandard() : undefined
+  );
+  const sized = sizeManagementClusters(parts, placement, context, findStandard);
 
   const management = {...placement, sizedAs: listDistinctScaleTiers(sized.map(({table}) => table))};
   return {management, parts, sized, context};
@@ -94,14 +96,15 @@ export function sizeWithManagementClusterCount(
  */
 function isCountRequiredByLimits({raised, clusters}: ManagementClusterPlacement, context: SizingContext): boolean {
   if (context.scenario.managementClusters === "auto") return raised;
-  if (holdsForAllSamples((count) => count === 1, clusters)) return false;
-  const solved = sizeWithFewestManagementClusters(
-    withScenarioOverrides(context, {managementClusters: "auto"})
-  ).management;
-  return (
-    solved.raised &&
-    branchOnModelValues((fixedCount, requiredCount) => fixedCount <= requiredCount, clusters, solved.clusters)
-  );
+
+  // The planner only ever raises its count, so the answer is known as soon as that count reaches the fixed one.
+  const automatic = withScenarioOverrides(context, {managementClusters: "auto"});
+  const standard = lazy(() => sizeFullyLoadedManagementCluster(automatic));
+  const fixedCount = toNumberBranchingOnSamples(clusters);
+  let count: number | undefined;
+  do count = nextClusterCount(sizeWithManagementClusterCount(standard, automatic, count));
+  while (count !== undefined && count < fixedCount);
+  return count !== undefined;
 }
 
 /**
@@ -129,39 +132,74 @@ function nextClusterCount({management, sized, context}: SubfleetSizingResult): n
   // A new management cluster in another region takes over whole regions, which changes the load in every region.
   const canAddRegion = scenario.layout !== "multi" && count < scenario.regions.length;
 
-  const parts = sized.map(({fleetShare: {region}, scaleOutUsages, sizeRatio}) => {
-    const uses = scaleOutUsages().map(({row, usableShare}) => ({id: row.id, usableShare}));
-    return {region, uses: hasMaxSize ? [...uses, {id: "size", usableShare: sizeRatio}] : uses};
-  });
-  return branchOnNestedModelValues(parts, (clusterUsages) => {
-    const over = clusterUsages.filter(({uses}) => !uses.every(({usableShare}) => isWithinUsableCapacity(usableShare)));
-    if (!over.length) return undefined;
+  const {groups, usableShares} = tabulateUsableShares(sized, hasMaxSize);
+  const regions = canAddRegion ? [groups] : [...group(groups, ({region}) => region).values()];
+  return branchOnModelValues(
+    (...shares) => {
+      if (shares.every(isWithinUsableCapacity)) return undefined;
 
-    if (canAddRegion) {
-      const required = computeRequiredCount(clusterUsages.map(({uses}) => ({region: "", uses})));
-      return Math.min(maxCount, Math.max(count + 1, required));
-    }
-    const regionsOver = new Set(over.map(({region}) => region)).size;
-    return Math.min(maxCount, Math.max(count + regionsOver, computeRequiredCount(clusterUsages)));
-  });
+      const isOver = ({positions}: IdenticalClusters) =>
+        positions.some((position) => !isWithinUsableCapacity(shares[position] ?? 0));
+      const regionsOver = regions.filter((inRegion) => inRegion.some(isOver)).length;
+      return Math.min(maxCount, Math.max(count + regionsOver, computeRequiredCount(regions, shares)));
+    },
+    ...usableShares
+  );
 }
 
-interface UsesInRegion {
+/** Management clusters in one region that have the same load. */
+interface IdenticalClusters {
   readonly region: string;
-  readonly uses: readonly {readonly id: string; readonly usableShare: number}[];
+  count: number;
+  /** For each limit, the position of these clusters' utilization in the list of usable shares. */
+  readonly positions: readonly number[];
+}
+
+/**
+ * Lists the share of usable capacity that each distinct load takes of each scale-out limit. The list is flat, because a
+ * simulation reads it once per sample. Every group has the limits in the same order.
+ */
+function tabulateUsableShares(sized: readonly SizedManagementCluster[], hasMaxSize: boolean) {
+  const distinct = listDistinctlyLoadedClusters(sized);
+  const limitIds = new Set<string>();
+  for (const {scaleOutUsages} of distinct) for (const {row} of scaleOutUsages()) limitIds.add(row.id);
+
+  const usableShares: ModelValue[] = [];
+  const positionsByLoad = new Map<unknown, number[]>();
+  for (const {scaleOutUsages, sizeRatio} of distinct) {
+    const usages = scaleOutUsages();
+    const shares = [...limitIds].map((id) => usages.find(({row}) => row.id === id)?.usableShare ?? 0);
+    if (hasMaxSize) shares.push(sizeRatio);
+    positionsByLoad.set(
+      scaleOutUsages,
+      shares.map((share) => usableShares.push(share) - 1)
+    );
+  }
+
+  const groups: IdenticalClusters[] = [];
+  for (const {fleetShare, scaleOutUsages} of sized) {
+    const positions = positionsByLoad.get(scaleOutUsages) ?? [];
+    const previous = groups.at(-1);
+    if (previous?.region === fleetShare.region && previous.positions === positions) previous.count++;
+    else groups.push({region: fleetShare.region, count: 1, positions});
+  }
+  return {groups, usableShares};
 }
 
 /** Returns the number of management clusters that the tightest capacity limit requires, rounded up per region. */
-function computeRequiredCount(parts: readonly UsesInRegion[]): number {
-  const requiredByLimit = new Map<string, number>();
-  for (const inRegion of group(parts, ({region}) => region).values()) {
-    const totalByLimit = new Map<string, number>();
-    for (const {uses} of inRegion)
-      for (const use of uses) totalByLimit.set(use.id, (totalByLimit.get(use.id) ?? 0) + use.usableShare);
-    for (const [id, sum] of totalByLimit)
-      requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + requiredManagementClustersFormula.apply(sum));
+function computeRequiredCount(regions: readonly (readonly IdenticalClusters[])[], shares: readonly number[]): number {
+  const limitCount = regions[0]?.[0]?.positions.length ?? 0;
+  let highest = 0;
+  for (let limit = 0; limit < limitCount; limit++) {
+    let required = 0;
+    for (const inRegion of regions) {
+      let total = 0;
+      for (const {count, positions} of inRegion) total += count * (shares[positions[limit] as number] as number);
+      required += total <= 1 ? 1 : requiredManagementClustersFormula.apply(total);
+    }
+    highest = Math.max(highest, required);
   }
-  return Math.max(...requiredByLimit.values());
+  return highest;
 }
 
 /**
@@ -174,11 +212,22 @@ export function findLimitForcingMoreManagementClusters({
   readonly subfleets: readonly SubfleetSizingResult[];
 }): ManagementClusterLimitRow | undefined {
   const raised = subfleets.filter(({management}) => management.raised).flatMap(({sized}) => sized);
-  const causes = raised.flatMap(({scaleOutUsages, sizeRatio, context}) => [
+  const causes = listDistinctlyLoadedClusters(raised).flatMap(({scaleOutUsages, sizeRatio, context}) => [
     ...scaleOutUsages(),
     ...(canAddManagementClusters("size", context) ? [{row: undefined, usableShare: sizeRatio}] : [])
   ]);
   return greatest(causes, ({usableShare}) => toNumberFromOneSample(usableShare))?.row;
+}
+
+/**
+ * Returns how close a fleet is to needing another management cluster, as a ratio in which 1 is full. Returns
+ * `undefined` if limits do not determine the count.
+ */
+export function findPeakScaleOutUtilization(subfleets: readonly SubfleetSizingResult[]): number | undefined {
+  const shares = subfleets.flatMap(({sized, context}) =>
+    canAddManagementClusters("size", context) ? tabulateUsableShares(sized, true).usableShares : []
+  );
+  return max(shares, toNumberFromOneSample);
 }
 
 /** Returns whether a ratio of demand to usable capacity is at most 1, allowing for floating-point error. */

@@ -95,6 +95,7 @@ export interface UnpricedPlanWithSizingDetails {
    */
   readonly bills: Readonly<Record<SizingBasis, () => readonly TraceableBomLine[]>>;
   readonly sized: readonly SizedManagementCluster[];
+  readonly canary: SizedManagementCluster | undefined;
   readonly subfleets: AllSizedManagementClusters["subfleets"];
   readonly context: SizingContext;
 }
@@ -145,7 +146,7 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWit
     room: () => computeManagementPlaneCapacity(managed),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskPerformanceTargets(bill())]
   });
-  return {figures, sized, subfleets: managed.subfleets, bills, context};
+  return {figures, sized, canary: managed.canary, subfleets: managed.subfleets, bills, context};
 }
 
 function collectDemand({sized, canary}: AllSizedManagementClusters): TraceableUnpricedPlan["demand"] {
@@ -166,10 +167,12 @@ function buildBill(
   demand: TraceableUnpricedPlan["demand"],
   getRows: (cluster: SizedManagementCluster) => readonly (BomLineHardware & DiskWriteRequirements)[]
 ): TraceableBomLine[] {
-  const clusterLines = sized.concat(canary ?? []).flatMap((cluster) => {
+  const clusterLines: TraceableBomLine[] = [];
+  for (const cluster of sized.concat(canary ?? [])) {
     const {id, region} = cluster.fleetShare;
-    return getRows(cluster).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
-  });
+    for (const row of getRows(cluster))
+      clusterLines.push(Object.assign({id: `${id}-${row.role}`, region, managementCluster: id}, row));
+  }
 
   const globalLines = getSizingMethodImplementation(context).globalTierLines(
     {management, parts: fleetShares, demand: () => demand.fleet},
@@ -219,10 +222,11 @@ function sumBill(bill: readonly TraceableBomLine[]): BomHardwareTotals {
     unit: string,
     getRange: (line: TraceableBomLine) => LowPlanHigh<ModelValue> | undefined
   ): LowPlanHigh<ModelValue> => {
-    const ranges = bill.flatMap((line) => {
+    const ranges: LowPlanHigh<ModelValue>[] = [];
+    for (const line of bill) {
       const range = getRange(line);
-      return range ? [labelValueWithPlanSection(line.id, range)] : [];
-    });
+      if (range) ranges.push(labelValueWithPlanSection(line.id, range));
+    }
     if (!ranges.length)
       return createExactLowPlanHigh(createValueCitingScenarioField("layout", `${label}: none in this layout`, unit, 0));
     return sumValues(label, unit, ranges);

@@ -80,7 +80,7 @@ export function sizeNodeGroupsForEstimatedLoad(
   const platform = getPlatformWithEnabledComponents(context);
   const {label, source} = platform.row;
   const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeGroupSizingInput) => NodeCountAndSize) =>
-    buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, maxNodeSize, dedicated}));
+    buildCalculatedLine({storageClass: "SSD", ...row}, sizes({row, demand, context, maxNodeSize, dedicated}));
 
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
   const hostsEtcd = !dedicated.etcd;
@@ -197,7 +197,12 @@ function buildCalculatedLine(
     const likely = isDivided ? plan : atLeast(low, plan);
     return {low: isDivided ? plan : low, plan: likely, high: atLeast(likely, high)};
   });
-  return createBomLineHardware({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
+  const {role, component, hostsEtcd, storageClass} = row;
+  return createBomLineHardware(
+    {role, component, hostsEtcd, storageClass, basis: "demand", source: "headroom"},
+    ranges,
+    ranges.nodes
+  );
 }
 
 /**
