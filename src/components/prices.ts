@@ -1,23 +1,13 @@
 // Loads price books in the browser on demand.
 
-import {FileAttachment} from "observablehq:stdlib";
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {memoize} from "../lib/engine/memoize.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {applyOverrides} from "../lib/scenario/overrides/apply.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
+import {builtInPriceBookFiles} from "./price-files.js";
 import {readSavedPriceBook} from "./storage.js";
-
-/** Maps each built-in price book to its JSON file. */
-export const builtInPriceBookFiles = {
-  onprem: FileAttachment("../data/prices/onprem.json"),
-  aws: FileAttachment("../data/prices/aws.json"),
-  gcp: FileAttachment("../data/prices/gcp.json"),
-  azure: FileAttachment("../data/prices/azure.json"),
-  hetzner: FileAttachment("../data/prices/hetzner.json"),
-  oci: FileAttachment("../data/prices/oci.json")
-};
 
 /** Fetches a built-in price book. Each book is fetched at most once per page load. */
 export const fetchPriceBook = memoize((id: PriceBookId): Promise<PriceBook> => builtInPriceBookFiles[id].json());

@@ -64,6 +64,11 @@ export class WebWorkerRequestQueue {
     return job.answer;
   }
 
+  /** Starts the Web Worker ahead of the first request. */
+  preload(): void {
+    this.#worker ??= this.#startWorker();
+  }
+
   #runNext(): void {
     if (this.#running) return;
     const urgent = this.#urgentChannels.flatMap((channel) => this.#waiting.get(channel) ?? []);

@@ -11,8 +11,9 @@ import type {CostOfAddingClusters} from "../../lib/whatif/marginal-cost.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
 import {isCurrentScenario} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
-import {createWebWorkerRequestQueue, sendWebWorkerQuery} from "../worker-queries.js";
+import {sendWebWorkerQuery} from "../worker-queries.js";
 import type {WebWorkerRequestQueue} from "../worker-queue.js";
+import {createWebWorkerRequestQueue} from "../workers.js";
 
 // The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.
 const currentPlanQueue = createWebWorkerRequestQueue();

@@ -8,7 +8,8 @@ import type {Explanation} from "../../lib/model/explanation.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {getTodayIsoDate} from "../today.js";
-import {createWebWorkerRequestQueue, sendWebWorkerQuery} from "../worker-queries.js";
+import {sendWebWorkerQuery} from "../worker-queries.js";
+import {createWebWorkerRequestQueue} from "../workers.js";
 
 const queue = createWebWorkerRequestQueue();
 

@@ -6,15 +6,16 @@ import {
   describePlanUnderOtherSizingMethod
 } from "../../lib/plan/summary.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
-import {createButton, el} from "../dom.js";
+import {createButton, dimElementWhenStale, el} from "../dom.js";
 import type {PlanRenderContext} from "../live-plan.js";
-import {changeScenario} from "../scenario.js";
+import {changeScenario, isCurrentScenario, isScenarioSettled, waitUntilScenarioSettles} from "../scenario.js";
 
 /**
  * Renders the Overview's lead paragraph, which says what constrains the plan. For NKP, it also compares Headroom's
  * calculated sizing with the NKP scaling guide's.
  */
-export function renderOverviewLeadParagraph({plan, catalog}: PlanRenderContext): HTMLElement {
+export function renderOverviewLeadParagraph(live: PlanRenderContext): HTMLElement {
+  const {plan, catalog} = live;
   const isGuide = plan.scenario.basis === "guide";
   const problem = describeInfeasibilityOrExceededLimit(plan, catalog);
   const showOther = createButton(
@@ -26,5 +27,25 @@ export function renderOverviewLeadParagraph({plan, catalog}: PlanRenderContext):
   const constraint = problem ? el("b", "warning", problem) : describeClusterCountReason(plan, catalog);
   // The guide is about NKP. On other platforms, "Sizing method" still offers its design.
   if (!isGuide && !resolvePlatformId(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
-  return el("span", "", constraint, ` ${describePlanUnderOtherSizingMethod(plan, catalog)} `, showOther);
+  return el("span", "", constraint, " ", renderOtherSizingMethod(live), " ", showOther);
+}
+
+let latestComparison: {readonly basis: string; readonly text: string} | undefined;
+
+/**
+ * Renders the sentence about the other sizing method. It requires a second plan, so while an input moves, the previous
+ * sentence stays in place and is dimmed.
+ */
+function renderOtherSizingMethod({input, plan, catalog}: PlanRenderContext): HTMLElement {
+  const {basis} = plan.scenario;
+  const element = dimElementWhenStale(el("span", "", latestComparison?.text), false);
+  const update = () => {
+    latestComparison = {basis, text: describePlanUnderOtherSizingMethod(plan, catalog)};
+    element.textContent = latestComparison.text;
+    element.ariaBusy = null;
+  };
+
+  if (isScenarioSettled() || basis !== latestComparison?.basis) update();
+  else waitUntilScenarioSettles(undefined).then(() => isCurrentScenario(input) && update());
+  return element;
 }

@@ -15,7 +15,8 @@ import {
 import {getFleetSizeKey} from "../../lib/sweep/map-grid.js";
 import type {PlanRenderContext} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
-import {scaleMapWebWorkerQueues, sendWebWorkerQuery} from "../worker-queries.js";
+import {sendWebWorkerQuery} from "../worker-queries.js";
+import {scaleMapWebWorkerQueues} from "../workers.js";
 
 /**
  * The number of fleets per Web Worker request. Small batches keep both workers busy and let outdated work stop early.

@@ -23,7 +23,8 @@ import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.
 import {createScenarioChangeButton} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
-import {createWebWorkerRequestQueue, sendWebWorkerQuery} from "../worker-queries.js";
+import {sendWebWorkerQuery} from "../worker-queries.js";
+import {createWebWorkerRequestQueue} from "../workers.js";
 
 type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewPageGrowthForecast>> | undefined;
 

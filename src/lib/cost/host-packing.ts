@@ -236,8 +236,7 @@ const GIB_STEP = 4;
  */
 export function roundUpToVmSizes(line: TraceableBomLine, pricing: PricingContext): TraceableBomLine {
   if (isObjectStorageBomLine(line)) return convertObjectStorageToHostDiskGB(line);
-  const {vcpu, memoryGiB, storageGB, total} = computeVmSizes(line, pricing.catalog);
-  return {...line, vcpu, memoryGiB, storageGB, total};
+  return Object.assign({}, line, computeVmSizes(line, pricing.catalog));
 }
 
 const computeVmSizes = memoizeByBomLineSize((line, catalog: Catalog) => {
@@ -458,8 +457,15 @@ export function packVmsCached(
   vms: readonly IdenticalVmGroup[],
   host: HostResourceAmounts
 ): Omit<VmPackingResult, "bins"> {
-  const recent = recentPackings.find((other) => isSameSize(other.host, host) && areSameVms(other.vms, vms));
-  if (recent) return recent.packing;
+  // Disks are pooled across hosts, so they affect the packing only through the host count that it starts from.
+  const {needs, reason} = computeHostCountLowerBound(vms, host);
+  const recent = recentPackings.find(
+    (other) =>
+      other.packing.hosts - other.packing.gaps === needs[reason] &&
+      hasSameCpuAndMemory(other.host, host) &&
+      areSameVms(other.vms, vms)
+  );
+  if (recent) return {hosts: recent.packing.hosts, needs, reason, gaps: recent.packing.gaps};
 
   const packing = packVmsOntoHosts(vms, host);
   // A simulation reuses its host object, so the cache keeps a copy.
@@ -471,18 +477,12 @@ function areSameVms(a: readonly IdenticalVmGroup[], b: readonly IdenticalVmGroup
   if (a.length !== b.length) return false;
   return a.every((vm, index) => {
     const other = b[index] as IdenticalVmGroup;
-    return vm.count === other.count && (vm.group === null) === (other.group === null) && isSameSize(vm, other);
+    return vm.count === other.count && (vm.group === null) === (other.group === null) && hasSameCpuAndMemory(vm, other);
   });
 }
 
-function isSameSize(a: HostResourceAmounts, b: HostResourceAmounts): boolean {
-  return (
-    a.cores === b.cores &&
-    a.memoryGiB === b.memoryGiB &&
-    a.diskGB === b.diskGB &&
-    a.drivesGB === b.drivesGB &&
-    a.iops === b.iops
-  );
+function hasSameCpuAndMemory(a: HostResourceAmounts, b: HostResourceAmounts): boolean {
+  return a.cores === b.cores && a.memoryGiB === b.memoryGiB;
 }
 
 /** A number of identical VMs. VMs with the same anti-affinity `group` must run on different hosts. */

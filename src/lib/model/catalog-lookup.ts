@@ -33,15 +33,20 @@ const indexesByTable = new WeakMap<object, ReadonlyMap<string, unknown>>();
  * @throws Error that names `file` if there is no such row
  */
 export function getRowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
+  const row = findRowById(rows, id);
+  if (!row) throw new Error(`${file}: row ${id} is missing`);
+  return row;
+}
+
+/** Returns the row that has an ID, or `undefined` if there is none. */
+export function findRowById<R extends {readonly id: string}>(rows: readonly R[], id: string): R | undefined {
   let index = indexesByTable.get(rows);
   if (!index) {
     index = new Map(rows.map((row) => [row.id, row]));
     indexesByTable.set(rows, index);
   }
 
-  const row = index.get(id) as R | undefined;
-  if (!row) throw new Error(`${file}: row ${id} is missing`);
-  return row;
+  return index.get(id) as R | undefined;
 }
 
 export function getModelParameterRow(catalog: Catalog, id: string): ModelParameterRow {

@@ -16,6 +16,7 @@ import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {applyOverrides} from "../scenario/overrides/apply.js";
 import {completeScenario} from "../scenario/scenario.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../sizing/base/context.js";
+import {getCapacityLimitRow} from "../sizing/base/context.js";
 import {
   interpolatePublishedControlPlaneSizes,
   mapNodeGroupSizeFields,
@@ -68,6 +69,7 @@ export function buildTraceablePlan(input: ScenarioInput, tables: Catalog): Trace
   detailsByPlan.set(plan, {
     blockingNotices: lazy(() => sortWarningsFirst(buildInfeasibilityNotices(plan, sizing))),
     sizingWarnings: lazy(() => buildPlanNotices(plan, sizing, true).filter(isWarning)),
+    untunableLimits: sizing.untunableLimits,
     countLimitId: lazy(() => findLimitForcingMoreManagementClusters(sizing)?.id),
     scaleOutUtilization: lazy(() => findPeakScaleOutUtilization(sizing.subfleets))
   });
@@ -79,11 +81,18 @@ interface PlanDetails {
   /** Returns only the messages that can make a plan infeasible, so that checking feasibility skips all others. */
   readonly blockingNotices: () => readonly Notice[];
   readonly sizingWarnings: () => readonly Notice[];
+  readonly untunableLimits: () => TraceablePlan["limits"];
   readonly countLimitId: () => string | undefined;
   readonly scaleOutUtilization: () => number | undefined;
 }
 
 const detailsByPlan = new WeakMap<object, PlanDetails>();
+
+/** Returns the entries of `plan.limits` that controller flags cannot raise. It is faster than filtering that list. */
+export function listUntunableLimits(plan: Plan, catalog: Catalog): Plan["limits"] {
+  const limits = detailsByPlan.get(plan)?.untunableLimits() as Plan["limits"] | undefined;
+  return limits ?? plan.limits.filter(({id}) => getCapacityLimitRow(id, catalog).mend !== "flags");
+}
 
 /**
  * Estimates the number of workload clusters at which a plan's management clusters are full, assuming that load is

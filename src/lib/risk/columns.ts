@@ -1,7 +1,7 @@
 // Evaluates the model for many simulations at once. Each uncertain number is a column with one value per simulation,
 // and simulations that take a different branch are set aside for a later run.
 
-import {maxFormula, minFormula, productFormula} from "../engine/common-formulas.js";
+import {maxFormula, minFormula, productFormula, sumFormula} from "../engine/common-formulas.js";
 import type {Formula} from "../engine/formula.js";
 import {evaluateFormulaOnSamples} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
@@ -140,10 +140,15 @@ function isConstant(values: Float64Array, active: Int32Array): boolean {
 
 function fillColumn(
   out: Float64Array,
-  {apply, calculation}: Formula,
+  formula: Formula,
   operands: readonly ScalarOrMonteCarloSamples[],
   active: Int32Array
 ): void {
+  const {apply, calculation} = formula;
+  if (formula === sumFormula || formula === maxFormula) {
+    foldColumns(out, formula === sumFormula, operands, active);
+    return;
+  }
   if (calculation) {
     evaluateFormulaOnSamples(out, calculation(operands.length), operands, active);
     return;
@@ -152,17 +157,37 @@ function fillColumn(
   for (const draw of active) out[draw] = apply(...numbers(draw));
 }
 
+/** Writes each simulation's sum or maximum of the operands to `out`, without a function call per simulation. */
+function foldColumns(
+  out: Float64Array,
+  isSum: boolean,
+  operands: readonly ScalarOrMonteCarloSamples[],
+  active: Int32Array
+): void {
+  for (let index = 0; index < active.length; index++) {
+    const draw = active[index] as number;
+    let result = isSum ? 0 : Number.NEGATIVE_INFINITY;
+    for (let position = 0; position < operands.length; position++) {
+      const operand = operands[position] as ScalarOrMonteCarloSamples;
+      const value = typeof operand === "number" ? operand : (operand.values[draw] as number);
+      result = isSum ? result + value : Math.max(result, value);
+    }
+    out[draw] = result;
+  }
+}
+
 /**
  * Returns a function that looks up a formula's operand values in simulation number `draw`. To avoid allocations, each
  * call overwrites and returns the same array.
  */
 function createOperandReader(operands: readonly ScalarOrMonteCarloSamples[]): (draw: number) => number[] {
   const numbers = operands.map((operand) => (isNumber(operand) ? operand : 0));
-  const columns = operands.flatMap((operand, position) =>
-    isNumber(operand) ? [] : [{place: position, values: operand.values}]
-  );
+  const sampled = operands.map((_, position) => position).filter((position) => typeof operands[position] !== "number");
   return (draw) => {
-    for (const {place: position, values} of columns) numbers[position] = values[draw] as number;
+    for (let index = 0; index < sampled.length; index++) {
+      const position = sampled[index] as number;
+      numbers[position] = (operands[position] as MonteCarloSamples).values[draw] as number;
+    }
     return numbers;
   };
 }

@@ -104,11 +104,11 @@ function probabilityBelowMode({low, likely, high}: PertDistribution): number {
   const mode = (likely - low) / (high - low);
   const {density, cumulative} = tabulatePert(mode);
   let cell = 0;
-  while (cell < DENSITY_INTERVALS - 1 && valueAt(boundaries, cell + 1) < mode) cell++;
-  const from = valueAt(density, cell);
-  const offset = mode - valueAt(boundaries, cell);
-  const slope = (valueAt(density, cell + 1) - from) / (valueAt(boundaries, cell + 1) - valueAt(boundaries, cell));
-  return valueAt(cumulative, cell) + offset * (from + (slope * offset) / 2);
+  while (cell < DENSITY_INTERVALS - 1 && (boundaries[cell + 1] ?? 0) < mode) cell++;
+  const from = density[cell] ?? 0;
+  const offset = mode - (boundaries[cell] ?? 0);
+  const slope = ((density[cell + 1] ?? 0) - from) / ((boundaries[cell + 1] ?? 0) - (boundaries[cell] ?? 0));
+  return (cumulative[cell] ?? 0) + offset * (from + (slope * offset) / 2);
 }
 
 function logisticQuantiles({p10, p50, p90}: PercentileDistribution, probabilities: Float64Array): Float64Array {
@@ -123,15 +123,15 @@ function pertQuantiles({low, likely, high}: PertDistribution, probabilities: Flo
   const {density, cumulative} = tabulatePert((likely - low) / span);
   const values = new Float64Array(probabilities.length);
   for (let index = 0, cell = 0; index < probabilities.length; index++) {
-    const probability = valueAt(probabilities, index);
-    while (cell < DENSITY_INTERVALS - 1 && valueAt(cumulative, cell + 1) < probability) cell++;
-    const width = valueAt(boundaries, cell + 1) - valueAt(boundaries, cell);
+    const probability = probabilities[index] ?? 0;
+    while (cell < DENSITY_INTERVALS - 1 && (cumulative[cell + 1] ?? 0) < probability) cell++;
+    const width = (boundaries[cell + 1] ?? 0) - (boundaries[cell] ?? 0);
     const offset = solveWithinInterval(
-      (probability - valueAt(cumulative, cell)) / width,
-      valueAt(density, cell),
-      valueAt(density, cell + 1)
+      (probability - (cumulative[cell] ?? 0)) / width,
+      density[cell] ?? 0,
+      density[cell + 1] ?? 0
     );
-    values[index] = low + span * Math.min(1, valueAt(boundaries, cell) + offset * width);
+    values[index] = low + span * Math.min(1, (boundaries[cell] ?? 0) + offset * width);
   }
   return values;
 }
@@ -157,15 +157,14 @@ function tabulatePert(mode: number): {density: Float64Array; cumulative: Float64
 
   for (let end = 0; end <= DENSITY_INTERVALS; end++)
     density[end] = Math.exp(
-      logOfPower(p, valueAt(logBoundaries, end)) + logOfPower(q, valueAt(logBoundaries, DENSITY_INTERVALS - end))
+      logOfPower(p, logBoundaries[end] ?? 0) + logOfPower(q, logBoundaries[DENSITY_INTERVALS - end] ?? 0)
     );
   for (let cell = 0; cell < DENSITY_INTERVALS; cell++) {
-    const width = valueAt(boundaries, cell + 1) - valueAt(boundaries, cell);
-    cumulative[cell + 1] =
-      valueAt(cumulative, cell) + (width * (valueAt(density, cell) + valueAt(density, cell + 1))) / 2;
+    const width = (boundaries[cell + 1] ?? 0) - (boundaries[cell] ?? 0);
+    cumulative[cell + 1] = (cumulative[cell] ?? 0) + (width * ((density[cell] ?? 0) + (density[cell + 1] ?? 0))) / 2;
   }
 
-  const total = valueAt(cumulative, DENSITY_INTERVALS);
+  const total = cumulative[DENSITY_INTERVALS] ?? 0;
   return {density: density.map((value) => value / total), cumulative: cumulative.map((value) => value / total)};
 }
 
@@ -183,8 +182,4 @@ function solveWithinInterval(probability: number, from: number, to: number): num
   const root = Math.sqrt(Math.max(0, from * from + 2 * slope * probability));
   const denominator = from + root;
   return denominator > 0 ? Math.min(1, (2 * probability) / denominator) : 0;
-}
-
-function valueAt(values: Float64Array, index: number): number {
-  return values[index] ?? 0;
 }

@@ -16,8 +16,8 @@ import {memoize} from "../../engine/memoize.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import {findRequiredNodePoolResizes} from "../../plan/capacity.js";
-import {findLargestManagementClusterDemand, type Plan, plan} from "../../plan/plan.js";
-import {createSizingContext, getCapacityLimitRow} from "../../sizing/base/context.js";
+import {findLargestManagementClusterDemand, listUntunableLimits, type Plan, plan} from "../../plan/plan.js";
+import {createSizingContext} from "../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../sizing/base/environments.js";
 import {computeHostedControlPlaneResourceTotals} from "../../sizing/demand/hosted-control-planes.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
@@ -335,11 +335,12 @@ export function measureExistingNodeUsage(
  * @param useCurrentEtcdQuota whether to apply the etcd quota of the running cluster instead of the planned one
  */
 export function measureScalingLimitUsage(
-  {limits, management, scenario}: Plan,
+  planned: Plan,
   catalog: Catalog,
   useCurrentEtcdQuota = false
 ): ResourceUsageAndCapacity[] {
-  return limits.flatMap(
+  const {management, scenario} = planned;
+  return listUntunableLimits(planned, catalog).map(
     ({
       id,
       label,
@@ -352,9 +353,7 @@ export function measureScalingLimitUsage(
       capacity,
       withoutFlags,
       source
-    }): ResourceUsageAndCapacity[] => {
-      if (getCapacityLimitRow(id, catalog).mend === "flags") return [];
-
+    }): ResourceUsageAndCapacity => {
       const quota = useCurrentEtcdQuota && id === "etcd-db" && scenario.ownNodes.etcdQuotaGiB;
       const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
       const percent = usable < capacity && Math.round((100 * usable) / capacity);
@@ -370,7 +369,7 @@ export function measureScalingLimitUsage(
         isUntested: isNamed && catalog.largestRuns.some((run) => run.source === source && run.kind === "measured")
       };
       const use = {unit: isCounted ? "" : unit, used, capacity: alarm || usable, isExceeded: used > (alarm || usable)};
-      return [{id, scope: "", kind: alarm ? "quota" : "limit", params, ...use}];
+      return {id, scope: "", kind: alarm ? "quota" : "limit", params, ...use};
     }
   );
 }

@@ -7,7 +7,7 @@ import {checkExistingHostCapacityByRegion, hasExistingHostInventory} from "../..
 import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {findRequiredNodePoolResizes, type NodePoolResize} from "../../plan/capacity.js";
-import {type Plan, plan} from "../../plan/plan.js";
+import {listUntunableLimits, type Plan, plan} from "../../plan/plan.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
 import {getHardwareRequiredByPlan, type HardwareInventory, isInventoryInsufficient} from "../inventory.js";
@@ -80,7 +80,13 @@ export function buildInstalledCapacityTimelines(
       : [unlimitedCapacity()],
     management: buildManagementTimeline(forecast, catalog),
     // A limit that is exceeded even after the plan has added management clusters has no remedy.
-    limits: [capacityFromGauges((planned) => measureScalingLimitUsage(planned, catalog))],
+    limits: [
+      {
+        since: undefined,
+        isExceededBy: (planned) => listUntunableLimits(planned, catalog).some(({demand, usable}) => demand > usable),
+        gauges: (planned) => measureScalingLimitUsage(planned, catalog)
+      }
+    ],
     hardware: buildHardwareTimeline(forecast, catalog),
     objects: hasExistingHostInventory(scenario)
       ? untilRaised((planned) => measureObjectStorageUsage(planned, catalog))
@@ -136,7 +142,7 @@ function buildManagementTimeline({months, scaleOuts}: GrowthForecast, catalog: C
         ? planWithFixedManagementClusterCount(management, planned.scenario, catalog)
         : planned;
       const isSolvedByScaleOut = ({id}: ResourceUsageAndCapacity) =>
-        planned.limits.every((limit) => limit.id !== id || limit.demand <= limit.usable);
+        listUntunableLimits(planned, catalog).every((limit) => limit.id !== id || limit.demand <= limit.usable);
       const limits = measureScalingLimitUsage(fixedPlan, catalog).filter(isSolvedByScaleOut);
 
       // The cause of a scale-out is the fullest limit if it is nearly full, and otherwise the cluster's size.

@@ -3,7 +3,7 @@
 import type {ScalingGuideTierId} from "../../catalog/vocabulary.js";
 import type {ModelValue} from "../../engine/value.js";
 import type {BomLineHardware} from "../../model/bill.js";
-import type {SizingContext} from "../base/context.js";
+import type {ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
 import type {CapacityLimitUsage} from "../base/limits.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import type {ManagementClusterLayoutId} from "../placement/placement.js";
@@ -23,3 +23,11 @@ export interface CapacityLimitCheckInput {
 
 /** Returns a management cluster's usage of one limit, or `undefined` if the limit does not apply. */
 export type CapacityLimitCheckFunction = (checkInput: CapacityLimitCheckInput) => CapacityLimitUsage | undefined;
+
+/** The input of a check that needs only cluster and machine counts, and neither a load estimate nor node sizes. */
+export interface CountLimitCheckInput extends Omit<CapacityLimitCheckInput, "demand" | "rows"> {
+  readonly demand: ManagedMachineCountsByRole;
+}
+
+/** Compares cluster and machine counts with one limit. Returns `undefined` if the limit does not apply. */
+export type CountLimitCheckFunction = (checkInput: CountLimitCheckInput) => CapacityLimitUsage | undefined;

@@ -31,7 +31,13 @@ import {interpolateBenchmarkedCpuAndMemory} from "../demand/measured-platform.js
 import {getPlatformWithEnabledComponents, PLATFORMS_FILE, sumPlatformRequests} from "../demand/platform.js";
 import {getMaxNodeSize} from "../nodes/node-groups.js";
 import {countPrometheusShards, listRequestsOnGeneralPurposeWorkers} from "../nodes/node-sizes.js";
-import type {CapacityLimitCheckFunction, CapacityLimitCheckInput, NodeGroupCountAndSize} from "./limit-check.js";
+import type {
+  CapacityLimitCheckFunction,
+  CapacityLimitCheckInput,
+  CountLimitCheckFunction,
+  CountLimitCheckInput,
+  NodeGroupCountAndSize
+} from "./limit-check.js";
 import {
   checkObjectsPerNamespaceLimit,
   checkPerCrdLimits,
@@ -42,9 +48,17 @@ import {
 /**
  * Returns a management cluster's usage of each limit that more management clusters would relieve, such as etcd size.
  */
-export function checkLimitsRelievedByScaleOut(checkInput: CapacityLimitCheckInput): CapacityLimitUsage[] {
-  return listScaleOutChecks(checkInput.context.catalog)
-    .map(([, check]) => check(checkInput))
+export function checkLimitsRelievedByScaleOut(
+  checkInput: CapacityLimitCheckInput,
+  countUsages: readonly CapacityLimitUsage[]
+): CapacityLimitUsage[] {
+  return runChecks(listScaleOutChecks(checkInput.context.catalog), checkInput, countUsages);
+}
+
+/** Checks the scale-out limits that depend only on cluster and machine counts, which is much faster than checking all. */
+export function checkCountLimits(checkInput: CountLimitCheckInput): CapacityLimitUsage[] {
+  return countChecks
+    .map(([id, check]) => (isScaleOutLimit(id, checkInput.context.catalog) ? check(checkInput) : undefined))
     .filter((usage) => usage !== undefined);
 }
 
@@ -54,15 +68,33 @@ export function checkLimitsRelievedByScaleOut(checkInput: CapacityLimitCheckInpu
  */
 export function checkAllCapacityLimits(
   checkInput: CapacityLimitCheckInput,
-  scaleOutUsages = checkLimitsRelievedByScaleOut(checkInput)
+  known: readonly CapacityLimitUsage[] = []
 ): CapacityLimitUsage[] {
-  const {catalog} = checkInput.context;
-  return listChecks(catalog)
-    .map(([id, check]) =>
-      isScaleOutLimit(id, catalog) ? scaleOutUsages.find(({row}) => row.id === id) : check(checkInput)
-    )
+  return runChecks(listChecks(checkInput.context.catalog), checkInput, known);
+}
+
+/** Checks every limit except those that controller flags can raise, which are the slowest to check. */
+export function checkUntunableLimits(
+  checkInput: CapacityLimitCheckInput,
+  scaleOutUsages: readonly CapacityLimitUsage[]
+): CapacityLimitUsage[] {
+  return runChecks(listUntunableChecks(checkInput.context.catalog), checkInput, scaleOutUsages);
+}
+
+/** Runs limit checks in order, except for the limits that already have a result in `known`. */
+function runChecks(
+  selected: Checks,
+  checkInput: CapacityLimitCheckInput,
+  known: readonly CapacityLimitUsage[]
+): CapacityLimitUsage[] {
+  return selected
+    .map(([id, check]) => known.find(({row}) => row.id === id) ?? check(checkInput))
     .filter((usage) => usage !== undefined);
 }
+
+const listUntunableChecks = memoize((catalog: Catalog) =>
+  listChecks(catalog).filter(([id]) => getCapacityLimitRow(id, catalog).mend !== "flags")
+);
 
 const isScaleOutLimit = (id: string, catalog: Catalog) => getCapacityLimitRow(id, catalog).mend === "clusters";
 const listScaleOutChecks = memoize((catalog: Catalog) =>
@@ -72,6 +104,18 @@ const listScaleOutChecks = memoize((catalog: Catalog) =>
 type Checks = readonly (readonly [id: string, check: CapacityLimitCheckFunction])[];
 
 const listChecks = memoize((catalog: Catalog) => [...checks, ...catalog.limits.flatMap(createUserLimitChecks)]);
+
+const providerMachineChecks = [...new Set(providers.flatMap((id) => getProviderMetadata(id).maker?.limit ?? []))].map(
+  (id) => [id, createProviderMachineCheck(id)] as const
+);
+
+/** The entries of `checks` that need only counts, and that most often determine the management cluster count. */
+const countChecks: readonly (readonly [id: string, check: CountLimitCheckFunction])[] = [
+  ["objects-per-type", checkPerCrdLimits],
+  ...providerMachineChecks,
+  ["clusters-per-management-cluster", checkClusterCap],
+  ["hosted-pods", checkHostedControlPlanePods]
+];
 
 const checks: Checks = [
   ["etcd-db", checkEtcdDatabase],
@@ -94,9 +138,7 @@ const checks: Checks = [
   ],
   ["etcd-writes", checkEtcdWrites],
   ["series", checkPrometheusSeries],
-  ...[...new Set(providers.flatMap((id) => getProviderMetadata(id).maker?.limit ?? []))].map(
-    (id) => [id, createProviderMachineCheck(id)] as const
-  ),
+  ...providerMachineChecks,
   ["nodes-per-workload-cluster", checkNodesPerWorkloadCluster],
   ["clusters-per-management-cluster", checkClusterCap],
   ["platform-clusters", createVendorSupportCheck("platform-clusters", "clusters", "clustersTo")],
@@ -333,10 +375,10 @@ function checkEtcdWrites({demand, context}: CapacityLimitCheckInput): CapacityLi
 }
 
 /** Creates a check of the machine limit of vCenter or Prism Central, assuming one instance per management cluster. */
-function createProviderMachineCheck(id: string): CapacityLimitCheckFunction {
+function createProviderMachineCheck(id: string): CountLimitCheckFunction {
   return ({demand, context}) =>
     getProviderMetadata(context.scenario.provider).maker?.limit === id
-      ? createCapacityLimitUsage(id, demand.prismVms, context.limit(id), "machines", context)
+      ? createCapacityLimitUsage(id, createExactLowLikelyHigh(demand.machines), context.limit(id), "machines", context)
       : undefined;
 }
 
@@ -354,7 +396,7 @@ function checkNodesPerWorkloadCluster({demand, context}: CapacityLimitCheckInput
  * Checks the user's cap on workload clusters per management cluster. If none is set, plans sized only from the NKP
  * scaling guide are checked against the cap published there.
  */
-function checkClusterCap({demand, fleetTier, context}: CapacityLimitCheckInput): CapacityLimitUsage | undefined {
+function checkClusterCap({demand, fleetTier, context}: CountLimitCheckInput): CapacityLimitUsage | undefined {
   const {scenario, rule, limit, input} = context;
   const id = "clusters-per-management-cluster";
   if (scenario.policyCap === "auto" && getSizingMethodTraits(scenario).hasPlatform) return undefined;
@@ -415,7 +457,7 @@ function createMeasuredPlatformCheck(id: string, key: CpuOrMemoryKey): CapacityL
   };
 }
 
-function checkHostedControlPlanePods({demand, context}: CapacityLimitCheckInput): CapacityLimitUsage | undefined {
+function checkHostedControlPlanePods({demand, context}: CountLimitCheckInput): CapacityLimitUsage | undefined {
   const hosted = countHostedControlPlanes(demand, context);
   if (hosted === null) return undefined;
   const pods = createExactLowLikelyHigh(countHostedControlPlanePods(hosted, context));

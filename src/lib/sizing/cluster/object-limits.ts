@@ -28,7 +28,7 @@ import {
 } from "../base/context.js";
 import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} from "../base/limits.js";
 import {listApiLoadPerNonCapiOperator, type OperatorApiServerLoad} from "../demand/platform.js";
-import type {CapacityLimitCheckInput} from "./limit-check.js";
+import type {CapacityLimitCheckInput, CountLimitCheckInput} from "./limit-check.js";
 
 const averageFormula = formula("{total} / {count}");
 
@@ -185,7 +185,7 @@ export function checkObjectCountAgainstBenchmarkMax(
  * Returns the utilization of the per-type limit (object count or total size) for the custom resource type that is
  * closest to it.
  */
-export function checkPerCrdLimits(checkInput: CapacityLimitCheckInput): CapacityLimitUsage | undefined {
+export function checkPerCrdLimits(checkInput: CountLimitCheckInput): CapacityLimitUsage | undefined {
   // A benchmark of an object count also covers the size of those objects.
   const byCount = "objects-per-type";
   const byBytes = "bytes-per-type";
@@ -262,7 +262,7 @@ export function checkObjectsPerNamespaceLimit(checkInput: CapacityLimitCheckInpu
 }
 
 function checkClosestType(
-  {demand, context}: CapacityLimitCheckInput,
+  {demand, context}: CountLimitCheckInput,
   id: string,
   byBytes: string,
   shards?: ModelValue

@@ -18,6 +18,7 @@ import type {BomLineHardware} from "../../model/bill.js";
 import {scenarioFields} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
+import {countManagedMachines} from "../base/context.js";
 import {
   classifyFleetScaleTier,
   type ScalingGuideTierAndPosition,
@@ -41,7 +42,12 @@ import {
 import type {ManagementClusterPlacement} from "../placement/placement.js";
 import {getSizingMethodImplementation} from "./basis.js";
 import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
-import {checkAllCapacityLimits, checkLimitsRelievedByScaleOut} from "./limit-usage.js";
+import {
+  checkAllCapacityLimits,
+  checkCountLimits,
+  checkLimitsRelievedByScaleOut,
+  checkUntunableLimits
+} from "./limit-usage.js";
 
 /**
  * A management cluster, sized for the workload clusters that it manages. Its functions compute their results on first
@@ -65,8 +71,12 @@ export interface SizedManagementCluster {
   readonly rowsWithDisks: () => readonly (BomLineHardware & DiskWriteRequirements)[];
   readonly targets: () => readonly TraceablePerformanceTarget[];
   readonly limitUsages: () => readonly CapacityLimitUsage[];
+  /** Returns the utilization of the capacity limits that controller flags cannot raise. */
+  readonly untunableUsages: () => readonly CapacityLimitUsage[];
   /** Returns the utilization of the capacity limits that can be relieved by adding management clusters. */
   readonly scaleOutUsages: () => readonly CapacityLimitUsage[];
+  /** Returns the subset of `scaleOutUsages()` that needs neither a load estimate nor node sizes. */
+  readonly countUsages: () => readonly CapacityLimitUsage[];
   /**
    * The number of workload clusters managed, divided by the most that one management cluster has been benchmarked with.
    * Above 1, the planner adds management clusters.
@@ -83,11 +93,11 @@ function sizeOneCluster(
   fleetShare: ManagementClusterFleetShare,
   setting: LayoutSetting,
   context: SizingContext,
-  known: Partial<Pick<SizedManagementCluster, "demand" | "calculatedRows">> = {}
+  known: Partial<Pick<SizedManagementCluster, "table" | "demand" | "calculatedRows">> = {}
 ): SizedManagementCluster {
   const basis = getSizingMethodImplementation(context);
   const fleetTier = classifyFleetScaleTier(context).id;
-  const table = selectScalingGuideTierAndPosition(fleetShare, fleetTier, context);
+  const table = known.table ?? selectScalingGuideTierAndPosition(fleetShare, fleetTier, context);
   const {
     demand = lazy(() => estimateManagementClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context))
   } = known;
@@ -105,8 +115,12 @@ function sizeOneCluster(
 
   const {layout, shards} = setting;
   const limitInput = () => ({layout, shards, demand: demand(), rows: rows(), fleetTier, context});
-  const scaleOutUsages = lazy(() => checkLimitsRelievedByScaleOut(limitInput()));
-  const limitUsages = lazy(() => checkAllCapacityLimits(limitInput(), scaleOutUsages()));
+  const countUsages = lazy(() =>
+    checkCountLimits({layout, shards, demand: countManagedMachines(fleetShare, context), fleetTier, context})
+  );
+  const scaleOutUsages = lazy(() => checkLimitsRelievedByScaleOut(limitInput(), countUsages()));
+  const untunableUsages = lazy(() => checkUntunableLimits(limitInput(), scaleOutUsages()));
+  const limitUsages = lazy(() => checkAllCapacityLimits(limitInput(), untunableUsages()));
 
   const sizeLabel = "Workload clusters relative to the largest benchmarked hub";
   const sizeRatio = figure(sizeLabel, "ratio", utilizationFormula, fleetShare.clusters, context.rule("hub-clusters"));
@@ -121,7 +135,9 @@ function sizeOneCluster(
     rowsWithDisks,
     targets,
     limitUsages,
+    untunableUsages,
     scaleOutUsages,
+    countUsages,
     sizeRatio,
     isStandard: false
   };
@@ -287,7 +303,18 @@ function enlargeToStandardSize(
   setting: LayoutSetting,
   context: SizingContext
 ): SizedManagementCluster {
-  const {fleetShare, demand} = actual;
+  const {fleetShare, table, demand} = actual;
+  const calculatedRows = lazy(() => buildStandardSizeRows(actual, fullyLoaded, countInRegion, context));
+  return {...sizeOneCluster(fleetShare, setting, context, {table, demand, calculatedRows}), isStandard: true};
+}
+
+function buildStandardSizeRows(
+  actual: SizedManagementCluster,
+  fullyLoaded: SizedManagementCluster,
+  countInRegion: number,
+  context: SizingContext
+): BomLineHardware[] {
+  const {demand} = actual;
   const dedicated = decideWhichTiersGetDedicatedNodes(fullyLoaded.demand(), context);
   const listRoles = ({calculatedRows}: SizedManagementCluster) =>
     calculatedRows()
@@ -314,7 +341,7 @@ function enlargeToStandardSize(
     "clusters",
     countInRegion
   );
-  const rows = ownRows.map((row) => {
+  return ownRows.map((row) => {
     const findPool = (lines: readonly BomLineHardware[]) => lines.filter(({role}) => role === row.role);
     const minimums = [
       ...findPool(fullyLoaded.calculatedRows()).map((line) => spreadNodesOverRegion(line, count)),
@@ -322,7 +349,6 @@ function enlargeToStandardSize(
     ];
     return minimums.reduce((merged, minimum) => mergeBomLinesKeepingLargerSizes(merged, minimum), row);
   });
-  return {...sizeOneCluster(fleetShare, setting, context, {demand, calculatedRows: () => rows}), isStandard: true};
 }
 
 /**

@@ -6,6 +6,7 @@ import {type AuxiliaryControllerId, auxiliaryControllerLabels} from "../../catal
 import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../engine/estimates.js";
 import {defineVariadicFormula, formula} from "../../engine/formula.js";
 import {figure, type ModelValue, toNumberFromOneSample} from "../../engine/value.js";
+import {findRowById} from "../../model/catalog-lookup.js";
 import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
 import {countHostedControlPlanes} from "./hosted-control-planes.js";
 
@@ -60,8 +61,7 @@ function estimateController(
   units: ModelValue,
   {catalog, constant}: SizingContext
 ): AuxiliaryControllerCpuAndMemory {
-  const findConstant = (name: string) =>
-    catalog.constants.some((row) => row.id === name) ? constant(name) : undefined;
+  const findConstant = (name: string) => (findRowById(catalog.constants, name) ? constant(name) : undefined);
   const listOperands = (resource: "memory" | "cpu") => {
     const base = constant(`${id}-${resource}`);
     const perUnit = findConstant(`${id}-${resource}-per-${per}`);

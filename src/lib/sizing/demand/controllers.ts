@@ -29,7 +29,7 @@ import {
   figure,
   type ModelValue
 } from "../../engine/value.js";
-import {getThreePointEstimateByRowId} from "../../model/catalog-lookup.js";
+import {findRowById, getThreePointEstimateByRowId} from "../../model/catalog-lookup.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../scenario/scenario.js";
 import {
@@ -618,8 +618,7 @@ export function getMachineProvisioningSpeed({
           ),
     atOnce:
       prismConcurrency === "auto"
-        ? published(catalog.rolloutConstants.some(({id}) => id === concurrencyId) ? concurrencyId : "created-at-once")
-            .likely
+        ? published(findRowById(catalog.rolloutConstants, concurrencyId) ? concurrencyId : "created-at-once").likely
         : createValueCitingScenarioField("prismConcurrency", concurrencyLabel, "machines", prismConcurrency)
   };
 }

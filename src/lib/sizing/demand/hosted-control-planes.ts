@@ -16,7 +16,7 @@ import {
   toNumberBranchingOnSamples
 } from "../../engine/value.js";
 import {type BomLineHardware, createBomLineHardware} from "../../model/bill.js";
-import {getModelParameterRow} from "../../model/catalog-lookup.js";
+import {findRowById, getModelParameterRow} from "../../model/catalog-lookup.js";
 import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
@@ -192,7 +192,7 @@ export function detectUndersizedHostedControlPlanes(
  */
 const sizeHostedNode = memoize((context: SizingContext) => {
   const {rule, catalog, scenario} = context;
-  const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
+  const row = findRowById(catalog.rolloutConstants, `node-volumes-${scenario.provider}`);
   const volumes =
     getEnteredValue("nodeVolumes", context) ??
     (row && createValueCitingTableCell("rollout/constants.csv", row, "likely"));

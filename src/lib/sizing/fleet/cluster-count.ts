@@ -5,6 +5,7 @@ import {greatest, group, max} from "d3-array";
 import type {ManagementClusterLimitRow} from "../../catalog/demand-schemas.js";
 import {
   branchOnModelValues,
+  holdsForAllSamples,
   lazy,
   type ModelValue,
   toNumberBranchingOnSamples,
@@ -132,7 +133,21 @@ function nextClusterCount({management, sized, context}: SubfleetSizingResult): n
   // A new management cluster in another region takes over whole regions, which changes the load in every region.
   const canAddRegion = scenario.layout !== "multi" && count < scenario.regions.length;
 
-  const {groups, usableShares} = tabulateUsableShares(sized, hasMaxSize);
+  // Most counts that are too low already fail on the number of clusters or machines, before any node has been sized.
+  const bounds = {count, maxCount, canAddRegion};
+  return (
+    raiseCountToMeetLimits(tabulateUsableShares(sized, "countUsages", hasMaxSize), bounds) ??
+    raiseCountToMeetLimits(tabulateUsableShares(sized, "scaleOutUsages", hasMaxSize), bounds)
+  );
+}
+
+/** Returns the management cluster count that the tabulated limits require, or `undefined` if `count` meets them all. */
+function raiseCountToMeetLimits(
+  {groups, usableShares}: UsableShareTable,
+  {count, maxCount, canAddRegion}: {count: number; maxCount: number; canAddRegion: boolean}
+): number | undefined {
+  if (holdsForAllSamples((...shares) => shares.every(isWithinUsableCapacity), ...usableShares)) return undefined;
+
   const regions = canAddRegion ? [groups] : [...group(groups, ({region}) => region).values()];
   return branchOnModelValues(
     (...shares) => {
@@ -147,11 +162,16 @@ function nextClusterCount({management, sized, context}: SubfleetSizingResult): n
   );
 }
 
+interface UsableShareTable {
+  readonly groups: readonly IdenticalClusters[];
+  readonly usableShares: readonly ModelValue[];
+}
+
 /** Management clusters in one region that have the same load. */
 interface IdenticalClusters {
   readonly region: string;
   count: number;
-  /** For each limit, the position of these clusters' utilization in the list of usable shares. */
+  /** For each limit, its position in the list of usable shares, or −1 if it does not apply to these clusters. */
   readonly positions: readonly number[];
 }
 
@@ -159,26 +179,30 @@ interface IdenticalClusters {
  * Lists the share of usable capacity that each distinct load takes of each scale-out limit. The list is flat, because a
  * simulation reads it once per sample. Every group has the limits in the same order.
  */
-function tabulateUsableShares(sized: readonly SizedManagementCluster[], hasMaxSize: boolean) {
+function tabulateUsableShares(
+  sized: readonly SizedManagementCluster[],
+  limits: "countUsages" | "scaleOutUsages",
+  hasMaxSize: boolean
+): UsableShareTable {
   const distinct = listDistinctlyLoadedClusters(sized);
   const limitIds = new Set<string>();
-  for (const {scaleOutUsages} of distinct) for (const {row} of scaleOutUsages()) limitIds.add(row.id);
+  for (const cluster of distinct) for (const {row} of cluster[limits]()) limitIds.add(row.id);
 
   const usableShares: ModelValue[] = [];
   const positionsByLoad = new Map<unknown, number[]>();
-  for (const {scaleOutUsages, sizeRatio} of distinct) {
-    const usages = scaleOutUsages();
-    const shares = [...limitIds].map((id) => usages.find(({row}) => row.id === id)?.usableShare ?? 0);
-    if (hasMaxSize) shares.push(sizeRatio);
+  for (const cluster of distinct) {
+    const usages = cluster[limits]();
+    const shares = [...limitIds].map((id) => usages.find(({row}) => row.id === id)?.usableShare);
+    if (hasMaxSize) shares.push(cluster.sizeRatio);
     positionsByLoad.set(
-      scaleOutUsages,
-      shares.map((share) => usableShares.push(share) - 1)
+      cluster.rows,
+      shares.map((share) => (share === undefined ? -1 : usableShares.push(share) - 1))
     );
   }
 
   const groups: IdenticalClusters[] = [];
-  for (const {fleetShare, scaleOutUsages} of sized) {
-    const positions = positionsByLoad.get(scaleOutUsages) ?? [];
+  for (const {fleetShare, rows} of sized) {
+    const positions = positionsByLoad.get(rows) ?? [];
     const previous = groups.at(-1);
     if (previous?.region === fleetShare.region && previous.positions === positions) previous.count++;
     else groups.push({region: fleetShare.region, count: 1, positions});
@@ -194,7 +218,7 @@ function computeRequiredCount(regions: readonly (readonly IdenticalClusters[])[]
     let required = 0;
     for (const inRegion of regions) {
       let total = 0;
-      for (const {count, positions} of inRegion) total += count * (shares[positions[limit] as number] as number);
+      for (const {count, positions} of inRegion) total += count * (shares[positions[limit] ?? -1] ?? 0);
       required += total <= 1 ? 1 : requiredManagementClustersFormula.apply(total);
     }
     highest = Math.max(highest, required);
@@ -225,7 +249,7 @@ export function findLimitForcingMoreManagementClusters({
  */
 export function findPeakScaleOutUtilization(subfleets: readonly SubfleetSizingResult[]): number | undefined {
   const shares = subfleets.flatMap(({sized, context}) =>
-    canAddManagementClusters("size", context) ? tabulateUsableShares(sized, true).usableShares : []
+    canAddManagementClusters("size", context) ? tabulateUsableShares(sized, "scaleOutUsages", true).usableShares : []
   );
   return max(shares, toNumberFromOneSample);
 }

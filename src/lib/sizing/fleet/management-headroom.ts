@@ -187,7 +187,7 @@ function measureUtilization(subfleets: readonly InstalledSubfleet[]): Utilizatio
     const isLimitedBySize = canScaleOut && canAddManagementClusters("size", subfleet.context);
     for (const cluster of subfleet.sized) {
       if (isLimitedBySize) record(NO_LIMIT_ID, cluster.sizeRatio);
-      for (const {row, usableShare} of cluster.limitUsages()) if (row.mend !== "flags") record(row.id, usableShare);
+      for (const {row, usableShare} of cluster.untunableUsages()) record(row.id, usableShare);
     }
   }
   return utilization;

@@ -95,6 +95,8 @@ export interface UnpricedPlanWithSizingDetails {
    */
   readonly bills: Readonly<Record<SizingBasis, () => readonly TraceableBomLine[]>>;
   readonly sized: readonly SizedManagementCluster[];
+  /** Returns the entries of `figures.limits` that controller flags cannot raise, without checking the others. */
+  readonly untunableLimits: () => readonly CapacityLimitWithPeakUsage[];
   readonly canary: SizedManagementCluster | undefined;
   readonly subfleets: AllSizedManagementClusters["subfleets"];
   readonly context: SizingContext;
@@ -114,12 +116,13 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWit
   const getBillForBasis = (basis: SizingBasis) =>
     basis === scenario.basis ? bill : lazy(() => buildBillWithoutDiskWrites({...scenario, basis}, catalog));
   const bills = {guide: getBillForBasis("guide"), demand: getBillForBasis("demand")};
-  const limits = lazy(() =>
+  const summarizeLimits = (usages: "limitUsages" | "untunableUsages") =>
     listPeakUsagePerCapacityLimit(
-      sized.map(({fleetShare: {id, region}, limitUsages: uses}) => ({id, region, uses: uses()})),
+      sized.map(({fleetShare: {id, region}, [usages]: uses}) => ({id, region, uses: uses()})),
       context
-    )
-  );
+    );
+  const limits = lazy(() => summarizeLimits("limitUsages"));
+  const untunableLimits = lazy(() => summarizeLimits("untunableUsages"));
 
   const eager = {
     schema: "headroom.plan/2",
@@ -146,7 +149,7 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWit
     room: () => computeManagementPlaneCapacity(managed),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskPerformanceTargets(bill())]
   });
-  return {figures, sized, canary: managed.canary, subfleets: managed.subfleets, bills, context};
+  return {figures, sized, canary: managed.canary, subfleets: managed.subfleets, bills, untunableLimits, context};
 }
 
 function collectDemand({sized, canary}: AllSizedManagementClusters): TraceableUnpricedPlan["demand"] {

@@ -183,7 +183,7 @@ function buildCalculatedLine(
     const {low, plan, high} = toLowPlanHigh(sizes[column]);
     // A higher estimate can yield more but smaller nodes. Keep each bound at least as large as the previous one.
     const atLeast = (before: ModelValue, value: ModelValue) =>
-      holdsForAllSamples(isAtMost, before, value)
+      before === value || holdsForAllSamples(isAtMost, before, value)
         ? value
         : figure(
             `${row.component}: ${nodeGroupSizeFieldLabels[column].name}`,

@@ -1,5 +1,6 @@
 // Chooses the layout, distributes management clusters over regions, and gives each one its share of the fleet.
 
+import {range} from "d3-array";
 import type {ScalingGuideTierId} from "../../catalog/vocabulary.js";
 import {
   apportionByWeight,
@@ -303,10 +304,11 @@ function distributeManagementClusters(
     );
 
   const managingIndexes = assignManagingRegionToEachRegion(weights, countsByRegion);
-  return getRegionLoads(context).map(({name, ...load}, index) => ({
+  return getRegionLoads(context).map(({name, workloadClusters, machines}, index) => ({
     name,
     managementClusters: isMultiRegion ? allocation(name, index) : index ? none : clusters,
-    ...load,
+    workloadClusters,
+    machines,
     managedFrom: regions[managingIndexes[index] ?? index]?.name ?? name
   }));
 }
@@ -386,7 +388,7 @@ export function splitFleetAmongManagementClusters({
     const machines = total("machines", ({machines}) => machines);
 
     const count = toNumberBranchingOnSamples(region.managementClusters);
-    return Array.from({length: count}, (_, index) => {
+    return range(count).map((index) => {
       const divideEvenly = (label: string, unit: string, whole: ModelValue) =>
         count === 1 ? whole : figure(label, unit, createEvenSplitFormula(index), whole, region.managementClusters);
       const id = `mc${++numbered}`;

@@ -1,0 +1,41 @@
+// Defines the Web Workers that a page shares. It does not import the model, so that they can start before it has loaded.
+
+import {FileAttachment} from "observablehq:stdlib";
+import {builtInPriceBookFiles} from "./price-files.js";
+import {WebWorkerRequestQueue} from "./worker-queue.js";
+
+const dataUrls = {
+  catalog: FileAttachment("../data/catalog.json").href,
+  books: Object.fromEntries(Object.entries(builtInPriceBookFiles).map(([id, {href}]) => [id, href]))
+};
+
+/**
+ * The kinds of Web Worker request that skip ahead in the queue, highest priority first, because the key figures and the
+ * scale map depend on them. The TCO request ("budget-money") is first because the budget simulation waits for it.
+ */
+const urgentChannels = ["budget-money", "forecast", "baseline", "map"];
+
+/**
+ * Creates a request queue for a Web Worker that runs the queries in src/lib/queries/protocol.ts. The Web Worker starts
+ * with the first request.
+ */
+export function createWebWorkerRequestQueue(): WebWorkerRequestQueue {
+  return new WebWorkerRequestQueue(() => {
+    const worker = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
+    worker.postMessage(dataUrls);
+    return worker;
+  }, urgentChannels);
+}
+
+// The forecast never waits behind a simulation. Each worker compiles the model and fills its caches separately, so a
+// third worker helps only if it gets its own core.
+const hasSpareCores = navigator.hardwareConcurrency > 2;
+export const forecaster = createWebWorkerRequestQueue();
+export const comparer = createWebWorkerRequestQueue();
+export const simulator = hasSpareCores ? createWebWorkerRequestQueue() : comparer;
+
+/**
+ * The Web Worker queues that compute the scale map's plans in parallel. They are shared with the page's other queries,
+ * because each new Web Worker would have to load and compile the model again.
+ */
+export const scaleMapWebWorkerQueues = [forecaster, comparer] as const;
