@@ -65,7 +65,8 @@ export interface PlanRisk {
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
   const {input, priced} = prepareScenario(scenario);
   validateToday(input, options.today);
-  return buildPlanFile(planFleet(input, priced), priced, undefined, options.today);
+  // Plans share cached objects, so return a copy that the caller can modify.
+  return structuredClone(buildPlanFile(planFleet(input, priced), priced, undefined, options.today));
 }
 
 /**

@@ -1,4 +1,4 @@
-// Defines the Web Workers that a page shares. It does not import the model, so that they can start before it has loaded.
+// Defines the Web Workers that a page shares. It does not import the model, so they can start before that loads.
 
 import {FileAttachment} from "observablehq:stdlib";
 import {builtInPriceBookFiles} from "./price-files.js";

@@ -33,6 +33,30 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
+  test("dims the guide comparison during a drag, and then shows it for the new fleet", async () => {
+    const {page, problems} = await visit("?clusters=300");
+    await waitForCurrentResults(page);
+    const before = await textOf(page, ".lead [data-deferred]");
+    const isDimmed = await page
+      .locator("input[type=range]")
+      .first()
+      .evaluate(async (slider: HTMLInputElement) => {
+        const figures = document.querySelector(".key-figures");
+        slider.value = slider.max;
+        slider.dispatchEvent(new Event("input", {bubbles: true}));
+        while (figures?.isConnected) await new Promise(requestAnimationFrame);
+        return document.querySelector(".lead [data-deferred]")?.ariaBusy;
+      });
+    expect(isDimmed).toBe("true");
+
+    await waitForCurrentResults(page);
+    const after = await textOf(page, ".lead [data-deferred]");
+    expect(after).not.toBe(before);
+    await page.reload();
+    expect(await textOf(page, ".lead [data-deferred]")).toBe(after);
+    expect(problems).toEqual([]);
+  });
+
   test("lowers the monthly cost by the stated amount when a lower-cost option is selected", async () => {
     const {page, problems} = await visit("?clusters=15&provider=hetzner");
     const saving = amount(await textOf(page, ".savings span:has-text('Compact')"));

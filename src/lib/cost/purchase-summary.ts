@@ -250,7 +250,7 @@ function listOnPremVms(
   cost: CostLinesWithHardware,
   pricing: PricingContext
 ): ProvisionedLineValues[] {
-  const describe = getVmDescriber(pricing, cost.hosts[0]?.server, pricing.catalog);
+  const describe = getVmDescriber(pricing, cost.hosts[0]?.server);
   const shares = new Map(
     cost.lines.filter(({kind}) => kind === "hosts").map(({lineId, quantity}) => [lineId, quantity])
   );
@@ -263,8 +263,8 @@ function listOnPremVms(
   });
 }
 
-/** Returns a cached function that describes a BOM line's VMs on a server model. The catalog sets the boot disk size. */
-const getVmDescriber = memoizeByHostPrices((pricing, server: string | undefined, _catalog: Catalog) => {
+/** Returns a cached function that describes a BOM line's VMs on a server model. */
+const getVmDescriber = memoizeByHostPrices((pricing, server: string | undefined) => {
   const setting = getHostCapacityAndOvercommit(pricing, computeHostCapacityAndWatts(pricing, server));
   return memoizeByBomLineSize((line) => describeVms(line, setting, pricing));
 });

@@ -165,8 +165,7 @@ const MAX_NAMED_CONSTANTS = 3;
 
 /**
  * Reports where the plan extrapolates beyond the benchmarks: one message per quantity, such as machines or series.
- * Another message is added if a management cluster has more workload clusters than were ever measured. Estimated
- * constants are skipped, because they are uncertain at every size.
+ * Estimated constants are skipped, because they are uncertain at every size.
  */
 function checkExtrapolation(plan: PlanWithoutNotices, catalog: Catalog): Notice[] {
   const exceeded = checkCoefficientsAgainstMeasuredRange(plan, catalog).flatMap(

@@ -1,5 +1,6 @@
 import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
+import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -38,5 +39,15 @@ describe("the cache of sized management clusters", () => {
       // Caches are keyed by the catalog's identity, so a copy starts with empty caches.
       expect(serializeSizing(input, sharedCatalog), JSON.stringify(fleet)).toBe(serializeSizing(input, {...catalog}));
     }
+  });
+});
+
+describe("management clusters with different node pools", () => {
+  test("have an explained count although a limit applies to only some of them", () => {
+    // With three management clusters, the smallest region's has no workers, and therefore no controller node limits.
+    const regions = [2, 1, 2].map((share, index) => ({name: `region-${index}`, share}));
+    const planned = plan({clusters: 253, machines: 2_948, regions, provider: "vsphere", policyCap: 150}, catalog);
+    expect(planned.bill.filter(({role}) => role === "platform")).toHaveLength(2);
+    expect(explain(planned, catalog, "management.clusters").value).toBe(3);
   });
 });

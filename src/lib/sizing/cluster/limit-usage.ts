@@ -55,7 +55,7 @@ export function checkLimitsRelievedByScaleOut(
   return runChecks(listScaleOutChecks(checkInput.context.catalog), checkInput, countUsages);
 }
 
-/** Checks the scale-out limits that depend only on cluster and machine counts, which is much faster than checking all. */
+/** Checks the scale-out limits that depend only on cluster and machine counts, and are fast to check. */
 export function checkCountLimits(checkInput: CountLimitCheckInput): CapacityLimitUsage[] {
   return countChecks
     .map(([id, check]) => (isScaleOutLimit(id, checkInput.context.catalog) ? check(checkInput) : undefined))
@@ -63,8 +63,8 @@ export function checkCountLimits(checkInput: CountLimitCheckInput): CapacityLimi
 }
 
 /**
- * Returns a management cluster's usage of every applicable capacity limit. To avoid repeating work, pass the result of
- * `checkLimitsRelievedByScaleOut()` as `scaleOutUsages`.
+ * Returns a management cluster's usage of every applicable capacity limit. Limits that already have a result in
+ * `known` are not checked again.
  */
 export function checkAllCapacityLimits(
   checkInput: CapacityLimitCheckInput,

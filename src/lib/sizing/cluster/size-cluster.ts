@@ -195,7 +195,7 @@ export function sizeManagementClusters(
   return result;
 }
 
-/** Management clusters that get the same size, because they have the same load and as many neighbors in their region. */
+/** Management clusters that get the same size, because their loads and regional cluster counts are equal. */
 interface EqualShares {
   readonly first: ManagementClusterFleetShare;
   readonly countInRegion: number;
