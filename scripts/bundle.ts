@@ -67,7 +67,7 @@ export async function bundleSiteModules(out: string): Promise<string[]> {
   const workers = modules.flatMap((file) => findReferencedModules(file, steps.workers.pattern));
   const entryPoints = [...new Set([...pageEntries, ...workers])];
   const lazyModules = modules.flatMap((file) => findReferencedModules(file, steps.dynamicImports.pattern));
-  keepModelInOneChunk([...entryPoints, ...lazyModules], modules);
+  for (const group of chunkGroups) keepInOneChunk(group, [...entryPoints, ...lazyModules], modules);
 
   // Bundle, and then replace the original modules and their preloads.
   const {metafile} = await build({
@@ -90,12 +90,24 @@ export async function bundleSiteModules(out: string): Promise<string[]> {
   return listBundledPackages(metafile);
 }
 
+/** Modules to bundle together: an entry point that imports `part` gets `whole` and everything that `whole` imports. */
+interface ChunkGroup {
+  readonly part: string;
+  readonly whole: string;
+}
+
+const chunkGroups: readonly ChunkGroup[] = [
+  {part: "components/dom", whole: "components/scenario"},
+  {part: "lib/risk/distributions", whole: "lib/risk/budget"},
+  {part: "lib/engine/value", whole: "lib/queries/overview"}
+];
+
 /**
- * Makes each entry point that imports part of the model import everything that the first result needs. Otherwise
- * esbuild splits the model into about 20 shared chunks, and the first result waits for all of them.
+ * Keeps a group of modules in one chunk. Otherwise esbuild splits them into many small chunks, which compress poorly
+ * and take a request each.
  */
-function keepModelInOneChunk(entries: readonly string[], modules: readonly string[]): void {
-  const [engineModule, overviewModule] = ["lib/engine/value", "lib/queries/overview"].map((name) => {
+function keepInOneChunk({part, whole}: ChunkGroup, entries: readonly string[], modules: readonly string[]): void {
+  const [partModule, wholeModule] = [part, whole].map((name) => {
     const found = modules.find((file) => file.includes(join("_import", `${name}.`)));
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;
@@ -108,10 +120,10 @@ function keepModelInOneChunk(entries: readonly string[], modules: readonly strin
     return reached;
   };
 
-  const modelModules = collectReachableModules(overviewModule);
+  const groupModules = collectReachableModules(wholeModule);
   for (const entry of new Set(entries))
-    if (!modelModules.has(entry) && collectReachableModules(entry).has(engineModule))
-      appendFileSync(entry, `\nimport "./${relative(dirname(entry), overviewModule).replaceAll("\\", "/")}";`);
+    if (!groupModules.has(entry) && collectReachableModules(entry).has(partModule))
+      appendFileSync(entry, `\nimport "./${relative(dirname(entry), wholeModule).replaceAll("\\", "/")}";`);
 }
 
 /**
