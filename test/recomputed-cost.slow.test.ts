@@ -5,6 +5,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {computeCost} from "../src/lib/cost/cost.js";
 import {evaluateAsNumbers} from "../src/lib/engine/value.js";
+import {createBomLineHardware} from "../src/lib/model/bill.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
@@ -290,7 +291,11 @@ describe("on-premises pricing", () => {
     const all = (value: number) => ({low: value, plan: value, high: value});
     const usd = (line: typeof store) =>
       evaluateAsNumbers(() => computeCost({...found, bill: [line]}, {...pricing})).month.plan;
-    const ofDisks = usd({...machine, storageGB: all(72_100)}) - usd({...machine, storageGB: all(100)});
+    const withDisk = (gb: number) => ({
+      ...machine,
+      ...createBomLineHardware(machine, {...machine, storageGB: all(gb)}, machine.nodes)
+    });
+    const ofDisks = usd(withDisk(72_100)) - usd(withDisk(100));
     expect(usd({...store, objectTB: all(72)})).toBeCloseTo(ofDisks / (machine.instances ?? 1), 1);
   });
 
