@@ -293,7 +293,7 @@ describe("on-premises pricing", () => {
       evaluateAsNumbers(() => computeCost({...found, bill: [line]}, {...pricing})).month.plan;
     const withDisk = (gb: number) => ({
       ...machine,
-      ...createBomLineHardware(machine, {...machine, storageGB: all(gb)}, machine.nodes)
+      ...evaluateAsNumbers(() => createBomLineHardware(machine, {...machine, storageGB: all(gb)}, machine.nodes))
     });
     const ofDisks = usd(withDisk(72_100)) - usd(withDisk(100));
     expect(usd({...store, objectTB: all(72)})).toBeCloseTo(ofDisks / (machine.instances ?? 1), 1);
