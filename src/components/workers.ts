@@ -17,7 +17,7 @@ const urgentChannels = ["budget-money", "forecast", "baseline", "map"];
 
 /**
  * Creates a request queue for a Web Worker that runs the queries in src/lib/queries/protocol.ts. The Web Worker starts
- * with the first request.
+ * with the first request, unless it is preloaded.
  */
 export function createWebWorkerRequestQueue(): WebWorkerRequestQueue {
   return new WebWorkerRequestQueue(() => {

@@ -8,18 +8,16 @@ import {formatMessage} from "../model/messages.js";
 import {type NameToNumberMap, splitHostSpecsByHostType} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
-import {type PlanForObjectStorageSizing, sumObjectStorageOnHostsTB} from "./cost.js";
 import {
   canFitVmsOnHosts,
-  convertVcpuToCores,
   findOversizedVmResource,
-  getCpuOvercommitRatios,
   type HostResourceAmounts,
   type IdenticalHostGroup,
   type IdenticalVmGroup,
-  isControlPlaneOrEtcdBomRole,
   sumVmResource
-} from "./host-packing.js";
+} from "./bin-packing.js";
+import {type PlanForObjectStorageSizing, sumObjectStorageOnHostsTB} from "./cost.js";
+import {convertVcpuToCores, getCpuOvercommitRatios, isControlPlaneOrEtcdBomRole} from "./host-packing.js";
 import {createPricingContext, getLikelyCostParameter, type PricingContext} from "./pricing.js";
 import type {ProvisionedHardware} from "./purchase-summary.js";
 import {

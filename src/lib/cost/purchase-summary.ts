@@ -41,12 +41,11 @@ import {
 import {computeBomLineCostWeights, groupPricedBomLinesByRegion, type ServersToBuyInRegion} from "./hosts.js";
 import {formatDivisionExpression, formatGbToVolumeGiBExpression, getBomLineNodeCount} from "./instance-purchases.js";
 import {computeMinVolumeGiBForIops, getBootDiskGB, type InstanceTypesChosenForBomLine} from "./instances.js";
+import {memoizeByBomLineSize, memoizeByHostPrices} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
   type CostLinesAndUnpricedItems,
   getBomLineNodeCountAndSize,
-  memoizeByBomLineSize,
-  memoizeByHostPrices,
   type PlanForPricing,
   type PricingContext,
   pickBomLineHardwareNeeds

@@ -9,15 +9,17 @@ import {createSizingContext} from "../sizing/base/context.js";
 import {
   computeHostCountLowerBound,
   computeMinHostCount,
-  convertBomLineToVmGroup,
   findOversizedVmResource,
-  getHostCapacityAndOvercommit,
-  type HostCapacityAndOvercommit,
   type HostResourceAmounts,
   type IdenticalVmGroup,
-  isObjectStorageBomLine,
-  listBomLinesHostedInRegion,
   packVmsCached
+} from "./bin-packing.js";
+import {
+  convertBomLineToVmGroup,
+  getHostCapacityAndOvercommit,
+  type HostCapacityAndOvercommit,
+  isObjectStorageBomLine,
+  listBomLinesHostedInRegion
 } from "./host-packing.js";
 import {
   type BomLineHardwareNeeds,

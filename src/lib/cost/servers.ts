@@ -15,13 +15,13 @@ import {memoize} from "../engine/memoize.js";
 import {branchOnModelValues, createValueCitingScenarioField, figure, type ModelValue} from "../engine/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import {usesBareMetalNodes} from "../scenario/scenario.js";
+import {memoizeByHostPrices} from "./price-cache.js";
 import {
   createCostLine,
   findCostParameterRow,
   getCostItemLabel,
   getLikelyCostParameter,
   getOnPremCostParameter,
-  memoizeByHostPrices,
   type PricingContext,
   type TraceableCostLine,
   userSuppliedPriceCitation

@@ -4,12 +4,12 @@ import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import {onPremCostInputMinimums, type PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
+import {type HostResourceAmounts, type IdenticalVmGroup, packVmsOntoHosts} from "../../../src/lib/cost/bin-packing.js";
 import {
   allocateServerCosts,
   prorateCostByServerUtilization,
   splitByLargestRemainder
 } from "../../../src/lib/cost/cost.js";
-import {type HostResourceAmounts, type IdenticalVmGroup, packVmsOntoHosts} from "../../../src/lib/cost/host-packing.js";
 import {priceNewServers} from "../../../src/lib/cost/hosts.js";
 import type {PricingContext, TraceableCostLine} from "../../../src/lib/cost/pricing.js";
 import {buildLowPlanHigh} from "../../../src/lib/engine/estimates.js";

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {type IdenticalVmGroup, packVmsCached} from "../../../src/lib/cost/host-packing.js";
+import {type IdenticalVmGroup, packVmsCached} from "../../../src/lib/cost/bin-packing.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {plan as planWithLibrary} from "../../../src/library.js";
