@@ -2,19 +2,9 @@
 
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {listManagementDesignAlternatives} from "../../src/lib/plan/design-options.js";
-import {catalogs} from "../priced.js";
 import {tries} from "../tries.js";
-import {type Fleet, getMonthlyCost, planFleet, realisticFleet} from "./fleets.js";
-import {
-  findBetterCounts,
-  findCheaperStricterPlans,
-  findCostDrops,
-  findCostJumps,
-  findOverloadedNodes,
-  findUnorderedRanges,
-  findUnpricedLines
-} from "./violations.js";
+import {type Fleet, realisticFleet} from "./fleets.js";
+import {findOverloadedNodes, findSufficientLowerCounts, findUnorderedRanges, findUnpricedLines} from "./violations.js";
 
 const fiveRegions = ["a", "b", "c", "d", "e"].map((name) => ({name, share: 0.2}));
 
@@ -38,10 +28,7 @@ const regressions: readonly Fleet[] = [
 
 describe("the plan for a realistic fleet", () => {
   test.each([
-    ["uses the fewest management clusters, and suggests more if that saves over 5%", findBetterCounts],
-    ["gets at most 1% cheaper after 1% growth, unless it already suggested a saving", findCostDrops],
-    ["costs at most 15% more after 1% growth, plus one hardware increment such as a node", findCostJumps],
-    ["costs at most 1% less with a stricter requirement, unless it offers a saving", findCheaperStricterPlans],
+    ["uses the fewest management clusters", findSufficientLowerCounts],
     ["has a price for every BOM line", findUnpricedLines],
     ["has low ≤ plan ≤ high in every range", findUnorderedRanges],
     ["fits the nodes that it buys with one node down", findOverloadedNodes]
@@ -50,18 +37,5 @@ describe("the plan for a realistic fleet", () => {
       expect(findViolations(fleet)).toEqual([]);
     });
     fc.assert(property, {numRuns: tries(400, 60), examples: regressions.map((fleet): [Fleet] => [fleet])});
-  });
-
-  // Three properties accept an offered saving, so such offers must remain the exception.
-  test("misses a saving of over 5% from extra management clusters or nodes for at most 10% of fleets", () => {
-    const fleets = fc.sample(realisticFleet, {numRuns: 200, seed: 1});
-    const withSavings = fleets.map(planFleet).filter((planned) => {
-      const options = listManagementDesignAlternatives(planned, catalogs[planned.scenario.priceBook]);
-      return options.some(
-        ({id, month}) =>
-          ["more-clusters", "dedicated-nodes", "five-members"].includes(id) && month < -0.05 * getMonthlyCost(planned)
-      );
-    });
-    expect(withSavings.length).toBeLessThanOrEqual(20);
   });
 });

@@ -156,7 +156,7 @@ function explainAddedClusters({management, scenario}: PlanWithoutNotices, sizing
     clusters: toNumberBranchingOnSamples(management.clusters),
     regions: regions > 1 && regions,
     limit: limit && lowerFirst(limit.label),
-    isStandard: sized.every(({isStandard}) => isStandard),
+
     most: getModelParameterRow(catalog, "hub-clusters").value
   });
 }

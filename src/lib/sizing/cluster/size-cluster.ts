@@ -1,30 +1,28 @@
-// Sizes management clusters from their shares of the fleet. Where a region has many, their nodes all have one
-// standard size.
+// Sizes management clusters from their shares of the fleet.
 
 import {memoize} from "../../engine/memoize.js";
 import {
-  createValueCitingScenarioField,
   figure,
-  getActiveEvaluator,
   getModelValueCacheKey,
-  holdsForAllSamples,
   isNumberEvaluatorActive,
   labelValueWithPlanSection,
   lazy,
-  type ModelValue,
-  toLowPlanHigh
+  type ModelValue
 } from "../../engine/value.js";
 import type {BomLineHardware} from "../../model/bill.js";
-import {scenarioFields} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
-import {countManagedMachines} from "../base/context.js";
+import {
+  type ClusterAndMachineCounts,
+  countManagedMachines,
+  type ManagementClusterFleetShare,
+  type SizingContext
+} from "../base/context.js";
 import {
   classifyFleetScaleTier,
   type ScalingGuideTierAndPosition,
   selectScalingGuideTierAndPosition
 } from "../base/guide.js";
-import {type CapacityLimitUsage, selectByMaxValue, utilizationFormula} from "../base/limits.js";
+import {type CapacityLimitUsage, utilizationFormula} from "../base/limits.js";
 import {
   copyDemandToIdenticalCluster,
   estimateManagementClusterDemand,
@@ -32,13 +30,8 @@ import {
 } from "../demand/demand.js";
 import {buildHostedControlPlaneBomLine} from "../demand/hosted-control-planes.js";
 import {selectPerformanceTargets, type TraceablePerformanceTarget} from "../demand/targets.js";
-import {decideWhichTiersGetDedicatedNodes} from "../nodes/dedicated-nodes.js";
 import {upsizeControlPlaneForAddedWorkers} from "../nodes/hosted-node-load.js";
-import {
-  getAssumedManagementNodeCount,
-  mergeBomLinesKeepingLargerSizes,
-  sizeNodeGroupsForEstimatedLoad
-} from "../nodes/node-groups.js";
+import {getAssumedManagementNodeCount, sizeNodeGroupsForEstimatedLoad} from "../nodes/node-groups.js";
 import type {ManagementClusterPlacement} from "../placement/placement.js";
 import {getSizingMethodImplementation} from "./basis.js";
 import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
@@ -82,8 +75,6 @@ export interface SizedManagementCluster {
    * Above 1, the planner adds management clusters.
    */
   readonly sizeRatio: ModelValue;
-  /** Whether the nodes have the size of those in a fully loaded management cluster. */
-  readonly isStandard: boolean;
 }
 
 type LayoutSetting = Pick<ManagementClusterPlacement, "layout" | "shards">;
@@ -138,8 +129,7 @@ function sizeOneCluster(
     untunableUsages,
     scaleOutUsages,
     countUsages,
-    sizeRatio,
-    isStandard: false
+    sizeRatio
   };
 }
 
@@ -159,32 +149,19 @@ function addHostingNodes(
 }
 
 /**
- * From this many management clusters in a region, all of them get nodes sized for full load. With only two, that would
- * nearly double the cost.
- */
-const MIN_STANDARDIZED_CLUSTERS = 3;
-
-/**
  * Sizes one management cluster for each entry of `fleetShares`. Entries with the same load are sized only once.
- * @param getFullyLoaded returns a management cluster at full capacity. Regions with three or more management clusters
- *   adopt its node sizes. Without one, each cluster is sized for its own load.
  */
 export function sizeManagementClusters(
   fleetShares: readonly ManagementClusterFleetShare[],
   {layout, shards}: LayoutSetting,
-  context: SizingContext,
-  getFullyLoaded?: () => SizedManagementCluster | undefined
+  context: SizingContext
 ): SizedManagementCluster[] {
   const setting = {layout, shards};
   if (fleetShares.length === 1) return fleetShares.map((fleetShare) => sizeOneCluster(fleetShare, setting, context)); // This is the common case.
 
   const result = new Array<SizedManagementCluster>(fleetShares.length);
-  for (const {first, countInRegion, indexes} of groupEqualShares(fleetShares)) {
-    const actual = sizeOneClusterCached(labelAsRepresentative(first, indexes.length), setting, context);
-    const fullyLoaded = countInRegion >= MIN_STANDARDIZED_CLUSTERS && getFullyLoaded?.();
-    const sized = fullyLoaded
-      ? enlargeToStandardSizeCached(actual, fullyLoaded, countInRegion, setting, context)
-      : actual;
+  for (const {first, indexes} of groupEqualShares(fleetShares)) {
+    const sized = sizeOneClusterCached(labelAsRepresentative(first, indexes.length), setting, context);
 
     for (const index of indexes) {
       const fleetShare = fleetShares[index] as ManagementClusterFleetShare;
@@ -195,27 +172,22 @@ export function sizeManagementClusters(
   return result;
 }
 
-/** Management clusters that get the same size, because their loads and regional cluster counts are equal. */
+/** Management clusters that get the same size, because their loads are equal. */
 interface EqualShares {
   readonly first: ManagementClusterFleetShare;
-  readonly countInRegion: number;
+
   readonly indexes: number[];
 }
 
 function groupEqualShares(fleetShares: readonly ManagementClusterFleetShare[]): EqualShares[] {
-  const countsByRegion = new Map<string, number>();
-  for (const {region} of fleetShares) countsByRegion.set(region, (countsByRegion.get(region) ?? 0) + 1);
-
   const isEqual = (a: ModelValue, b: ModelValue) => getModelValueCacheKey(a) === getModelValueCacheKey(b);
   const groups: EqualShares[] = [];
   fleetShares.forEach((share, index) => {
-    const count = countsByRegion.get(share.region) ?? 1;
     const equal = groups.findLast(
-      ({first, countInRegion}) =>
-        countInRegion === count && isEqual(first.clusters, share.clusters) && isEqual(first.machines, share.machines)
+      ({first}) => isEqual(first.clusters, share.clusters) && isEqual(first.machines, share.machines)
     );
     if (equal) equal.indexes.push(index);
-    else groups.push({first: share, countInRegion: count, indexes: [index]});
+    else groups.push({first: share, indexes: [index]});
   });
   return groups;
 }
@@ -271,16 +243,6 @@ const serializeClusterSettings = memoize((context: SizingContext): string => {
   return JSON.stringify([classifyFleetScaleTier(context).id, settings]);
 });
 
-/**
- * Gives the management cluster `actual` the node sizes of a fully loaded one, and caches the result. The layout and
- * scenario are not in the cache key, because `actual` already reflects them.
- */
-const enlargeToStandardSizeCached = memoize(enlargeToStandardSize, (actual, fullyLoaded, countInRegion) => [
-  actual,
-  fullyLoaded,
-  countInRegion
-]);
-
 /** Labels a management cluster's counts "one of N identical management clusters" if it stands for several. */
 function labelAsRepresentative(first: ManagementClusterFleetShare, count: number): ManagementClusterFleetShare {
   if (count === 1) return first;
@@ -290,145 +252,4 @@ function labelAsRepresentative(first: ManagementClusterFleetShare, count: number
     clusters: labelValueWithPlanSection(place, first.clusters),
     machines: labelValueWithPlanSection(place, first.machines)
   };
-}
-
-/**
- * Gives the management cluster `actual` the node pools and node sizes of `fullyLoaded`. Node counts follow the actual
- * load, with a minimum so that adding a management cluster never lowers the region's total node count.
- */
-function enlargeToStandardSize(
-  actual: SizedManagementCluster,
-  fullyLoaded: SizedManagementCluster,
-  countInRegion: number,
-  setting: LayoutSetting,
-  context: SizingContext
-): SizedManagementCluster {
-  const {fleetShare, table, demand} = actual;
-  const calculatedRows = lazy(() => buildStandardSizeRows(actual, fullyLoaded, countInRegion, context));
-  return {...sizeOneCluster(fleetShare, setting, context, {table, demand, calculatedRows}), isStandard: true};
-}
-
-function buildStandardSizeRows(
-  actual: SizedManagementCluster,
-  fullyLoaded: SizedManagementCluster,
-  countInRegion: number,
-  context: SizingContext
-): BomLineHardware[] {
-  const {demand} = actual;
-  const dedicated = decideWhichTiersGetDedicatedNodes(fullyLoaded.demand(), context);
-  const listRoles = ({calculatedRows}: SizedManagementCluster) =>
-    calculatedRows()
-      .map(({role}) => role)
-      .join();
-  const ownRows =
-    listRoles(actual) === listRoles(fullyLoaded)
-      ? actual.calculatedRows()
-      : sizeNodeGroupsForEstimatedLoad(demand(), context, dedicated);
-
-  // Extra headroom lowers the full load, but must not shrink the nodes.
-  const atDefaultHeadroom = withDefaultHeadroom(context);
-  const largerRows = atDefaultHeadroom
-    ? sizeNodeGroupsForEstimatedLoad(
-        sizeFullyLoadedManagementCluster(atDefaultHeadroom).demand(),
-        atDefaultHeadroom,
-        dedicated
-      )
-    : [];
-
-  const count = createValueCitingScenarioField(
-    "managementClusters",
-    "Management clusters in the region",
-    "clusters",
-    countInRegion
-  );
-  return ownRows.map((row) => {
-    const findPool = (lines: readonly BomLineHardware[]) => lines.filter(({role}) => role === row.role);
-    const minimums = [
-      ...findPool(fullyLoaded.calculatedRows()).map((line) => spreadNodesOverRegion(line, count)),
-      ...findPool(largerRows).map((line) => ({...line, nodes: row.nodes}))
-    ];
-    return minimums.reduce((merged, minimum) => mergeBomLinesKeepingLargerSizes(merged, minimum), row);
-  });
-}
-
-/**
- * Returns a copy of a sizing context with its headroom percentage lowered to the default. Returns `undefined` if the
- * percentage is already at or below the default.
- */
-function withDefaultHeadroom(context: SizingContext): SizingContext | undefined {
-  const headroomPercent = scenarioFields.headroomPercent.default;
-  if (context.scenario.headroomPercent <= headroomPercent) return undefined;
-
-  const value = createValueCitingScenarioField("headroomPercent", "Default headroom", "%", headroomPercent);
-  return {
-    ...context,
-    scenario: {...context.scenario, headroomPercent},
-    input: (key) => (key === "headroomPercent" ? value : context.input(key))
-  };
-}
-
-/**
- * Spreads the nodes of `count` − 1 fully loaded management clusters over `count` clusters, rounding up, so that adding
- * a cluster never removes nodes from a region. For example, a line with 6 nodes gets 4 if `count` is 3.
- */
-function spreadNodesOverRegion(line: BomLineHardware, count: ModelValue): BomLineHardware {
-  const nodes = toLowPlanHigh(figure(`${line.component}: nodes`, "nodes")`
-    ceil({nodes at full load}${line.nodes} × ({management clusters}${count} − 1) / {management clusters})`);
-  return {...line, nodes};
-}
-
-/** Sizes a management cluster that has as many workload clusters as its limits allow, at the fleet's average size. */
-export function sizeFullyLoadedManagementCluster(context: SizingContext): SizedManagementCluster {
-  // Rounding lets a growing fleet reuse the result.
-  const machinesPerCluster = figure("Machines per workload cluster", "machines")`
-    round(100 × {machines}${context.input("machines")} / {clusters}${context.input("clusters")}) / 100`;
-  return sizeAtFullLoad(machinesPerCluster, context);
-}
-
-const sizeAtFullLoad = memoize(
-  (machinesPerCluster: ModelValue, context: SizingContext): SizedManagementCluster => {
-    const setting = {
-      layout: "multi",
-      shards: createValueCitingScenarioField("layout", "Not sharded", "shards", 1)
-    } as const;
-    const size = (load: ClusterAndMachineCounts) =>
-      sizeOneCluster({id: "standard", region: "", ...load}, setting, context);
-    // Each machine is one object of its type, so the object limit is a good first guess.
-    const machines = context.limit("objects-per-type");
-    const clusters = figure("Workload clusters at the object limit", "clusters")`
-      {machines}${machines} / {machines per cluster}${machinesPerCluster}`;
-
-    // The first step is exact if usage is proportional to load. The second corrects for an empty cluster's base usage.
-    return scaleToLimit(scaleToLimit(size({clusters, machines}), size), size);
-  },
-  (machinesPerCluster, context) => [
-    getActiveEvaluator(),
-    context.catalog,
-    getModelValueCacheKey(machinesPerCluster),
-    serializeClusterSettings(context)
-  ],
-  16
-);
-
-/**
- * Resizes a management cluster for the load that would just fill its tightest limit, assuming linear growth. For
- * example, at 50% of usable capacity, its workload clusters and machines are doubled.
- */
-function scaleToLimit(
-  cluster: SizedManagementCluster,
-  size: (load: ClusterAndMachineCounts) => SizedManagementCluster
-): SizedManagementCluster {
-  const shares = [cluster.sizeRatio, ...cluster.scaleOutUsages().map(({usableShare}) => usableShare)];
-  const used = selectByMaxValue(shares, (share) => share);
-  if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return cluster;
-
-  const scaleToCapacity = (label: string, unit: string, load: ModelValue) => figure(
-    `${label} per management cluster at capacity`,
-    unit
-  )`
-    {load}${load} / {share of usable capacity}${used}`;
-  return size({
-    clusters: scaleToCapacity("Workload clusters", "clusters", cluster.fleetShare.clusters),
-    machines: scaleToCapacity("Machines", "machines", cluster.fleetShare.machines)
-  });
 }

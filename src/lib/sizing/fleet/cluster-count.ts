@@ -6,7 +6,6 @@ import type {ManagementClusterLimitRow} from "../../catalog/demand-schemas.js";
 import {
   branchOnModelValues,
   holdsForAllSamples,
-  lazy,
   type ModelValue,
   toNumberBranchingOnSamples,
   toNumberFromOneSample
@@ -19,11 +18,9 @@ import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {
   listDistinctlyLoadedClusters,
   type SizedManagementCluster,
-  sizeFullyLoadedManagementCluster,
   sizeManagementClusters
 } from "../cluster/size-cluster.js";
 import {
-  type ManagementClusterPlacement,
   placeManagementClusters,
   type SizedManagementClusterPlacement,
   splitFleetAmongManagementClusters
@@ -40,21 +37,17 @@ export const withScenarioOverrides = (context: SizingContext, overrides: Partial
 
 /** Sizes a fleet or one of its environments with the fewest management clusters that satisfy the capacity limits. */
 export function sizeWithFewestManagementClusters(context: SizingContext): SubfleetSizingResult {
-  const standard = lazy(() => sizeFullyLoadedManagementCluster(context));
-  return addManagementClustersToMeetLimits(sizeWithManagementClusterCount(standard, context), standard);
+  return addManagementClustersToMeetLimits(sizeWithManagementClusterCount(context));
 }
 
 /**
  * Adds management clusters to an already sized fleet until it satisfies the capacity limits or no more can be added.
  */
-export function addManagementClustersToMeetLimits(
-  planned: SubfleetSizingResult,
-  standard: () => SizedManagementCluster
-): SubfleetSizingResult {
+export function addManagementClustersToMeetLimits(planned: SubfleetSizingResult): SubfleetSizingResult {
   const nextCount = nextClusterCount(planned);
   return nextCount === undefined
     ? planned
-    : addManagementClustersToMeetLimits(sizeWithManagementClusterCount(standard, planned.context, nextCount), standard);
+    : addManagementClustersToMeetLimits(sizeWithManagementClusterCount(planned.context, nextCount));
 }
 
 /**
@@ -70,42 +63,17 @@ export interface SubfleetSizingResult {
 
 /**
  * Places a given number of management clusters in regions and sizes them, even if they exceed capacity limits.
- * @param getStandard returns a management cluster at full capacity, whose node sizes large fleets adopt
  * @param solvedCount the number of management clusters. By default, the scenario and sizing method determine it.
  */
-export function sizeWithManagementClusterCount(
-  getStandard: () => SizedManagementCluster,
-  context: SizingContext,
-  solvedCount?: number
-): SubfleetSizingResult {
+export function sizeWithManagementClusterCount(context: SizingContext, solvedCount?: number): SubfleetSizingResult {
   const basis = getSizingMethodImplementation(context);
   const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
   const parts = splitFleetAmongManagementClusters(placement);
 
-  const findStandard = lazy(() =>
-    basis.scaleOutTriggers.includes("size") && isCountRequiredByLimits(placement, context) ? getStandard() : undefined
-  );
-  const sized = sizeManagementClusters(parts, placement, context, findStandard);
+  const sized = sizeManagementClusters(parts, placement, context);
 
   const management = {...placement, sizedAs: listDistinctScaleTiers(sized.map(({table}) => table))};
   return {management, parts, sized, context};
-}
-
-/**
- * Returns whether capacity limits require all of the planned management clusters. If the user fixed the count, it is
- * compared with the count that the planner would choose.
- */
-function isCountRequiredByLimits({raised, clusters}: ManagementClusterPlacement, context: SizingContext): boolean {
-  if (context.scenario.managementClusters === "auto") return raised;
-
-  // The planner only ever raises its count, so the answer is known as soon as that count reaches the fixed one.
-  const automatic = withScenarioOverrides(context, {managementClusters: "auto"});
-  const standard = lazy(() => sizeFullyLoadedManagementCluster(automatic));
-  const fixedCount = toNumberBranchingOnSamples(clusters);
-  let count: number | undefined;
-  do count = nextClusterCount(sizeWithManagementClusterCount(standard, automatic, count));
-  while (count !== undefined && count < fixedCount);
-  return count !== undefined;
 }
 
 /**

@@ -13,7 +13,6 @@ import {
 } from "../../engine/value.js";
 import {createSizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
-import {sizeFullyLoadedManagementCluster} from "../cluster/size-cluster.js";
 import {createManagementClusterCountFormula, scaleScenarioToClusterCount} from "../placement/placement.js";
 import {findCapacityByInterpolation, MAX_WORKLOAD_CLUSTERS, type UtilizationByResourceId} from "./capacity-search.js";
 import {
@@ -138,14 +137,14 @@ function searchCapacity(
       ({name, context}) => {
         const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
         const current = subfleets[index];
-        const standard = lazy(() => sizeFullyLoadedManagementCluster(currentSubfleets[index]?.context ?? context));
-        if (!current) return {standard, installedCount: 0, sized: sizeWithManagementClusterCount(standard, context)};
+
+        if (!current) return {installedCount: 0, sized: sizeWithManagementClusterCount(context)};
 
         const {layout, managementClusters} = current.context.scenario;
         const installedCount = countManagementClusters(current);
         const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
         const fixedContext = name ? withScenarioOverrides(context, {layout, managementClusters}) : context;
-        return {standard, installedCount, sized: sizeWithManagementClusterCount(standard, fixedContext, raisedCount)};
+        return {installedCount, sized: sizeWithManagementClusterCount(fixedContext, raisedCount)};
       }
     )
   );
@@ -155,8 +154,8 @@ function searchCapacity(
 
   const next = lazy(() => {
     if (clusters >= MAX_WORKLOAD_CLUSTERS) return undefined;
-    const managementClusters = sum(sizeSubfleetsAt(clusters + 1), ({sized, standard}) =>
-      countManagementClusters(addManagementClustersToMeetLimits(sized, standard))
+    const managementClusters = sum(sizeSubfleetsAt(clusters + 1), ({sized}) =>
+      countManagementClusters(addManagementClustersToMeetLimits(sized))
     );
     return {managementClusters, limit: findFullestLimit(utilizationAt(clusters + 1))};
   });
