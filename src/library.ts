@@ -1,7 +1,9 @@
 // Defines the public API of the Headroom package, which plans a fleet with the built-in tables and price books.
 
 import {books, catalog} from "./data/embedded-tables.js";
+import type {PriceBookId} from "./lib/catalog/price-books.js";
 import type {Catalog} from "./lib/catalog/tables.js";
+import {memoize} from "./lib/engine/memoize.js";
 import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/export/plan.js";
 import {explainPlanOrFailureValue} from "./lib/failure/failure.js";
 import {findFieldThatSpecifiesGrowth} from "./lib/growth/fleet.js";
@@ -132,5 +134,8 @@ function validateToday(input: ScenarioInput, today: string | undefined): void {
 /** Validates a scenario, and returns it with the catalog and the price book that it uses. */
 function prepareScenario(scenario: ScenarioInput): {readonly input: ScenarioInput; readonly priced: Catalog} {
   const input = validateScenario(scenario, catalog);
-  return {input, priced: applyOverrides({...catalog, prices: books[resolvePriceBookId(input)]}, input)};
+  return {input, priced: applyOverrides(getPricedCatalog(resolvePriceBookId(input)), input)};
 }
+
+/** Returns the same catalog for every call with one price book, because the model keeps its caches per catalog. */
+const getPricedCatalog = memoize((id: PriceBookId): Catalog => ({...catalog, prices: books[id]}));

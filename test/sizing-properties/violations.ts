@@ -2,7 +2,8 @@
 
 import {range} from "d3-array";
 import {listNodeUtilization} from "../../src/lib/plan/node-utilization.js";
-import {listInfeasibilityReasons, type Plan} from "../../src/lib/plan/plan.js";
+import type {Plan} from "../../src/lib/plan/plan.js";
+import {listInfeasibilityReasons} from "../../src/lib/plan/violation-notices.js";
 import {catalogs} from "../priced.js";
 import {type Fleet, planFleet} from "./fleets.js";
 

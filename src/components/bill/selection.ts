@@ -2,7 +2,6 @@
 // grouped.
 
 import type {BomGrouping} from "../../lib/bom/groups.js";
-import {restrictCatalogToServerModel} from "../../lib/cost/servers.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import {plan} from "../../lib/plan/plan.js";
 import type {OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
@@ -90,8 +89,8 @@ export const computePlanWithGrowthReserve = memoize(
     const {reservedFor, money} = forecast.value;
     if (!reservedFor) return forecast;
 
-    const catalog = restrictCatalogToServerModel(reservedFor.server, forecast.catalog);
-    const reserved = plan(reservedFor.scenario, catalog);
+    const {catalog} = forecast;
+    const reserved = plan(reservedFor.scenario, catalog, reservedFor.constraints);
     const unusedUsd = Math.round((money?.atStart ?? 0) - (reserved.cost?.upfront.plan ?? 0));
     const addedPurchase = unusedUsd > 0 ? {name: "Other servers in the first order", usd: unusedUsd} : undefined;
     return {

@@ -32,7 +32,7 @@ export function renderLayoutQuestionnaire(live: PlanRenderContext): HTMLElement 
       questions.map((question) => questionItem(question, live))
     );
 
-  const decisive = advice.questions.filter((question) => doesLayoutAnswerAffectPlan(question, catalog));
+  const decisive = advice.questions.filter((question) => doesLayoutAnswerAffectPlan(question));
   const others = advice.questions.filter((question) => !decisive.includes(question));
   const apply =
     advice.changes &&

@@ -8,6 +8,7 @@ import {formatMessage} from "../model/messages.js";
 import {isLimitAtLeastAsSevereAs} from "../plan/capacity.js";
 import {buildQuotaTableRows} from "../plan/open-quotas.js";
 import type {Plan} from "../plan/plan.js";
+import {describeBlockingPlacement} from "../plan/violation-notices.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
 import type {FailOnConditions} from "./flags.js";
@@ -82,7 +83,7 @@ export function describeTriggeredFailOnConditions(
 
   const failures = [
     // An infeasible plan counts as exceeding a hard limit, which every limit class includes.
-    ...(limitClass ? firstFailure("", listInfeasibilityReasons) : []),
+    ...(limitClass ? firstFailure("", ({plan}) => listLayoutFailures(plan, catalog)) : []),
     ...[...new Set(months.flatMap(exceededLimits).map(({id}) => id))].flatMap((id) =>
       firstFailure(id, (month) =>
         exceededLimits(month).flatMap((limit) => (limit.id === id ? formatLimitUsage(limit) : []))
@@ -102,10 +103,10 @@ export function formatFailOnResultMarkdown(failure: string): string {
   return failure && `\n**Check failed:** ${escapeMarkdown(failure.replace(FAILURE_PREFIX, ""))}\n`;
 }
 
-/** Lists why a plan is infeasible, each as "code: reason". Exceeded limits are reported separately. */
-function listInfeasibilityReasons({plan}: CheckedPlan): string[] {
-  return plan.notices.flatMap(({code, obstacle}) =>
-    obstacle && code !== "limit-hard" ? [`${code}: ${obstacle.replace(/\.$/, "")}`] : []
+/** Lists why a plan's layout is infeasible, each as "code: reason". Exceeded limits are reported separately. */
+function listLayoutFailures(plan: Plan, catalog: Catalog): string[] {
+  return describeBlockingPlacement(plan, catalog).map(
+    ({code, obstacle = ""}) => `${code}: ${obstacle.replace(/\.$/, "")}`
   );
 }
 

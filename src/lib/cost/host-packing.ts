@@ -169,7 +169,7 @@ export function groupBomLinesByHostRegion(
     const regionLines = listBomLinesHostedInRegion(bill, region, index === 0, pricing);
     // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for
     // it.
-    if (pricing.book.packing) return {region, lines: regionLines, unpriced: []};
+    if (pricing.packing) return {region, lines: regionLines, unpriced: []};
 
     const hosted: BomLinesHostedInRegion = {region, lines: [], unpriced: []};
     for (const line of regionLines) {

@@ -57,8 +57,8 @@ export interface SelectedServerModel {
  * control plane VMs apart, and one spare. Hard drives pay off if object storage would otherwise require more servers.
  */
 export function chooseServerModel(machines: readonly TraceableBomLine[], pricing: PricingContext): SelectedServerModel {
-  const {server = "", packing} = pricing.book;
-  if (packing) return {size: server, hasDrives: packing.hasDrives};
+  const {serverModel = "", packing} = pricing;
+  if (packing) return {size: serverModel, hasDrives: packing.hasDrives};
   const regions = pricing.scenario.regions.map(({name}, index) =>
     listBomLinesHostedInRegion(machines, name, index === 0, pricing)
   );

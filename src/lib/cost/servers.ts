@@ -1,8 +1,6 @@
 // Models one on-premises server: its capacity for VMs, its power draw and its cost lines for depreciation, support,
 // licenses, electricity and rack space.
 
-import {createPriceVariant} from "../catalog/price-variants.js";
-import type {Catalog} from "../catalog/tables.js";
 import {
   fractionOfTotalFormula,
   priceTimesQuantityFormula,
@@ -11,7 +9,6 @@ import {
 } from "../engine/common-formulas.js";
 import {createExactLowPlanHigh, type LowPlanHigh} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
-import {memoize} from "../engine/memoize.js";
 import {branchOnModelValues, createValueCitingScenarioField, figure, type ModelValue} from "../engine/value.js";
 import type {Scenario} from "../scenario/fields.js";
 import {usesBareMetalNodes} from "../scenario/scenario.js";
@@ -64,11 +61,11 @@ export const serverModelIdBySizeSetting: Readonly<Record<Exclude<Scenario["serve
 export const smallServerSizes = ["16-cores", "32-cores"] as const;
 
 /**
- * Lists the IDs of the server models that a plan may buy. There is only one if the price book is pinned to a model, or
+ * Lists the IDs of the server models that a plan may buy. There is only one if the caller chose a model, or
  * if the user overrides the price or size of the default model (ID "").
  */
-export function listServerModels({book, scenario}: PricingContext): readonly string[] {
-  if (book.server !== undefined) return [book.server];
+export function listServerModels({book, scenario, serverModel}: PricingContext): readonly string[] {
+  if (serverModel !== undefined) return [serverModel];
   const isCustomized = perModelParameters.some((name) => {
     const id = `onprem/${name}`;
     return (
@@ -84,16 +81,6 @@ export function listServerModels({book, scenario}: PricingContext): readonly str
     (model) => allowsSmall || !smallServerSizes.some((size) => serverModelIdBySizeSetting[size] === model)
   );
 }
-
-/**
- * Returns a catalog that offers only the given server model, so that later purchases match earlier ones. The result is
- * cached.
- */
-export const restrictCatalogToServerModel = memoize((server: string | undefined, catalog: Catalog): Catalog => {
-  const {prices} = catalog;
-  if (server === undefined || !prices) return catalog;
-  return createPriceVariant(catalog, {...prices, server});
-});
 
 const allocatableCapacity = formula("max(0, {total} − {storage controller} − {hypervisor})");
 

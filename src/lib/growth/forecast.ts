@@ -5,24 +5,22 @@ import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import type {ScalingGuideTierId} from "../catalog/vocabulary.js";
 import {type PlanCostBreakdown, sumOneTimeCosts} from "../cost/cost.js";
-import {restrictCatalogToServerModel} from "../cost/servers.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
 import {buildLowPlanHigh, lowPlanHighKeys} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
-import {defineLazyProperties, evaluateAsNumbers, lazy} from "../engine/value.js";
+import {defineLazyProperties, lazy} from "../engine/value.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import type {Explanation} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
 import {explain} from "../plan/explain.js";
 import {buildQuotaActionRequiredNotice} from "../plan/open-quotas.js";
-import {listPlanWarnings, type Plan, plan} from "../plan/plan.js";
+import {type Plan, plan} from "../plan/plan.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import type {GrowthFieldKey} from "../scenario/growth-fields.js";
 import {applyOverrides} from "../scenario/overrides/apply.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {getCapacityLimitRow} from "../sizing/base/context.js";
-import {sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {formatForecastDate} from "./dates.js";
 import {
   computeOrderDeadline,
@@ -178,7 +176,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
     limits: () => buildLimitTimelines(months, growth, catalog),
     tiers: () => findScaleTierChanges(months, purchases, growth),
     firstScaleOut: () => findFirstScaleOut(months, scaleOuts, growth, catalog),
-    warnings: () => [...quotaWarnings(), ...collectWarnings(months, catalog)].sort((a, b) => a.month - b.month),
+    warnings: () => [...quotaWarnings(), ...collectWarnings(months)].sort((a, b) => a.month - b.month),
     quotaWarnings,
     notices: () => growthNotices(months, growth, catalog)
   });
@@ -263,7 +261,7 @@ function buildFleetPlanners(scenario: Scenario, catalog: Catalog): FleetPlanners
   const isBuying = scenario.hosts === "new" && catalog.prices?.id === "onprem";
   const server = isBuying ? getServerModel(plan(scenario, catalog)) : undefined;
   const planOnServerModel = memoize(
-    (fleet: FleetSize) => plan(withFleetSize(scenario, fleet), restrictCatalogToServerModel(server, catalog)),
+    (fleet: FleetSize) => plan(withFleetSize(scenario, fleet), catalog, {serverModel: server}),
     ({clusters, machines, classes}) => [JSON.stringify([clusters, machines, classes])]
   );
   if (server === undefined) return {planFleet: planOnServerModel, sizeFleet: planOnServerModel};
@@ -301,13 +299,13 @@ function findFirstScaleOut(
   const {layout, clusters: from} = before.plan.management;
   // This month's plan already has the added management clusters, so size its fleet with the previous count to find the
   // causes.
-  const {figures, sized} = evaluateAsNumbers(() =>
-    sizeFleet({...after.plan.scenario, layout, managementClusters: from}, catalog)
-  );
+  const figures = plan({...after.plan.scenario, layout, managementClusters: from}, catalog);
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && getCapacityLimitRow(id, catalog).mend === "clusters";
   const hubClusters = getModelParameterRow(catalog, "hub-clusters").value;
-  const isTooLarge = getSizingMethodTraits(figures.scenario).resizesNodes && sized.some(({sizeRatio}) => sizeRatio > 1);
+  const isTooLarge =
+    getSizingMethodTraits(figures.scenario).resizesNodes &&
+    figures.demand.managementClusters.some(({clusters}) => clusters > hubClusters);
 
   return {
     ...computeOrderDeadline(after.fleet, growth),
@@ -373,10 +371,10 @@ function findPurchaseDeadline(
 }
 
 /** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */
-function collectWarnings([start, ...later]: readonly GrowthForecastMonth[], catalog: Catalog): ForecastWarning[] {
+function collectWarnings([start, ...later]: readonly GrowthForecastMonth[]): ForecastWarning[] {
   const seenCodes = new Set([QUOTA_WARNING_CODE, ...(start?.plan.notices ?? []).map(({code}) => code)]);
   return later.flatMap(({fleet: {month, date}, plan}) =>
-    listPlanWarnings(plan, catalog).flatMap(({code, message}) => {
+    plan.warnings.flatMap(({code, message}) => {
       if (seenCodes.has(code)) return [];
       seenCodes.add(code);
       return {code, message, month, date};
@@ -426,11 +424,7 @@ export function explainForecastValue(
     throw new Error(
       `growth.${month}: is not a forecast month; use a month from 0 to ${months.length - 1}, such as growth.0.totals.nodes.plan`
     );
-  return explain(
-    forecastMonth.plan,
-    restrictCatalogToServerModel(getServerModel(forecastMonth.plan), catalog),
-    rest.join(".")
-  );
+  return explain(forecastMonth.plan, catalog, rest.join("."));
 }
 
 /** A caveat about the forecast. `field` is the scenario input that the user can change to resolve it. */

@@ -135,6 +135,8 @@ export interface AlternativeLayoutAnswerOutcome {
   readonly price: string;
   /** The change in amortized cost in USD per month, or `undefined` without prices. */
   readonly month: number | undefined;
+  /** Whether the answer changes the management clusters or the cost. */
+  readonly changesPlan: boolean;
 }
 
 /** A question that determines the layout, such as "Can clusters be managed from another region?", with its answers. */
@@ -197,11 +199,11 @@ export function recommendLayout(input: ScenarioInput, catalog: Catalog): Managem
     const other = planWithChanges(changes);
     const {price, month} = diffPlans(advised, other, catalog);
     const managers = describeManagementClusters(other, catalog);
-    const isSame = !month && managers === describeManagementClusters(advised, catalog);
+    const isSame = !month && haveSameManagementClusters(other, advised);
     const outcome = upperFirst(
       formatMessage(catalog, `layout-advice/${isSame ? "same" : "instead"}`, {managers, price})
     );
-    return {changes: {...automaticLayout, ...changes}, outcome, price, month};
+    return {changes: {...automaticLayout, ...changes}, outcome, price, month, changesPlan: !isSame};
   };
 
   const layoutQuestions = Object.entries(questions).map(([id, listChoices]) => {
@@ -243,10 +245,17 @@ export function recommendLayout(input: ScenarioInput, catalog: Catalog): Managem
 }
 
 /** Returns whether a different answer to a layout question would change the plan's management clusters or its cost. */
-export function doesLayoutAnswerAffectPlan({answers}: LayoutQuestionWithAnswers, catalog: Catalog): boolean {
-  const unchanged = formatMessage(catalog, "layout-advice/same");
-  return answers.some(
-    ({instead: describeAlternative}) => describeAlternative && describeAlternative.outcome !== unchanged
+export function doesLayoutAnswerAffectPlan({answers}: LayoutQuestionWithAnswers): boolean {
+  return answers.some(({instead}) => instead?.changesPlan);
+}
+
+function haveSameManagementClusters(a: Plan, b: Plan): boolean {
+  const countRegions = ({management}: Plan) =>
+    management.regions.filter(({managementClusters}) => managementClusters > 0).length;
+  return (
+    a.management.clusters === b.management.clusters &&
+    countRegions(a) === countRegions(b) &&
+    a.management.canary === b.management.canary
   );
 }
 

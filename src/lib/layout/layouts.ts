@@ -4,7 +4,8 @@ import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../engine/value.js";
 import {computeBlastRadiusPerFailureDomain, type TraceableFailureBlastRadius} from "../failure/losses.js";
 import {findLargestBlastRadius} from "../failure/messages.js";
-import {listInfeasibilityReasons, listSizingWarnings, type Plan, plan, type TraceablePlan} from "../plan/plan.js";
+import {type Plan, plan, type TraceablePlan} from "../plan/plan.js";
+import {listInfeasibilityReasons} from "../plan/violation-notices.js";
 import type {Region} from "../scenario/field-kinds.js";
 import {managementLayoutIds, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
@@ -167,7 +168,7 @@ function findRejectionMessage(plan: Plan): string | undefined {
 
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   if (over) return `${formatLimitUsage(over)}.`;
-  return listSizingWarnings(plan).find(({code}) => disqualifyingWarnings.includes(code))?.message;
+  return plan.warnings.find(({code}) => disqualifyingWarnings.includes(code))?.message;
 }
 
 type ScoredLayout = Pick<EvaluatedManagementLayout, "plan" | "losses">;

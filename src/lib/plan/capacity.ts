@@ -18,8 +18,8 @@ import {
   listPeakUsagePerCapacityLimit,
   pinCapacityLimitsToPlannedNodeSize
 } from "../sizing/base/limits.js";
-import {checkAllCapacityLimits} from "../sizing/cluster/limit-usage.js";
 import {estimateManagementClusterDemand} from "../sizing/demand/demand.js";
+import {checkAllCapacityLimits} from "../sizing/evaluation/limit-usage.js";
 import {findCapacityByBisection} from "../sizing/fleet/capacity-search.js";
 import {sizeAllManagementClusters} from "../sizing/fleet/subfleets.js";
 import {convertExistingNodeGroupToBomLine, type ExistingNodeGroup} from "../sizing/nodes/existing-nodes.js";

@@ -67,7 +67,7 @@ export function buildCapacityAndAssumptionNotices(
     !skipSlowNotes && checkGitOpsSync(plan, catalog),
     plan.platform && checkNodeMemory(plan, sized.concat(sizing.canary ?? []), catalog),
     checkCustomOperatorQueue(plan, sized, catalog),
-    checkSmallFleet(plan, catalog),
+    isSmallFleet(plan, catalog) && createNotice(catalog, "small-fleet"),
     !skipSlowNotes && checkSeriesEstimate(plan, catalog),
     !skipSlowNotes && buildMetricsStorageSavingsNotice(plan, catalog),
     buildVersionNotices(plan.scenario, catalog),
@@ -346,12 +346,12 @@ function checkHostedControlPlaneSize({scenario, bill}: PlanWithoutNotices, catal
   return createNotice(catalog, "hosted-between-sizes", {workers, size: label, cores, memoryGiB}, {source});
 }
 
-/** Reports that the fleet is small enough for a three-node management cluster without separate worker nodes. */
-function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
+/** Returns whether a fleet is small enough to get a management cluster without worker nodes by default. */
+export function isSmallFleet({scenario, bill}: Pick<TraceablePlan, "scenario" | "bill">, catalog: Catalog): boolean {
   const [only, ...others] = bill;
   const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
   const isSmall = isAllInOne && scenario.clusters <= getModelParameterRow(catalog, "small-fleet-clusters").value;
-  return isSmall && scenario.managementTopology === "standard" && createNotice(catalog, "small-fleet");
+  return isSmall && scenario.managementTopology === "standard";
 }
 
 /**

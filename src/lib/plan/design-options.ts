@@ -9,7 +9,8 @@ import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
-import {listInfeasibilityReasons, listSizingWarnings, type Plan, plan} from "./plan.js";
+import {exceedsHardLimit} from "../sizing/evaluation/violations.js";
+import {type Plan, plan} from "./plan.js";
 import {diffPlans, type PricedScenarioChange} from "./tiers.js";
 
 /** An alternative design for the management clusters, such as one per region, with its effect on the monthly cost. */
@@ -117,8 +118,8 @@ function findCentralized(planned: Plan, catalog: Catalog): Alternative | undefin
   const {changed} = alternative;
   const isAllowed =
     (changed.management.clusters < management.clusters || savesMoney(changed, planned, catalog)) &&
-    !listInfeasibilityReasons(changed).length &&
-    !listSizingWarnings(changed).some(({code}) => code === "hosted-from-afar");
+    !changed.evaluation.violations.placement.length &&
+    !exceedsHardLimit(changed.evaluation.violations);
   return isAllowed ? alternative : undefined;
 }
 

@@ -87,8 +87,8 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 }
 
 const buildExplainedPlan = memoize(
-  ({scenario}: Plan, catalog: Catalog): TraceablePlan =>
-    evaluateWithExplanations(() => buildTraceablePlan(scenario, catalog))
+  ({scenario, constraints}: Plan, catalog: Catalog): TraceablePlan =>
+    evaluateWithExplanations(() => buildTraceablePlan(scenario, catalog, constraints))
 );
 
 function sumOver(

@@ -7,16 +7,16 @@ import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
 import {isXlOrExtremeScaleTier} from "../sizing/base/guide.js";
+import {collectRegionNames, selectRemoteRegions} from "../sizing/evaluation/placement-rules.js";
+import type {PlacementViolation} from "../sizing/evaluation/violations.js";
 import type {TraceableUnpricedPlan, UnpricedPlanWithSizingDetails} from "../sizing/fleet/size-fleet.js";
 import {
   hasResidencyOutsideFirstRegion,
   isSingleRegionLayout,
   listRegionsAcrossEnvironments,
-  type ManagementClusterPlacement,
-  needsRedundantManagementClusters,
-  type RegionManagementAssignment,
   usesHostedControlPlanes
 } from "../sizing/placement/placement.js";
+import {describePlacementViolation} from "./violation-notices.js";
 
 type PlanLayout = Pick<TraceableUnpricedPlan, "scenario" | "management" | "tier">;
 type Check = (plan: PlanLayout, sizing: UnpricedPlanWithSizingDetails) => Notice | false | undefined;
@@ -30,30 +30,28 @@ export const buildClusterPlacementNotices = (plan: PlanLayout, sizing: UnpricedP
 
 const checks: readonly Check[] = [
   checkRemoteRegions,
-  checkResidency,
-  checkRemoteManagementAllowed,
-  checkRemoteHostedControlPlanes,
+  report("residency"),
+  report("remote-management"),
+  report("hosted-from-afar"),
   checkIgnoredClusterCount,
   explainMultipleClusters,
-  checkSecondCluster,
+  report("second-cluster"),
   checkEnvironmentSizes,
   checkUnreliableConnections
 ];
 
-const listRemoteRegions = ({management}: {readonly management: ManagementClusterPlacement}) =>
-  listRegionsAcrossEnvironments(management).filter(
-    ({name, managedFrom, workloadClusters}) => name !== managedFrom && toNumberBranchingOnSamples(workloadClusters) > 0
-  );
-
-const collectRegionNames = (regions: readonly RegionManagementAssignment[]) => ({
-  regions: [...new Set(regions.map(({name}) => name))],
-  managers: [...new Set(regions.map(({managedFrom}) => managedFrom))]
-});
+/** Creates a check that reports one kind of violation. */
+function report(code: PlacementViolation["code"]): Check {
+  return (plan, {violations, context}) => {
+    const violation = violations.placement.find((candidate) => candidate.code === code);
+    return violation && describePlacementViolation(violation, plan, context.catalog);
+  };
+}
 
 function checkRemoteRegions(plan: PlanLayout, {context: {catalog}}: UnpricedPlanWithSizingDetails) {
   const {layout, regions, environments} = plan.management;
   const remoteRegions = environments
-    ? listRemoteRegions(plan)
+    ? selectRemoteRegions(listRegionsAcrossEnvironments(plan.management))
     : regions.filter(({managementClusters}) => !toNumberBranchingOnSamples(managementClusters));
   if (!remoteRegions.length) return undefined;
 
@@ -61,23 +59,6 @@ function checkRemoteRegions(plan: PlanLayout, {context: {catalog}}: UnpricedPlan
   if (environments) return createNotice(catalog, "regions-ignored/environments", names);
   if (!isSingleRegionLayout(layout)) return createNotice(catalog, "regions-without-management-cluster", names);
   return createNotice(catalog, "regions-ignored", {first: names.managers, others: names.regions});
-}
-
-function checkResidency(plan: PlanLayout, {context: {catalog, scenario}}: UnpricedPlanWithSizingDetails) {
-  const violations = listRemoteRegions(plan).filter(({name}) => scenario.residency.includes(name));
-  const id = isSingleRegionLayout(plan.management.layout) ? "residency/layout" : "residency/too-few";
-  return violations.length > 0 && createNotice(catalog, id, collectRegionNames(violations));
-}
-
-function checkRemoteManagementAllowed(plan: PlanLayout, {context: {catalog, scenario}}: UnpricedPlanWithSizingDetails) {
-  const violations = scenario.remoteManagement ? [] : listRemoteRegions(plan);
-  return violations.length > 0 && createNotice(catalog, "remote-management", collectRegionNames(violations));
-}
-
-function checkRemoteHostedControlPlanes(_: PlanLayout, {subfleets, context: {catalog}}: UnpricedPlanWithSizingDetails) {
-  const hosted = subfleets.filter(({context}) => usesHostedControlPlanes(context.scenario));
-  const violations = hosted.flatMap((subfleet) => listRemoteRegions(subfleet));
-  return violations.length > 0 && createNotice(catalog, "hosted-from-afar", collectRegionNames(violations));
 }
 
 function checkIgnoredClusterCount(
@@ -116,23 +97,6 @@ function explainMultipleClusters(
     );
   if (hasResidencyRule) return createNotice(catalog, "several-as-kept", {regions: scenario.residency});
   return scenario.regions.length > 1 && usesHostedControlPlanes(scenario) && createNotice(catalog, "several-as-hosted");
-}
-
-/**
- * Warns if an environment has only one management cluster, but needs two for staged upgrades or to recover within the
- * maximum outage time.
- */
-function checkSecondCluster(_: PlanLayout, {subfleets, context: {catalog}}: UnpricedPlanWithSizingDetails) {
-  const singleClusterSubfleet = subfleets.find(
-    ({sized, context}) =>
-      sized.length === 1 && context.scenario.clusters > 1 && needsRedundantManagementClusters(context)
-  );
-  if (!singleClusterSubfleet) return undefined;
-
-  const {upgradeFirst, outageMinutes} = singleClusterSubfleet.context.scenario;
-  return createNotice(catalog, upgradeFirst === "part" ? "takes-two/upgrade" : "takes-two/outage", {
-    minutes: outageMinutes
-  });
 }
 
 /** Reports when an environment's planned workload cluster count differs from the count that the user entered. */

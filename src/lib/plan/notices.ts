@@ -1,7 +1,7 @@
 // Collects all notices of a plan, and builds those about the NKP scaling guide, NKP editions and upgrades.
 
 import type {Catalog} from "../catalog/tables.js";
-import {auxiliaryControllerLabels, getProviderMetadata} from "../catalog/vocabulary.js";
+import {auxiliaryControllerLabels} from "../catalog/vocabulary.js";
 import {
   evaluateAsNumbers,
   type ModelValuesAsNumbers,
@@ -22,11 +22,12 @@ import {getFleetControllerKind} from "../sizing/cluster/shared-services.js";
 import {findControllersOverMemoryLimit} from "../sizing/demand/auxiliary-controllers.js";
 import type {UnpricedPlanWithSizingDetails} from "../sizing/fleet/size-fleet.js";
 import {formatScaleTierName} from "../text/format.js";
-import {buildCapacityAndAssumptionNotices, buildExceededLimitNotices} from "./demand-notices.js";
+import {buildCapacityAndAssumptionNotices} from "./demand-notices.js";
 import {buildClusterPlacementNotices} from "./layout-notices.js";
 import {buildProvisioningConcurrencyNotice} from "./provisioning-notices.js";
 import {buildCompactClusterNotices} from "./topology-notices.js";
 import type {TraceablePlan} from "./values.js";
+import {describePlacementViolation} from "./violation-notices.js";
 
 /** The codes of plan warnings to hide next to the action plan, which already has a step for each of them. */
 export const noticeCodesDuplicatingForecastActions: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
@@ -60,19 +61,6 @@ export function buildPlanNotices(
     ...buildCompactClusterNotices(sizing),
     ...buildCapacityAndAssumptionNotices(plan, sizing, skipSlowNotes)
   ]);
-}
-
-/**
- * Runs only the checks that can make a plan infeasible (provider sharding, cluster placement and exceeded limits), and
- * returns their messages. This is faster than building all of a plan's messages.
- */
-export function buildInfeasibilityNotices(plan: NoticeInput["plan"], sizing: UnpricedPlanWithSizingDetails): Notice[] {
-  const {catalog} = sizing.context;
-  return [
-    checkProviderSharding({plan, catalog}) ?? [],
-    buildClusterPlacementNotices(plan, sizing),
-    buildExceededLimitNotices(plan, catalog)
-  ].flat();
 }
 
 export function sortWarningsFirst(notices: readonly Notice[]): Notice[] {
@@ -154,10 +142,9 @@ function checkMachineDensity({plan: {scenario}, catalog}: NoticeInput) {
   return (machines < low || machines > high) && createNotice(catalog, "density", {machines, low, high});
 }
 
-function checkProviderSharding({plan: {management, scenario}, catalog}: Pick<NoticeInput, "plan" | "catalog">) {
-  const {name, manager = "", cannotShard} = getProviderMetadata(scenario.provider);
-  if (management.layout !== "sharded" || !cannotShard) return undefined;
-  return createNotice(catalog, "sharding-capx", {name, manager: manager.toUpperCase()}, {source: manager});
+function checkProviderSharding({plan, catalog}: NoticeInput) {
+  const violation = plan.evaluation.violations.placement.find(({code}) => code === "sharding");
+  return violation && describePlacementViolation(violation, plan, catalog);
 }
 
 function checkEditionLimit({plan: {scenario}, parts, catalog}: NoticeInput) {

@@ -1,33 +1,35 @@
-// Builds a plan from a scenario by sizing the fleet and attaching quotas, cost and notices as lazy properties.
+// Runs the model's pipeline: demand, design, evaluation and prices. See docs/contributing/architecture.md.
 
 import type {Catalog} from "../catalog/tables.js";
 import {isReplaceableByManagedControlPlane} from "../cost/cloud.js";
 import {computeCost} from "../cost/cost.js";
 import {buildPriceWarningsAndNotes} from "../cost/notices.js";
-import {createPricingContext} from "../cost/pricing.js";
+import {createPricingContext, type PricingContext} from "../cost/pricing.js";
+import {provisionDesign} from "../cost/provision.js";
 import {summarizeProvisionedHardware} from "../cost/purchase-summary.js";
 import type {LowPlanHigh} from "../engine/estimates.js";
-import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy, toNumberBranchingOnSamples} from "../engine/value.js";
 import type {Notice, TraceableBomLine} from "../model/bill.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
-import type {Scenario, ScenarioInput} from "../scenario/fields.js";
+import type {ScenarioInput} from "../scenario/fields.js";
 import {applyOverrides} from "../scenario/overrides/apply.js";
 import {completeScenario} from "../scenario/scenario.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../sizing/base/context.js";
-import {getCapacityLimitRow} from "../sizing/base/context.js";
 import {
   interpolatePublishedControlPlaneSizes,
   mapNodeGroupSizeFields,
   type NodeGroupSizeField
 } from "../sizing/base/guide.js";
 import type {ManagementClusterDemand} from "../sizing/demand/demand.js";
-import {findLimitForcingMoreManagementClusters, findPeakScaleOutUtilization} from "../sizing/fleet/cluster-count.js";
+import type {DesignConstraints} from "../sizing/design/design.js";
+import {evaluate} from "../sizing/evaluation/evaluate.js";
+import {findLimitForcingMoreManagementClusters} from "../sizing/fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../sizing/fleet/quotas.js";
-import {findLargestManagementCluster, sizeFleet} from "../sizing/fleet/size-fleet.js";
-import {buildNodeOverflowNotices, NODE_OVERFLOW_NOTICE_CODE} from "./node-utilization.js";
-import {buildInfeasibilityNotices, buildPlanNotices, sortWarningsFirst} from "./notices.js";
+import {resolveDesign} from "../sizing/fleet/resolve-design.js";
+import {findLargestManagementCluster, summarizeDesign, type TraceableUnpricedPlan} from "../sizing/fleet/size-fleet.js";
+import {buildNodeOverflowNotices} from "./node-utilization.js";
+import {buildPlanNotices, sortWarningsFirst} from "./notices.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
 export type {Plan, TraceablePlan};
@@ -37,137 +39,63 @@ export type {Plan, TraceablePlan};
  *
  * @param scenario the fields that differ from the defaults. They must already be validated.
  */
-export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
-  return evaluateAsNumbers(() => buildTraceablePlan(scenario, catalog));
+export function plan(scenario: ScenarioInput, catalog: Catalog, constraints: DesignConstraints = {}): Plan {
+  return evaluateAsNumbers(() => buildTraceablePlan(scenario, catalog, constraints));
 }
 
 /**
  * Sizes and prices a fleet's management plane. The caller's evaluator decides what each value in the result is: a plain
  * number, a tree of formulas (inside `evaluateWithExplanations()`), or a set of Monte Carlo samples.
  */
-export function buildTraceablePlan(input: ScenarioInput, tables: Catalog): TraceablePlan {
+export function buildTraceablePlan(
+  input: ScenarioInput,
+  tables: Catalog,
+  constraints: DesignConstraints = {}
+): TraceablePlan {
   const catalog = applyOverrides(tables, input);
   const scenario = completeScenario(input, catalog);
-  const sizing = sizeFleet(scenario, catalog);
-  const {figures, sized, context} = sizing;
-  const {management} = figures;
 
-  const notices = lazy(() => buildPlanNotices(plan, sizing));
+  const resolved = resolveDesign(scenario, catalog, constraints);
+  const evaluation = evaluate(resolved.design, resolved.demand);
+  const sizing = summarizeDesign(resolved, evaluation);
+  const pricing = createPricingContext(scenario, catalog, constraints);
+  const figures = pricing ? addCost(sizing.figures, pricing) : sizing.figures;
+
   const quotaReport = lazy(() =>
     checkProviderQuotas(
-      {scenario, regions: management.regions, managementUsage: sumManagementResourcesByRegion(figures)},
+      {scenario, regions: figures.management.regions, managementUsage: sumManagementResourcesByRegion(figures)},
       catalog
     )
   );
-  const plan: TraceablePlan = defineLazyProperties(figures, {
-    ladder: () => buildLadder(findLargestManagementCluster(sized)?.fleetShare, context),
+  const planned: TraceablePlan = defineLazyProperties(Object.assign(figures, {constraints, evaluation}), {
+    design: () => provisionDesign(resolved.design, planned.bought, planned.cost?.hosts),
+    scaleOutLimitId: () => findLimitForcingMoreManagementClusters(sizing)?.id,
+    ladder: () => buildLadder(findLargestManagementCluster(sizing.sized)?.fleetShare, sizing.context),
     quotas: () => quotaReport().quotas,
     uncheckedQuotas: () => quotaReport().unchecked,
-    notices
+    notices: () =>
+      addPricedNotices(addBenchmarkLimitNotices(buildPlanNotices(planned, sizing), planned, catalog), planned, catalog),
+    warnings: () => addPricedNotices(buildPlanNotices(planned, sizing, true), planned, catalog).filter(isWarning)
   });
-
-  detailsByPlan.set(plan, {
-    blockingNotices: lazy(() => sortWarningsFirst(buildInfeasibilityNotices(plan, sizing))),
-    sizingWarnings: lazy(() => buildPlanNotices(plan, sizing, true).filter(isWarning)),
-    untunableLimits: sizing.untunableLimits,
-    countLimitId: lazy(() => findLimitForcingMoreManagementClusters(sizing)?.id),
-    scaleOutUtilization: lazy(() => findPeakScaleOutUtilization(sizing.subfleets))
-  });
-  return addCost(plan, notices, catalog);
+  return planned;
 }
 
-/** Lazy results that are not part of a plan's JSON. A copied or parsed plan does not have them. */
-interface PlanDetails {
-  /** Returns only the messages that can make a plan infeasible, so that checking feasibility skips all others. */
-  readonly blockingNotices: () => readonly Notice[];
-  readonly sizingWarnings: () => readonly Notice[];
-  readonly untunableLimits: () => TraceablePlan["limits"];
-  readonly countLimitId: () => string | undefined;
-  readonly scaleOutUtilization: () => number | undefined;
+function addCost(figures: TraceableUnpricedPlan, pricing: PricingContext): TraceableUnpricedPlan {
+  const cost = lazy(() => computeCost(figures, pricing));
+  return defineLazyProperties(figures, {cost, bought: () => summarizeProvisionedHardware(figures, cost(), pricing)});
 }
 
-const detailsByPlan = new WeakMap<object, PlanDetails>();
-
-/** Returns the entries of `plan.limits` that controller flags cannot raise. It is faster than filtering that list. */
-export function listUntunableLimits(plan: Plan, catalog: Catalog): Plan["limits"] {
-  const limits = detailsByPlan.get(plan)?.untunableLimits() as Plan["limits"] | undefined;
-  return limits ?? plan.limits.filter(({id}) => getCapacityLimitRow(id, catalog).mend !== "flags");
+/** Adds the notices that depend on what the plan buys, and puts the warnings first. */
+function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, catalog: Catalog): Notice[] {
+  const {cost} = planned;
+  return sortWarningsFirst([
+    ...notices,
+    ...buildNodeOverflowNotices(planned, catalog),
+    ...(cost && catalog.prices ? buildPriceWarningsAndNotes(planned, cost, catalog.prices, catalog) : [])
+  ]);
 }
-
-/**
- * Estimates the number of workload clusters at which a plan's management clusters are full, assuming that load is
- * proportional to fleet size. Returns `undefined` if limits do not determine the management cluster count.
- */
-export function estimateClustersAtScaleOut(plan: Plan): number | undefined {
-  const utilization = detailsByPlan.get(plan)?.scaleOutUtilization();
-  return utilization ? Math.floor(plan.scenario.clusters / utilization) : undefined;
-}
-
-/** Returns the ID of the limit that made a plan add management clusters, or `undefined` if no limit did. */
-export const getLimitIdThatAddedManagementClusters = (plan: Plan): string | undefined =>
-  detailsByPlan.get(plan)?.countLimitId();
 
 const isWarning = ({level}: Notice) => level === "warning";
-
-/**
- * Returns the warnings in `plan.notices`, in the same order. It is much faster than filtering `plan.notices`, because
- * it skips informational messages that require planning the fleet a second time.
- */
-export function listPlanWarnings(plan: Plan, catalog: Catalog): Notice[] {
-  const sizingWarnings = detailsByPlan.get(plan)?.sizingWarnings();
-  if (!sizingWarnings) return plan.notices.filter(isWarning);
-
-  const costNotices = evaluateAsNumbers(() => {
-    const pricing = createPricingContext(plan.scenario, catalog);
-    return pricing && plan.cost ? buildPriceWarningsAndNotes(plan, plan.cost, pricing.book, catalog) : [];
-  });
-  return [...sizingWarnings, ...buildNodeOverflowNotices(plan, catalog), ...costNotices.filter(isWarning)];
-}
-
-/** Returns a plan's warnings about sizing and layout, without pricing the plan. */
-export function listSizingWarnings(plan: Plan): readonly Notice[] {
-  return detailsByPlan.get(plan)?.sizingWarnings() ?? plan.notices.filter(isWarning);
-}
-
-/** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
-export const listInfeasibilityReasons = (plan: Pick<Plan, "notices">): string[] =>
-  (detailsByPlan.get(plan)?.blockingNotices() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
-
-/**
- * Returns a priced copy of a plan that was built without prices. `scenario` may differ from `plan.scenario` only in
- * fields that affect cost.
- */
-export function addPricesToPlan(plan: TraceablePlan, scenario: Scenario, catalog: Catalog): TraceablePlan {
-  const copy: TraceablePlan = Object.defineProperties({} as TraceablePlan, Object.getOwnPropertyDescriptors(plan));
-  return addCost(Object.assign(copy, {scenario}), () => plan.notices, catalog);
-}
-
-function addCost(plan: TraceablePlan, notices: () => TraceablePlan["notices"], catalog: Catalog): TraceablePlan {
-  const pricing = createPricingContext(plan.scenario, catalog);
-  const sizingNotices = () => {
-    // An unpriced plan may have warned about nodes that are smaller than the instances that this plan buys.
-    const inherited = notices().filter(({code}) => code !== NODE_OVERFLOW_NOTICE_CODE);
-    return sortWarningsFirst([
-      ...addBenchmarkLimitNotices(inherited, plan, catalog),
-      ...buildNodeOverflowNotices(plan, catalog)
-    ]);
-  };
-  if (pricing === undefined) return defineLazyProperties(plan, {notices: sizingNotices});
-
-  const cost = lazy(() => computeCost(plan, pricing));
-  return defineLazyProperties(plan, {
-    cost,
-    bought: () => summarizeProvisionedHardware(plan, cost(), pricing),
-    notices: () =>
-      sortWarningsFirst([...sizingNotices(), ...buildPriceWarningsAndNotes(plan, cost(), pricing.book, catalog)])
-  });
-}
-
-/** Returns a copy of the catalog that lets a management cluster manage more machines than any benchmark has tested. */
-const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
-  const largestRuns = catalog.largestRuns.map((row) => (row.id === "machine" ? {...row, objects: 1e9} : row));
-  return {...catalog, largestRuns};
-});
 
 /**
  * Adds a message to `notices` if the plan has extra management clusters only because no benchmark has tested more
@@ -175,11 +103,10 @@ const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
  */
 function addBenchmarkLimitNotices(notices: readonly Notice[], current: TraceablePlan, catalog: Catalog): Notice[] {
   return notices.flatMap((notice) => {
-    // Drop this notice if an unpriced plan already added it, because it is rebuilt below with the cost.
-    if (notice.code !== "raised-by-limit") return notice.code === "not-measured-further" ? [] : notice;
+    if (notice.code !== "raised-by-limit") return notice;
 
     const clusters = toNumberBranchingOnSamples(current.management.clusters);
-    const unrestricted = plan(current.scenario, liftMachineBenchmarkLimit(catalog));
+    const unrestricted = plan(current.scenario, catalog, {ignoresMachineBenchmark: true});
     const extraClusters = clusters - unrestricted.management.clusters;
     if (extraClusters <= 0) return notice;
 

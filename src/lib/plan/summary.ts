@@ -5,7 +5,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "../text/format.js";
 import {describeInfeasibility} from "./headline.js";
-import {getLimitIdThatAddedManagementClusters, getPlanHardwareTotals, type Plan, plan} from "./plan.js";
+import {getPlanHardwareTotals, type Plan, plan} from "./plan.js";
 
 /**
  * Describes how many management clusters a fleet needs, such as "1,800 clusters need 6 management clusters in 3
@@ -31,7 +31,7 @@ export function describeInfeasibilityOrExceededLimit(planned: Plan, catalog: Cat
 /** Explains whether a limit or a setting determines the number of management clusters, and gives the limit's usage. */
 export function describeClusterCountReason(planned: Plan, catalog: Catalog): string {
   const {limits, binding} = planned;
-  const deciding = limits.find(({id}) => id === getLimitIdThatAddedManagementClusters(planned));
+  const deciding = limits.find(({id}) => id === planned.scaleOutLimitId);
   if (deciding)
     return `The number of management clusters is determined by a limit. In this design: ${formatLimitUsage(deciding)}.`;
 

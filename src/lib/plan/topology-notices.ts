@@ -1,15 +1,16 @@
 // Builds the notices about the compact topology: where it applies, and why a management cluster cannot use it.
 
+import type {Catalog} from "../catalog/tables.js";
 import {toNumberBranchingOnSamples} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
+import {createSizingContext} from "../sizing/base/context.js";
+import {findManagementClusterContext} from "../sizing/base/environments.js";
 import {getPlatformWithEnabledComponents} from "../sizing/demand/platform.js";
 import type {UnpricedPlanWithSizingDetails} from "../sizing/fleet/size-fleet.js";
 import {getEtcdMemberCount} from "../sizing/nodes/node-sizes.js";
 import {findSettingRequiringWorkerNodes} from "../sizing/nodes/topology.js";
-
-/** The code of the message that reports a compact (no worker nodes) management cluster other than the canary. */
-export const COMPACT_CLUSTER_NOTICE_CODE = "compact-topology";
+import type {Plan} from "./values.js";
 
 /**
  * Builds the messages that say which management clusters are compact (no worker nodes) and why the rest cannot be.
@@ -26,7 +27,7 @@ export function buildCompactClusterNotices({sized, context}: UnpricedPlanWithSiz
   const platform = getPlatformWithEnabledComponents(context).row.label;
   const nodes = toNumberBranchingOnSamples(getEtcdMemberCount(context));
   const topology = scenario.managementTopology;
-  const appliedId = topology === "compact" ? COMPACT_CLUSTER_NOTICE_CODE : "compact-topology/single-node";
+  const appliedId = topology === "compact" ? "compact-topology" : "compact-topology/single-node";
 
   return [...new Set(outcomes)].map((outcome) => {
     const count = outcomes.filter((other) => other === outcome).length;
@@ -34,4 +35,13 @@ export function buildCompactClusterNotices({sized, context}: UnpricedPlanWithSiz
     const id = outcome === "compact" ? appliedId : `compact-unavailable/${outcome}`;
     return createNotice(catalog, id, {nodes, platform, share, topology});
   });
+}
+
+/** Returns whether the scenario's settings allow any of a plan's management clusters to run without worker nodes. */
+export function allowsCompactClusters({scenario, management, demand}: Plan, catalog: Catalog): boolean {
+  const context = createSizingContext(scenario, catalog);
+  return demand.managementClusters.some(
+    (cluster) =>
+      !findSettingRequiringWorkerNodes(cluster, findManagementClusterContext(cluster.id, management, context))
+  );
 }

@@ -5,6 +5,8 @@ import type {TraceableProvisionedHardware} from "../cost/purchase-summary.js";
 import type {ModelValuesAsNumbers} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import type {PublishedControlPlaneSizes} from "../sizing/base/guide.js";
+import type {Design, DesignConstraints} from "../sizing/design/design.js";
+import type {TraceableEvaluation} from "../sizing/evaluation/evaluate.js";
 import type {QuotaWithUnknownLimitOrUsage, TraceableProviderQuotaUsage} from "../sizing/fleet/quotas.js";
 import type {TraceableUnpricedPlan} from "../sizing/fleet/size-fleet.js";
 
@@ -12,7 +14,7 @@ import type {TraceableUnpricedPlan} from "../sizing/fleet/size-fleet.js";
  * A complete plan: sizing, quotas, cost, warnings and informational messages. Its JSON follows the schema
  * headroom.plan/2.
  */
-export interface TraceablePlan extends TraceableUnpricedPlan {
+export interface TraceablePlan extends TraceableUnpricedPlan, PlanInternals {
   /**
    * Control plane sizes from the tables of the article "Cluster API Scaling: Known Solutions", for the whole fleet and
    * for the largest management cluster. They are for comparison only and do not affect the BOM.
@@ -35,3 +37,16 @@ export interface TraceablePlan extends TraceableUnpricedPlan {
 
 /** A complete plan with plain numbers, as `plan()` returns it. */
 export type Plan = ModelValuesAsNumbers<TraceablePlan>;
+
+/** The parts of a plan that analyses build on, and that its JSON leaves out. */
+export interface PlanInternals {
+  /** The constraints that the plan was made with. Together with `scenario`, they reproduce it. */
+  readonly constraints: DesignConstraints;
+  readonly design: Design;
+  /** The evaluation of the design at its specified node sizes, which needs no prices. */
+  readonly evaluation: TraceableEvaluation;
+  /** The warnings in `notices`. They are much faster to compute, because some other notices require a second plan. */
+  readonly warnings: readonly Notice[];
+  /** The ID of the limit that made the plan add management clusters, or `undefined` if no limit did. */
+  readonly scaleOutLimitId: string | undefined;
+}

@@ -14,7 +14,7 @@ import {
   findLargestPlanOnInitialHardware,
   type HardwareToReserveNow
 } from "../growth/reserve.js";
-import type {Scenario} from "../scenario/fields.js";
+import type {Plan} from "../plan/values.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
 export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForecast, "enough" | "months" | "shortages"> {
@@ -23,10 +23,10 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
   readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
   readonly reserve: HardwareToReserveNow | undefined;
   /**
-   * The largest future fleet that the hardware reserved today must support, and the server model that it runs on. It is
+   * The largest future fleet that the hardware reserved today must support, and the hardware that it inherits. It is
    * `undefined` if no hardware is reserved for growth.
    */
-  readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
+  readonly reservedFor: Pick<Plan, "scenario" | "constraints"> | undefined;
   /** Sentences on the capacity that a scale-out temporarily requires in addition to `reserve`. */
   readonly temporaryCapacity: readonly string[];
   readonly actions: readonly ActionPlanStep[];
@@ -47,7 +47,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     money,
     addedPurchase: findExtraHostPurchase(plan, money),
     reserve: describeHardwareToReserveNow(forecast),
-    reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
+    reservedFor: reserved && {scenario: reserved.scenario, constraints: reserved.constraints},
     temporaryCapacity: describeCapacityToBorrow(forecast),
     actions: buildActionPlan(forecast, catalog),
     verdict: [

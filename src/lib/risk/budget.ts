@@ -2,7 +2,7 @@
 
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {withFixedBinPacking} from "../cost/hosts.js";
+import {reuseBinPacking} from "../cost/hosts.js";
 import {buildPlanForForecastMonth, forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -31,11 +31,12 @@ export function simulateP90Budget(
   // planned capacity lost to fragmentation.
   const ends = [0, money.months].map((month) => {
     const {scenario, cost} = buildPlanForForecastMonth(month, growth, catalog);
-    const fixedCatalog = withFixedBinPacking(cost?.hosts, catalog);
-    const [results] = runMonteCarloForEachMonth([month], growth, fixedCatalog, uncertainty, simulateCosts) as [
+    const packing = reuseBinPacking(cost?.hosts);
+    const simulate: typeof simulateCosts = (input, tables, draws) => simulateCosts(input, tables, draws, packing);
+    const [results] = runMonteCarloForEachMonth([month], growth, catalog, uncertainty, simulate) as [
       CostsPerSimulation
     ];
-    return {results, cost: plan(scenario, fixedCatalog).cost};
+    return {results, cost: plan(scenario, catalog, packing).cost};
   });
 
   const simulatedResults = ends.map(({results}) => results);

@@ -20,6 +20,7 @@ import {
 } from "../engine/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, getDefaultMachineCount} from "../scenario/scenario.js";
+import type {DesignConstraints} from "../sizing/design/design.js";
 import {sizeFleet, type TraceableUnpricedPlan} from "../sizing/fleet/size-fleet.js";
 import {computeFnv1aHash} from "../text/parse.js";
 import {
@@ -109,11 +110,12 @@ export type CostsPerSimulation = Pick<PlanResultsPerSimulation["results"], (type
 export function simulateCosts(
   input: ScenarioInput,
   catalog: Catalog,
-  draws: ParameterValuesPerSimulation
+  draws: ParameterValuesPerSimulation,
+  constraints: DesignConstraints = {}
 ): CostsPerSimulation {
   const empty = () => new Float64Array(draws.count);
   const costs = {month: empty(), upfront: empty(), eachMonth: empty()};
-  const evaluate = (scenario: Scenario) => computePlanCosts(sizeFleet(scenario, catalog).figures, catalog);
+  const evaluate = (scenario: Scenario) => computePlanCosts(sizeFleet(scenario, catalog), catalog, constraints);
   runSimulations(input, catalog, draws, evaluate, (usd, group, positions) => {
     for (const key of simulatedCostFieldNames) copyResults(costs[key], usd[key] ?? Number.NaN, group, positions);
   });
@@ -274,7 +276,7 @@ export interface FleetSizingWithCostTotals {
 
 /** Sizes and prices a scenario without formatting any text, for callers that evaluate many plans. */
 export function computeFleetSizingWithCostTotals(scenario: Scenario, catalog: Catalog): FleetSizingWithCostTotals {
-  const {figures} = sizeFleet(scenario, catalog);
+  const figures = sizeFleet(scenario, catalog);
   // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
   const {tier, management, totals, limits, needed} = figures;
   return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog)};
@@ -282,9 +284,10 @@ export function computeFleetSizingWithCostTotals(scenario: Scenario, catalog: Ca
 
 function computePlanCosts(
   figures: TraceableUnpricedPlan,
-  catalog: Catalog
+  catalog: Catalog,
+  constraints: DesignConstraints = {}
 ): Omit<FleetSizingWithCostTotals, "figures"> {
-  const pricing = createPricingContext(figures.scenario, catalog);
+  const pricing = createPricingContext(figures.scenario, catalog, constraints);
   const cost = pricing && computeCostTotals(figures, pricing);
   return {
     month: cost?.month.plan,

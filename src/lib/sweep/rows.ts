@@ -3,8 +3,7 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {capacityLimitSeverities, type LimitSeverity} from "../catalog/vocabulary.js";
-import {evaluateAsNumbers} from "../engine/value.js";
-import {addPricesToPlan, type Plan, plan} from "../plan/plan.js";
+import {type Plan, plan} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
 import {
@@ -170,8 +169,7 @@ function formatJsonLine(columns: readonly string[], row: SweepRow): string {
 export type PriceBooksById = ReadonlyMap<PriceBookId, PriceBook>;
 
 /**
- * Returns a function that sizes and prices a scenario. If only pricing settings changed since its last call, it reuses
- * the sizing. This speeds up sweeps whose last axis is a pricing setting, such as the commitment term.
+ * Returns a function that sizes and prices a scenario.
  *
  * The returned function throws if the scenario's price book is not in `books`.
  */
@@ -180,21 +178,13 @@ export function createSweepPlanner(
   books: PriceBooksById
 ): (input: ScenarioInput) => Plan {
   const priced = new Map([...books].map(([id, prices]) => [id, {...unpricedCatalog, prices}]));
-  let sized: {readonly key: string; readonly plan: Plan} | undefined;
+
   return (input) => {
-    const {commitment, architecture, managedControlPlane, prices, ownBook, ownCosts, oneTimeCosts, ...sizingInput} =
-      input;
     const scenario = completeScenario(input, unpricedCatalog);
     const catalog = priced.get(scenario.priceBook);
     if (!catalog) throw new Error(`price book ${scenario.priceBook} is not loaded`);
 
-    // A managed control plane rules out the compact topology, so in that case it also affects the sizing.
-    const affectsSizing = scenario.managementTopology !== "standard" && managedControlPlane !== undefined;
-    const unpricedInput = affectsSizing ? {...sizingInput, managedControlPlane} : sizingInput;
-    const key = JSON.stringify(unpricedInput);
-    if (sized?.key !== key) sized = {key, plan: plan(unpricedInput, unpricedCatalog)};
-    const {plan: unpriced} = sized;
-    return evaluateAsNumbers(() => addPricesToPlan(unpriced, scenario, catalog));
+    return plan(input, catalog);
   };
 }
 

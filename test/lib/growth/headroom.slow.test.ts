@@ -1,7 +1,6 @@
 import {rollup, sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {restrictCatalogToServerModel} from "../../../src/lib/cost/servers.js";
 import {buildPlanFile} from "../../../src/lib/export/plan.js";
 import {buildActionPlan} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
@@ -248,12 +247,12 @@ describe("remaining capacity and scheduled purchases", () => {
         expect([...new Set(buying.map(({neededBy}) => neededBy))].sort()).toEqual(above.map(({date}) => date));
         expect(buying.filter(({reason}) => !reason)).toEqual([]);
         shortages += above.length;
-        const tables = restrictCatalogToServerModel(forecast.months[0]?.plan.cost?.hosts[0]?.server, forecast.catalog);
+
         for (const [month, {clusters, room: capacity}] of headroom.months.entries()) {
           expect(capacity).toBeGreaterThanOrEqual(clusters);
           if (capacity === null || capacity === headroom.months[month - 1]?.room) continue;
           const fits = (count: number) =>
-            fitsIn(month, plan(scaleScenarioToClusterCount(forecast.growth.scenario, count), tables), forecast);
+            fitsIn(month, forecast.planFleet(scaleScenarioToClusterCount(forecast.growth.scenario, count)), forecast);
           expect([month, capacity, fits(Math.max(1, capacity - 1)), fits(capacity), fits(capacity + 1)]).toEqual([
             month,
             capacity,

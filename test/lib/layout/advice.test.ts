@@ -236,7 +236,7 @@ describe("layout advice", () => {
   test("treats the question about managing clusters from another region as irrelevant for a one-region fleet", () => {
     const decisive = (link: string) =>
       recommendLayout(fleet(link), onAws).questions.flatMap((question) =>
-        doesLayoutAnswerAffectPlan(question, onAws) ? question.id : []
+        doesLayoutAnswerAffectPlan(question) ? question.id : []
       );
     expect(decisive("clusters=60&provider=aws")).not.toContain("remote");
     expect(decisive("clusters=60&provider=aws&regions=us-east-1,eu-west-1")).toContain("remote");

@@ -1,14 +1,14 @@
 // Checks that the caches and shortcuts that make forecasts fast give the same results as planning from scratch.
 
 import {describe, expect, test} from "vitest";
-import {listPlanWarnings, plan} from "../../../src/lib/plan/plan.js";
+import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {createEqualRegions} from "../../../src/lib/scenario/parse.js";
 import {onprem} from "../../priced.js";
 
 const regions = createEqualRegions(3);
 
-describe("listPlanWarnings", () => {
+describe("plan.warnings", () => {
   test.each<ScenarioInput>([
     {clusters: 3_000, layout: "single", regions},
     {clusters: 900, basis: "guide", edition: "pro", provider: "aws", priceBook: "onprem"},
@@ -16,7 +16,7 @@ describe("listPlanWarnings", () => {
   ])("returns only the plan's warning-level messages for %j", (input) => {
     const warnings = plan(input, onprem).notices.filter(({level}) => level === "warning");
     expect(warnings).not.toEqual([]);
-    expect(listPlanWarnings(plan(input, onprem), onprem)).toEqual(warnings);
+    expect(plan(input, onprem).warnings).toEqual(warnings);
   });
 });
 

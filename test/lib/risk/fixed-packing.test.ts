@@ -1,10 +1,9 @@
 import {quantile} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {withFixedBinPacking} from "../../../src/lib/cost/hosts.js";
-import {restrictCatalogToServerModel} from "../../../src/lib/cost/servers.js";
+import {reuseBinPacking} from "../../../src/lib/cost/hosts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {listUncertainModelParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
-import {sampleParameters, simulatePlans} from "../../../src/lib/risk/simulate.js";
+import {sampleParameters, simulateCosts} from "../../../src/lib/risk/simulate.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {onprem} from "../../priced.js";
 
@@ -17,7 +16,7 @@ const fleets: readonly ScenarioInput[] = [
 describe("reusing the plan's placement of VMs on hosts in simulations", () => {
   test.each(fleets)("reproduces the cost of the original plan: %j", (input) => {
     const {cost} = plan(input, onprem);
-    const fixed = plan(input, withFixedBinPacking(cost?.hosts, onprem)).cost;
+    const fixed = plan(input, onprem, reuseBinPacking(cost?.hosts)).cost;
     expect(cost?.upfront.plan).toBeGreaterThan(0);
     expect([fixed?.upfront.plan, fixed?.month.plan]).toEqual([cost?.upfront.plan, cost?.month.plan]);
   });
@@ -30,10 +29,9 @@ describe("reusing the plan's placement of VMs on hosts in simulations", () => {
       1
     );
     const hosts = planned.cost?.hosts;
-    const [fixed = Number.NaN, packed = Number.NaN] = [
-      withFixedBinPacking(hosts, onprem),
-      restrictCatalogToServerModel(hosts?.[0]?.server, onprem)
-    ].map((catalog) => quantile(simulatePlans(input, catalog, sample).results.month, 0.9));
+    const [fixed = Number.NaN, packed = Number.NaN] = [reuseBinPacking(hosts), {serverModel: hosts?.[0]?.server}].map(
+      (constraints) => quantile(simulateCosts(input, onprem, sample, constraints).month, 0.9)
+    );
     expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);
   });
 });

@@ -16,7 +16,7 @@ import {memoize} from "../../engine/memoize.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import {findRequiredNodePoolResizes} from "../../plan/capacity.js";
-import {findLargestManagementClusterDemand, listUntunableLimits, type Plan, plan} from "../../plan/plan.js";
+import {findLargestManagementClusterDemand, type Plan, plan} from "../../plan/plan.js";
 import {createSizingContext} from "../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../sizing/base/environments.js";
 import {computeHostedControlPlaneResourceTotals} from "../../sizing/demand/hosted-control-planes.js";
@@ -340,7 +340,7 @@ export function measureScalingLimitUsage(
   useCurrentEtcdQuota = false
 ): ResourceUsageAndCapacity[] {
   const {management, scenario} = planned;
-  return listUntunableLimits(planned, catalog).map(
+  return planned.evaluation.untunableLimits.map(
     ({
       id,
       label,

@@ -7,7 +7,7 @@ import {checkExistingHostCapacityByRegion, hasExistingHostInventory} from "../..
 import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {findRequiredNodePoolResizes, type NodePoolResize} from "../../plan/capacity.js";
-import {listUntunableLimits, type Plan, plan} from "../../plan/plan.js";
+import {type Plan, plan} from "../../plan/plan.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
 import {getHardwareRequiredByPlan, type HardwareInventory, isInventoryInsufficient} from "../inventory.js";
@@ -83,7 +83,7 @@ export function buildInstalledCapacityTimelines(
     limits: [
       {
         since: undefined,
-        isExceededBy: (planned) => listUntunableLimits(planned, catalog).some(({demand, usable}) => demand > usable),
+        isExceededBy: (planned) => planned.evaluation.violations.limits.some(({code}) => code === "limit"),
         gauges: (planned) => measureScalingLimitUsage(planned, catalog)
       }
     ],
@@ -142,7 +142,7 @@ function buildManagementTimeline({months, scaleOuts}: GrowthForecast, catalog: C
         ? planWithFixedManagementClusterCount(management, planned.scenario, catalog)
         : planned;
       const isSolvedByScaleOut = ({id}: ResourceUsageAndCapacity) =>
-        listUntunableLimits(planned, catalog).every((limit) => limit.id !== id || limit.demand <= limit.usable);
+        planned.evaluation.untunableLimits.every((limit) => limit.id !== id || limit.demand <= limit.usable);
       const limits = measureScalingLimitUsage(fixedPlan, catalog).filter(isSolvedByScaleOut);
 
       // The cause of a scale-out is the fullest limit if it is nearly full, and otherwise the cluster's size.

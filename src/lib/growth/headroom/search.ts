@@ -1,14 +1,15 @@
 // Finds how many workload clusters the installed capacity of a forecast supports, which resource runs out first, and in
 // which months. Every search plans several fleets, so results are computed on first use and cached.
 
-import {ascending, least} from "d3-array";
+import {ascending, least, max} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import {memoize} from "../../engine/memoize.js";
 import {defineLazyProperties, lazy} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
-import {estimateClustersAtScaleOut} from "../../plan/plan.js";
 import type {Scenario} from "../../scenario/fields.js";
+import {getCapacityLimitRow} from "../../sizing/base/context.js";
+import {CLUSTER_SIZE_LIMIT_ID} from "../../sizing/evaluation/evaluate.js";
 import {
   type ClusterCountSearchBounds,
   type ExceedsCapacityPredicate,
@@ -262,11 +263,29 @@ function findForecastBounds(
   return {fits, exceeds: counts.find((clusters) => clusters > fits)};
 }
 
+/**
+ * Estimates the number of workload clusters at which a plan's management clusters are full, assuming that load is
+ * proportional to fleet size. Returns `undefined` if limits do not determine the management cluster count.
+ */
+function estimateClustersAtScaleOut(
+  {scenario, evaluation: {usableShares}}: Plan,
+  catalog: Catalog
+): number | undefined {
+  if (!(CLUSTER_SIZE_LIMIT_ID in usableShares)) return undefined;
+  const addsClusters = (id: string) =>
+    id === CLUSTER_SIZE_LIMIT_ID || getCapacityLimitRow(id, catalog).mend === "clusters";
+  const fullest = max(Object.entries(usableShares), ([id, share]) => (addsClusters(id) ? share : 0));
+  return fullest && Math.floor(scenario.clusters / fullest);
+}
+
 function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
   if (probe.installed.isUnlimited) return MAX_WORKLOAD_CLUSTERS;
 
   const bounds = probe.forecastBounds();
-  const guess = probe.kind === "management" && bounds.fits > 0 && estimateClustersAtScaleOut(probe.planAt(bounds.fits));
+  const guess =
+    probe.kind === "management" &&
+    bounds.fits > 0 &&
+    estimateClustersAtScaleOut(probe.planAt(bounds.fits), state.forecast.catalog);
   if (guess) return findCapacityByExponentialSearch(probe.exceedsAt, {...bounds, guess, firstStep: 1});
   if (bounds.exceeds === undefined) return searchBeyondForecast(state, probe, bounds.fits);
 

@@ -7,8 +7,8 @@ import type {CapiControllerId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {findLargestManagementClusterDemand, listManagementClusterDemands, type Plan} from "../../plan/plan.js";
 import {getCapacityLimitRow, listProviderObjectKinds} from "../../sizing/base/context.js";
-import {findCrdClosestToLimit} from "../../sizing/cluster/object-limits.js";
 import {resolvePlatformId} from "../../sizing/demand/platform.js";
+import {findCrdClosestToLimit} from "../../sizing/evaluation/object-limits.js";
 
 /** The plan, data tables and component versions that configuration files are generated from. */
 export interface ConfigGenerationInputs {

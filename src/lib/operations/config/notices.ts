@@ -4,7 +4,7 @@ import {compareVersions} from "../../catalog/versions.js";
 import {getProviderControllerId, getProviderMetadata} from "../../catalog/vocabulary.js";
 import {prependInfeasibilityReason} from "../../plan/headline.js";
 import {listManagementClusterDemands, type Plan} from "../../plan/plan.js";
-import {COMPACT_CLUSTER_NOTICE_CODE} from "../../plan/topology-notices.js";
+import {allowsCompactClusters} from "../../plan/topology-notices.js";
 import {formatLongDate} from "../../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../text/format.js";
 import {findManagementClusterReplicaCounts} from "./bootstrap.js";
@@ -74,11 +74,11 @@ export const listSizingOnlyConfigNotices = (context: ConfigGenerationInputs): Co
  * it is planned, is created by the scripts, needs manual setup, or was requested but is unavailable.
  */
 function buildTopologyParams(context: ConfigGenerationInputs): ManifestTemplateParams {
-  const {scenario, notices} = context.plan;
+  const {scenario} = context.plan;
   const isRequested = scenario.managementTopology !== "standard";
   const isCompact =
     isRequested &&
-    notices.some(({code}) => code === COMPACT_CLUSTER_NOTICE_CODE) &&
+    allowsCompactClusters(context.plan, context.catalog) &&
     listLargestManagementClusterBomLines(context).length === 1;
   const isBuilt = isCompact && findManagementClusterReplicaCounts(context) !== undefined;
   return {

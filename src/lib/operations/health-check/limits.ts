@@ -16,12 +16,11 @@ import {
   listPeakUsagePerCapacityLimit,
   pinCapacityLimitsToPlannedNodeSize
 } from "../../sizing/base/limits.js";
-import type {NodeGroupCountAndSize} from "../../sizing/cluster/limit-check.js";
-import {checkAllCapacityLimits} from "../../sizing/cluster/limit-usage.js";
-import {checkObjectCountAgainstBenchmarkMax} from "../../sizing/cluster/object-limits.js";
-import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
-import {etcdQuotaAlertMBFormula} from "../../sizing/demand/demand.js";
+import {etcdQuotaAlertMBFormula, type ManagementClusterDemand} from "../../sizing/demand/demand.js";
 import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../sizing/demand/targets.js";
+import type {NodeGroupCountAndSize} from "../../sizing/evaluation/limit-check.js";
+import {checkAllCapacityLimits} from "../../sizing/evaluation/limit-usage.js";
+import {checkObjectCountAgainstBenchmarkMax} from "../../sizing/evaluation/object-limits.js";
 import {convertExistingNodeGroupToBomLine, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../../text/format.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";

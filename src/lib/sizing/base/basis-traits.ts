@@ -23,12 +23,17 @@ interface SizingMethodTraits {
    * the platform vendor's limits.
    */
   readonly hasPlatform: boolean;
+  /**
+   * What makes this sizing method add management clusters: an exceeded capacity limit ("limits"), or more workload
+   * clusters than one management cluster has been benchmarked with ("size").
+   */
+  readonly scaleOutTriggers: readonly ("limits" | "size")[];
 }
 
 const traits: Readonly<Record<Scenario["basis"], SizingMethodTraits>> = {
-  guide: {usesScaleTiers: true, resizesNodes: false, hasPlatform: false},
-  demand: {usesScaleTiers: false, resizesNodes: true, hasPlatform: true},
-  larger: {usesScaleTiers: true, resizesNodes: false, hasPlatform: true}
+  guide: {usesScaleTiers: true, resizesNodes: false, hasPlatform: false, scaleOutTriggers: []},
+  demand: {usesScaleTiers: false, resizesNodes: true, hasPlatform: true, scaleOutTriggers: ["limits", "size"]},
+  larger: {usesScaleTiers: true, resizesNodes: false, hasPlatform: true, scaleOutTriggers: ["limits"]}
 };
 
 export const getSizingMethodTraits = ({basis}: Pick<Scenario, "basis">): SizingMethodTraits => traits[basis];

@@ -2,7 +2,6 @@
 // of machines and Kubernetes objects.
 
 import type {EtcdFootprintRow, ManagementClusterLimitRow, UncertainParameterRow} from "../../catalog/demand-schemas.js";
-import {getOriginalCatalog} from "../../catalog/price-variants.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
@@ -52,6 +51,8 @@ export interface SizingContext {
   /** Returns the value of a capacity limit, by its ID in limits.csv. */
   readonly limit: (id: string) => ModelValue;
   readonly counts: UnitCounts;
+  /** Whether a management cluster can have more machines than any benchmark has tested. */
+  readonly ignoresMachineBenchmark?: boolean | undefined;
   /** Returns the value of a numeric scenario field. */
   readonly input: (key: FieldKey) => ModelValue;
 }
@@ -74,7 +75,7 @@ const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBe
 /** Bundles a scenario and a catalog for the sizing formulas. The result is cached, so it can be a memoization key. */
 export const createSizingContext = memoize(
   (scenario: Scenario, tables: Catalog): SizingContext => {
-    const catalog = applyOverrides(getOriginalCatalog(tables), scenario);
+    const catalog = applyOverrides(tables, scenario);
     const isBeforeV15 = isBeforeCapiV1_5(scenario.capiVersion);
     const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
     const input = memoizeUnbounded((key: FieldKey) => {

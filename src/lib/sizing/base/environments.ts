@@ -211,7 +211,7 @@ function computeRegionShares(
 function createSubfleetContext(
   load: ClusterAndMachineCounts,
   fields: Partial<Scenario>,
-  {scenario, catalog}: SizingContext
+  {scenario, catalog, ignoresMachineBenchmark}: SizingContext
 ): SizingContext {
   const size = {clusters: toNumberFromOneSample(load.clusters), machines: toNumberFromOneSample(load.machines)};
   const subfleetContext = createSizingContext(
@@ -220,6 +220,7 @@ function createSubfleetContext(
   );
   return {
     ...subfleetContext,
+    ignoresMachineBenchmark,
     input: (key) => (key === "clusters" || key === "machines" ? load[key] : subfleetContext.input(key))
   };
 }

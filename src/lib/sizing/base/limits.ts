@@ -421,3 +421,6 @@ export function summarizeMostUtilizedLimit(
   });
   return {status: nearest.status, nearest, message};
 }
+
+/** Returns whether a ratio of demand to usable capacity is at most 1, allowing for floating-point error. */
+export const isWithinUsableCapacity = (usableShare: number): boolean => usableShare <= 1 + 1e-9;

@@ -12,7 +12,11 @@ import {
 } from "../base/guide.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import type {TraceablePerformanceTarget} from "../demand/targets.js";
-import {raiseIopsTargetToDemand, upsizeScalingGuideBomToFitLoad} from "../nodes/node-groups.js";
+import {
+  raiseIopsTargetToDemand,
+  sizeNodeGroupsForEstimatedLoad,
+  upsizeScalingGuideBomToFitLoad
+} from "../nodes/node-groups.js";
 import {buildSharedServiceBomLines} from "./global-tiers.js";
 import {buildScalingGuideSharedServiceBomLines, type SharedServiceSizingInput} from "./shared-services.js";
 
@@ -22,7 +26,6 @@ import {buildScalingGuideSharedServiceBomLines, type SharedServiceSizingInput} f
 interface Load {
   readonly table: ScalingGuideTierAndPosition;
   readonly demand: () => TraceableManagementClusterDemand;
-  readonly calculatedRows: () => readonly BomLineHardware[];
 }
 
 /**
@@ -31,11 +34,6 @@ interface Load {
 export interface SizingMethodImplementation {
   /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
   readonly advice: (context: SizingContext) => ScalingGuideRecommendedLayout | undefined;
-  /**
-   * What makes this sizing method add management clusters: an exceeded capacity limit ("limits"), or more workload
-   * clusters than one management cluster has been benchmarked with ("size").
-   */
-  readonly scaleOutTriggers: readonly ("limits" | "size")[];
   readonly rows: (load: Load, context: SizingContext) => readonly BomLineHardware[];
   readonly targets: (
     published: readonly TraceablePerformanceTarget[],
@@ -50,7 +48,6 @@ const tiersOutsideGuide = globalBomTiers.filter(({isInGuide}) => !isInGuide);
 
 const guide: SizingMethodImplementation = {
   advice: computeScalingGuideRecommendedLayout,
-  scaleOutTriggers: [],
   rows: ({table}, context) => buildScalingGuideBomLines(table, context),
   targets: (published) => published,
   globalTierLines: (fleet, context) => [
@@ -61,15 +58,13 @@ const guide: SizingMethodImplementation = {
 
 const demand: SizingMethodImplementation = {
   advice: () => undefined,
-  scaleOutTriggers: ["limits", "size"],
-  rows: ({calculatedRows}) => calculatedRows(),
+  rows: (load, context) => sizeNodeGroupsForEstimatedLoad(load.demand(), context),
   targets: (published, load, context) => raiseIopsTargetToDemand(published, load.demand(), context),
   globalTierLines: (fleet, context) => buildSharedServiceBomLines(globalBomTiers, fleet, context)
 };
 
 const larger: SizingMethodImplementation = {
   ...guide,
-  scaleOutTriggers: ["limits"],
   rows: (load, context) => upsizeScalingGuideBomToFitLoad(guide.rows(load, context), load.demand(), context),
   globalTierLines: (fleet, context) => {
     const guideLines = buildScalingGuideSharedServiceBomLines(fleet, context);

@@ -20,8 +20,8 @@ import {
   selectPerformanceTargets,
   type TraceablePerformanceTarget
 } from "../demand/targets.js";
+import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../evaluation/limit-usage.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
-import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "./limit-usage.js";
 
 const DISK_WRITES_FILE = "demand/disk-writes.csv";
 

@@ -49,13 +49,13 @@ import {
   PLATFORMS_FILE,
   type PlatformWithEnabledComponents
 } from "../demand/platform.js";
+import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../evaluation/limit-usage.js";
 import {
   estimatePlatformUsageFromVendorSizes,
   hasVendorRecommendedNodeSize,
   lookUpVendorRecommendedNodeSize
 } from "../nodes/node-groups.js";
 import {estimateMonitoringRequests} from "../nodes/node-sizes.js";
-import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "./limit-usage.js";
 import type {SizedManagementCluster} from "./size-cluster.js";
 
 /** One component's CPU (cores) and memory (GiB) requests or usage, summed over all management clusters. */

@@ -2,7 +2,6 @@
 
 import {memoize} from "../../engine/memoize.js";
 import {
-  figure,
   getModelValueCacheKey,
   isNumberEvaluatorActive,
   labelValueWithPlanSection,
@@ -11,18 +10,12 @@ import {
 } from "../../engine/value.js";
 import type {BomLineHardware} from "../../model/bill.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import {
-  type ClusterAndMachineCounts,
-  countManagedMachines,
-  type ManagementClusterFleetShare,
-  type SizingContext
-} from "../base/context.js";
+import {countManagedMachines, type ManagementClusterFleetShare, type SizingContext} from "../base/context.js";
 import {
   classifyFleetScaleTier,
   type ScalingGuideTierAndPosition,
   selectScalingGuideTierAndPosition
 } from "../base/guide.js";
-import {type CapacityLimitUsage, utilizationFormula} from "../base/limits.js";
 import {
   copyDemandToIdenticalCluster,
   estimateManagementClusterDemand,
@@ -30,17 +23,12 @@ import {
 } from "../demand/demand.js";
 import {buildHostedControlPlaneBomLine} from "../demand/hosted-control-planes.js";
 import {selectPerformanceTargets, type TraceablePerformanceTarget} from "../demand/targets.js";
+import type {ClusterDemand} from "../design/demand.js";
 import {upsizeControlPlaneForAddedWorkers} from "../nodes/hosted-node-load.js";
-import {getAssumedManagementNodeCount, sizeNodeGroupsForEstimatedLoad} from "../nodes/node-groups.js";
+import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 import type {ManagementClusterPlacement} from "../placement/placement.js";
 import {getSizingMethodImplementation} from "./basis.js";
 import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
-import {
-  checkAllCapacityLimits,
-  checkCountLimits,
-  checkLimitsRelievedByScaleOut,
-  checkUntunableLimits
-} from "./limit-usage.js";
 
 /**
  * A management cluster, sized for the workload clusters that it manages. Its functions compute their results on first
@@ -57,80 +45,54 @@ export interface SizedManagementCluster {
    * and region may be those of another cluster.
    */
   readonly sharedDemand: () => TraceableManagementClusterDemand;
-  /** Returns the BOM lines under calculated sizing, whichever sizing method the scenario selects. */
-  readonly calculatedRows: () => readonly BomLineHardware[];
+  /** The demand that the node pools are evaluated against. */
+  readonly clusterDemand: ClusterDemand;
   /** Returns the BOM lines under the sizing method that the scenario selects. */
   readonly rows: () => readonly BomLineHardware[];
   readonly rowsWithDisks: () => readonly (BomLineHardware & DiskWriteRequirements)[];
   readonly targets: () => readonly TraceablePerformanceTarget[];
-  readonly limitUsages: () => readonly CapacityLimitUsage[];
-  /** Returns the utilization of the capacity limits that controller flags cannot raise. */
-  readonly untunableUsages: () => readonly CapacityLimitUsage[];
-  /** Returns the utilization of the capacity limits that can be relieved by adding management clusters. */
-  readonly scaleOutUsages: () => readonly CapacityLimitUsage[];
-  /** Returns the subset of `scaleOutUsages()` that needs neither a load estimate nor node sizes. */
-  readonly countUsages: () => readonly CapacityLimitUsage[];
-  /**
-   * The number of workload clusters managed, divided by the most that one management cluster has been benchmarked with.
-   * Above 1, the planner adds management clusters.
-   */
-  readonly sizeRatio: ModelValue;
 }
 
 type LayoutSetting = Pick<ManagementClusterPlacement, "layout" | "shards">;
 
-/** Sizes one management cluster. Pass already computed results in `known` to skip computing them again. */
 function sizeOneCluster(
   fleetShare: ManagementClusterFleetShare,
-  setting: LayoutSetting,
-  context: SizingContext,
-  known: Partial<Pick<SizedManagementCluster, "table" | "demand" | "calculatedRows">> = {}
+  {layout, shards}: LayoutSetting,
+  context: SizingContext
 ): SizedManagementCluster {
   const basis = getSizingMethodImplementation(context);
-  const fleetTier = classifyFleetScaleTier(context).id;
-  const table = known.table ?? selectScalingGuideTierAndPosition(fleetShare, fleetTier, context);
-  const {
-    demand = lazy(() => estimateManagementClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context))
-  } = known;
-  const {calculatedRows = lazy(() => sizeNodeGroupsForEstimatedLoad(demand(), context))} = known;
-  const load = {table, demand, calculatedRows};
+  const table = selectScalingGuideTierAndPosition(fleetShare, classifyFleetScaleTier(context).id, context);
+  const demand = lazy(() =>
+    estimateManagementClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context)
+  );
+  const hostingNodes = lazy(() => buildHostedControlPlaneBomLine(fleetShare, context) ?? undefined);
 
-  const rows = lazy(() => addHostingNodes(basis.rows(load, context), fleetShare, context));
+  const load = {table, demand};
+  const rows = lazy(() => addHostingNodes(basis.rows(load, context), hostingNodes(), context));
   const targets = lazy(() =>
     basis.targets(selectPerformanceTargets(table.tier, fleetShare.clusters, context), load, context)
   );
-  const rowsWithDisks = lazy(() => {
-    const disks = createDiskWriteEstimator(rows(), demand(), targets, context);
-    return rows().map((row) => Object.assign({}, row, disks(row)));
-  });
+  const rowsWithDisks = lazy(() => addDiskWrites(rows(), {sharedDemand: demand, targets, context}));
 
-  const {layout, shards} = setting;
-  const limitInput = () => ({layout, shards, demand: demand(), rows: rows(), fleetTier, context});
-  const countUsages = lazy(() =>
-    checkCountLimits({layout, shards, demand: countManagedMachines(fleetShare, context), fleetTier, context})
-  );
-  const scaleOutUsages = lazy(() => checkLimitsRelievedByScaleOut(limitInput(), countUsages()));
-  const untunableUsages = lazy(() => checkUntunableLimits(limitInput(), scaleOutUsages()));
-  const limitUsages = lazy(() => checkAllCapacityLimits(limitInput(), untunableUsages()));
-
-  const sizeLabel = "Workload clusters relative to the largest benchmarked hub";
-  const sizeRatio = figure(sizeLabel, "ratio", utilizationFormula, fleetShare.clusters, context.rule("hub-clusters"));
-  return {
-    fleetShare,
+  const clusterDemand: ClusterDemand = {
+    layout,
+    shards,
     context,
-    table,
-    demand,
-    sharedDemand: demand,
-    calculatedRows,
-    rows,
-    rowsWithDisks,
-    targets,
-    limitUsages,
-    untunableUsages,
-    scaleOutUsages,
-    countUsages,
-    sizeRatio
+    counts: lazy(() => countManagedMachines(fleetShare, context)),
+    load: demand,
+    prescribedPools: () => (getSizingMethodTraits(context.scenario).usesScaleTiers ? rows() : undefined),
+    hostingNodes
   };
+  return {fleetShare, context, table, demand, sharedDemand: demand, clusterDemand, rows, rowsWithDisks, targets};
+}
+
+/** Adds the IOPS, throughput and latency that each of a management cluster's node pools requires of its disks. */
+export function addDiskWrites(
+  rows: readonly BomLineHardware[],
+  {sharedDemand, targets, context}: Pick<SizedManagementCluster, "sharedDemand" | "targets" | "context">
+): (BomLineHardware & DiskWriteRequirements)[] {
+  const disks = createDiskWriteEstimator(rows, sharedDemand(), targets, context);
+  return rows.map((row) => Object.assign({}, row, disks(row)));
 }
 
 /**
@@ -139,10 +101,9 @@ function sizeOneCluster(
  */
 function addHostingNodes(
   rows: readonly BomLineHardware[],
-  load: ClusterAndMachineCounts,
+  hosted: BomLineHardware | undefined,
   context: SizingContext
 ): readonly BomLineHardware[] {
-  const hosted = buildHostedControlPlaneBomLine(load, context);
   if (!hosted) return rows;
   const {hasPlatform} = getSizingMethodTraits(context.scenario);
   return [...(hasPlatform ? upsizeControlPlaneForAddedWorkers(rows, hosted, context) : rows), hosted];
@@ -240,7 +201,7 @@ const serializeClusterSettings = memoize((context: SizingContext): string => {
   const {scenario} = context;
   const fleetSize = !scenario.classes.length && {clusters: 0, machines: 0};
   const settings = {...scenario, ...fleetSize, layout: 0, managementClusters: 0, regions: 0};
-  return JSON.stringify([classifyFleetScaleTier(context).id, settings]);
+  return JSON.stringify([classifyFleetScaleTier(context).id, context.ignoresMachineBenchmark, settings]);
 });
 
 /** Labels a management cluster's counts "one of N identical management clusters" if it stands for several. */

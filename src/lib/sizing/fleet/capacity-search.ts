@@ -5,7 +5,7 @@
 // result is still a count that fits while the next one does not, but it depends on which counts were tested.
 
 import {scenarioFields} from "../../scenario/fields.js";
-import {isWithinUsableCapacity} from "./cluster-count.js";
+import {isWithinUsableCapacity} from "../base/limits.js";
 
 /**
  * The largest number of workload clusters that Headroom can plan. A capacity search returns it if no limit is reached.

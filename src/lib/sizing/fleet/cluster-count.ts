@@ -1,7 +1,7 @@
 // Finds the smallest number of management clusters that keeps every scale-out limit within its usable capacity.
 // See docs/contributing/fleet-sizing.md.
 
-import {greatest, group, max} from "d3-array";
+import {greatest, group} from "d3-array";
 import type {ManagementClusterLimitRow} from "../../catalog/demand-schemas.js";
 import {
   branchOnModelValues,
@@ -13,14 +13,17 @@ import {
 import {type Scenario, scenarioFields} from "../../scenario/fields.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import {listDistinctScaleTiers} from "../base/guide.js";
-import {requiredManagementClustersFormula} from "../base/limits.js";
+import {type CapacityLimitUsage, isWithinUsableCapacity, requiredManagementClustersFormula} from "../base/limits.js";
 import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {
   listDistinctlyLoadedClusters,
   type SizedManagementCluster,
   sizeManagementClusters
 } from "../cluster/size-cluster.js";
+import {evaluateCluster, evaluateCounts} from "../evaluation/evaluate-cluster.js";
 import {
+  canAddManagementClusters,
+  type ManagementClusterPlacement,
   placeManagementClusters,
   type SizedManagementClusterPlacement,
   splitFleetAmongManagementClusters
@@ -68,22 +71,17 @@ export interface SubfleetSizingResult {
 export function sizeWithManagementClusterCount(context: SizingContext, solvedCount?: number): SubfleetSizingResult {
   const basis = getSizingMethodImplementation(context);
   const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
+  return sizeWithPlacement(placement, context);
+}
+
+/** Divides a fleet among management clusters that are already placed, and sizes each one on first use. */
+export function sizeWithPlacement(placement: ManagementClusterPlacement, context: SizingContext): SubfleetSizingResult {
   const parts = splitFleetAmongManagementClusters(placement);
 
   const sized = sizeManagementClusters(parts, placement, context);
 
   const management = {...placement, sizedAs: listDistinctScaleTiers(sized.map(({table}) => table))};
   return {management, parts, sized, context};
-}
-
-/**
- * Returns whether the planner may add management clusters for `reason`: an exceeded capacity limit ("limits"), or more
- * workload clusters than one has been benchmarked with ("size"). It is false if the scenario or layout fixes the count.
- */
-export function canAddManagementClusters(reason: "limits" | "size", context: SizingContext): boolean {
-  const {managementClusters, layout} = context.scenario;
-  const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
-  return !isFixed && getSizingMethodImplementation(context).scaleOutTriggers.includes(reason);
 }
 
 /**
@@ -104,8 +102,8 @@ function nextClusterCount({management, sized, context}: SubfleetSizingResult): n
   // Most counts that are too low already fail on the number of clusters or machines, before any node has been sized.
   const bounds = {count, maxCount, canAddRegion};
   return (
-    raiseCountToMeetLimits(tabulateUsableShares(sized, "countUsages", hasMaxSize), bounds) ??
-    raiseCountToMeetLimits(tabulateUsableShares(sized, "scaleOutUsages", hasMaxSize), bounds)
+    raiseCountToMeetLimits(tabulateUsableShares(sized, checkCounts, hasMaxSize), bounds) ??
+    raiseCountToMeetLimits(tabulateUsableShares(sized, checkScaleOutLimits, hasMaxSize), bounds)
   );
 }
 
@@ -130,6 +128,10 @@ function raiseCountToMeetLimits(
   );
 }
 
+const checkCounts = ({clusterDemand}: SizedManagementCluster) => evaluateCounts(clusterDemand).usages;
+const checkScaleOutLimits = ({rows, clusterDemand}: SizedManagementCluster) =>
+  evaluateCluster(rows(), clusterDemand).scaleOutUsages();
+
 interface UsableShareTable {
   readonly groups: readonly IdenticalClusters[];
   readonly usableShares: readonly ModelValue[];
@@ -149,19 +151,19 @@ interface IdenticalClusters {
  */
 function tabulateUsableShares(
   sized: readonly SizedManagementCluster[],
-  limits: "countUsages" | "scaleOutUsages",
+  check: (cluster: SizedManagementCluster) => readonly CapacityLimitUsage[],
   hasMaxSize: boolean
 ): UsableShareTable {
   const distinct = listDistinctlyLoadedClusters(sized);
   const limitIds = new Set<string>();
-  for (const cluster of distinct) for (const {row} of cluster[limits]()) limitIds.add(row.id);
+  for (const cluster of distinct) for (const {row} of check(cluster)) limitIds.add(row.id);
 
   const usableShares: ModelValue[] = [];
   const positionsByLoad = new Map<unknown, number[]>();
   for (const cluster of distinct) {
-    const usages = cluster[limits]();
+    const usages = check(cluster);
     const shares = [...limitIds].map((id) => usages.find(({row}) => row.id === id)?.usableShare);
-    if (hasMaxSize) shares.push(cluster.sizeRatio);
+    if (hasMaxSize) shares.push(evaluateCounts(cluster.clusterDemand).sizeRatio);
     positionsByLoad.set(
       cluster.rows,
       shares.map((share) => (share === undefined ? -1 : usableShares.push(share) - 1))
@@ -204,23 +206,11 @@ export function findLimitForcingMoreManagementClusters({
   readonly subfleets: readonly SubfleetSizingResult[];
 }): ManagementClusterLimitRow | undefined {
   const raised = subfleets.filter(({management}) => management.raised).flatMap(({sized}) => sized);
-  const causes = listDistinctlyLoadedClusters(raised).flatMap(({scaleOutUsages, sizeRatio, context}) => [
-    ...scaleOutUsages(),
-    ...(canAddManagementClusters("size", context) ? [{row: undefined, usableShare: sizeRatio}] : [])
+  const causes = listDistinctlyLoadedClusters(raised).flatMap((cluster) => [
+    ...checkScaleOutLimits(cluster),
+    ...(canAddManagementClusters("size", cluster.context)
+      ? [{row: undefined, usableShare: evaluateCounts(cluster.clusterDemand).sizeRatio}]
+      : [])
   ]);
   return greatest(causes, ({usableShare}) => toNumberFromOneSample(usableShare))?.row;
 }
-
-/**
- * Returns how close a fleet is to needing another management cluster, as a ratio in which 1 is full. Returns
- * `undefined` if limits do not determine the count.
- */
-export function findPeakScaleOutUtilization(subfleets: readonly SubfleetSizingResult[]): number | undefined {
-  const shares = subfleets.flatMap(({sized, context}) =>
-    canAddManagementClusters("size", context) ? tabulateUsableShares(sized, "scaleOutUsages", true).usableShares : []
-  );
-  return max(shares, toNumberFromOneSample);
-}
-
-/** Returns whether a ratio of demand to usable capacity is at most 1, allowing for floating-point error. */
-export const isWithinUsableCapacity = (usableShare: number): boolean => usableShare <= 1 + 1e-9;

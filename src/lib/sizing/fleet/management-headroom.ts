@@ -13,15 +13,16 @@ import {
 } from "../../engine/value.js";
 import {createSizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
+import {CLUSTER_SIZE_LIMIT_ID, evaluate, type TraceableEvaluation} from "../evaluation/evaluate.js";
 import {createManagementClusterCountFormula, scaleScenarioToClusterCount} from "../placement/placement.js";
 import {findCapacityByInterpolation, MAX_WORKLOAD_CLUSTERS, type UtilizationByResourceId} from "./capacity-search.js";
 import {
   addManagementClustersToMeetLimits,
-  canAddManagementClusters,
   type SubfleetSizingResult,
   sizeWithManagementClusterCount,
   withScenarioOverrides
 } from "./cluster-count.js";
+import {separateDesignFromDemand} from "./resolve-design.js";
 import type {AllSizedManagementClusters} from "./subfleets.js";
 
 /**
@@ -55,12 +56,6 @@ interface NextStep {
 }
 
 /**
- * The placeholder limit ID for a constraint that has no row in limits.csv: the largest benchmarked number of workload
- * clusters per management cluster, or a rule in the NKP scaling guide.
- */
-const NO_LIMIT_ID = "";
-
-/**
  * Creates a formula that always returns `count`, the most workload clusters that fit. The number comes from a search,
  * so the formula only supplies the text that explains it to the user.
  */
@@ -78,13 +73,14 @@ export function createMaxClusterCountFormula(count: number): Formula {
  * Returns how many workload clusters a plan's management clusters can support. The result is computed on first access,
  * because the search sizes several fleets.
  */
-export function computeManagementPlaneCapacity(planned: AllSizedManagementClusters): ManagementPlaneCapacity {
+export function computeManagementPlaneCapacity(
+  planned: AllSizedManagementClusters,
+  evaluation: TraceableEvaluation
+): ManagementPlaneCapacity {
   const {context, management} = planned;
   const {input} = context;
   const search = lazy(() => {
-    const utilization = measureUtilization(
-      planned.subfleets.map((sized) => ({sized, installedCount: countManagementClusters(sized)}))
-    );
+    const utilization = new Map(Object.entries(evaluation.usableShares));
     return evaluateAsNumbers(() => searchCapacity(planned, utilization));
   });
   return defineLazyProperties(
@@ -131,25 +127,30 @@ function searchCapacity(
   {context: {scenario, catalog}, subfleets}: AllSizedManagementClusters,
   utilization: UtilizationByResourceId | undefined
 ): CapacitySearchResult {
-  const currentSubfleets = splitIntoSubfleets(createSizingContext(scenario, catalog));
   const sizeSubfleetsAt = memoize((clusters: number) =>
     splitIntoSubfleets(createSizingContext(scaleScenarioToClusterCount(scenario, clusters), catalog)).map(
       ({name, context}) => {
-        const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
-        const current = subfleets[index];
+        const current = subfleets.find((subfleet) => subfleet.name === name);
 
-        if (!current) return {installedCount: 0, sized: sizeWithManagementClusterCount(context)};
+        if (!current) return {name, installedCount: 0, sized: sizeWithManagementClusterCount(context)};
 
         const {layout, managementClusters} = current.context.scenario;
         const installedCount = countManagementClusters(current);
         const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
         const fixedContext = name ? withScenarioOverrides(context, {layout, managementClusters}) : context;
-        return {installedCount, sized: sizeWithManagementClusterCount(fixedContext, raisedCount)};
+        return {name, installedCount, sized: sizeWithManagementClusterCount(fixedContext, raisedCount)};
       }
     )
   );
 
-  const utilizationAt = (clusters: number) => measureUtilization(sizeSubfleetsAt(clusters));
+  // Nodes can be enlarged, so each fleet size gets its own design with the same number of management clusters.
+  const utilizationAt = (clusters: number) => {
+    const resized = sizeSubfleetsAt(clusters);
+    if (resized.some(({sized, installedCount}) => countManagementClusters(sized) > installedCount)) return undefined;
+    const named = resized.map(({name, sized}) => ({...sized, name}));
+    const {design, demand} = separateDesignFromDemand(named, createSizingContext(scenario, catalog));
+    return new Map(Object.entries(evaluate(design, demand).usableShares));
+  };
   const clusters = findCapacityByInterpolation(utilizationAt, {clusters: scenario.clusters, utilization});
 
   const next = lazy(() => {
@@ -162,38 +163,8 @@ function searchCapacity(
   return {clusters, next};
 }
 
-interface InstalledSubfleet {
-  readonly sized: SubfleetSizingResult;
-  /** The number of management clusters that the subfleet has in the current plan. */
-  readonly installedCount: number;
-}
-
-/**
- * Maps each capacity limit's ID to its highest utilization on any management cluster, where 1 means full. Limits that a
- * flag can raise are left out. Returns `undefined` if a subfleet needs more management clusters than are installed.
- */
-function measureUtilization(subfleets: readonly InstalledSubfleet[]): UtilizationByResourceId | undefined {
-  const utilization = new Map<string, number>();
-  const record = (id: string, ratio: ModelValue) =>
-    utilization.set(id, Math.max(utilization.get(id) ?? 0, toNumberFromOneSample(ratio)));
-
-  for (const {sized: subfleet, installedCount} of subfleets) {
-    const count = countManagementClusters(subfleet);
-    if (count > installedCount) return undefined;
-
-    // Every management cluster must manage at least one workload cluster.
-    const canScaleOut = count < subfleet.context.scenario.clusters;
-    const isLimitedBySize = canScaleOut && canAddManagementClusters("size", subfleet.context);
-    for (const cluster of subfleet.sized) {
-      if (isLimitedBySize) record(NO_LIMIT_ID, cluster.sizeRatio);
-      for (const {row, usableShare} of cluster.untunableUsages()) record(row.id, usableShare);
-    }
-  }
-  return utilization;
-}
-
 function findFullestLimit(utilization: UtilizationByResourceId | undefined): string {
-  let fullest = {id: NO_LIMIT_ID, ratio: 0};
+  let fullest = {id: CLUSTER_SIZE_LIMIT_ID, ratio: 0};
   for (const [id, ratio] of utilization ?? []) if (ratio > fullest.ratio) fullest = {id, ratio};
   return fullest.id;
 }

@@ -1,5 +1,4 @@
-// Sizes a whole fleet and exposes the results, such as the BOM, totals and limits, as lazy properties. This is the
-// entry point of sizing; see docs/contributing/fleet-sizing.md.
+// Presents an evaluated design as the figures of a plan, such as its BOM, totals and limits.
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
@@ -18,29 +17,29 @@ import {
 import type {BomLineHardware, TraceableBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import {createSizingContext, type SizingContext} from "../base/context.js";
+import type {SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type FleetScaleTierClassification} from "../base/guide.js";
 import {
   type CapacityLimitWithPeakUsage,
   countManagementClustersByLimitSeverity,
-  listPeakUsagePerCapacityLimit,
   type RequiredManagementClusterCount
 } from "../base/limits.js";
-import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {
   buildDiskPerformanceTargets,
   type DiskWriteRequirements,
-  estimateEtcdDiskWrites,
   noDiskWriteRequirements
 } from "../cluster/disk-writes.js";
 import {estimateNodeUsageWithOneNodeDown, type NodeUsageWithOneNodeDown} from "../cluster/node-loads.js";
 import {buildPlatformResourceBreakdown, type PlatformResourceBreakdown} from "../cluster/platform-breakdown.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
-import {aggregateFleetDemand, type FleetDemand, type TraceableManagementClusterDemand} from "../demand/demand.js";
-import {selectPerformanceTargets, type TraceablePerformanceTarget} from "../demand/targets.js";
+import type {FleetDemand, TraceableManagementClusterDemand} from "../demand/demand.js";
+import type {TraceablePerformanceTarget} from "../demand/targets.js";
+import {evaluate, type TraceableEvaluation} from "../evaluation/evaluate.js";
+import type {Violations} from "../evaluation/violations.js";
 import type {SizedManagementClusterPlacement} from "../placement/placement.js";
 import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
-import {type AllSizedManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
+import {type ResolvedDesign, resolveDesign} from "./resolve-design.js";
+import type {AllSizedManagementClusters} from "./subfleets.js";
 
 /** The sizing results of a plan, before prices, quotas and warnings are added. */
 export interface TraceableUnpricedPlan {
@@ -95,34 +94,32 @@ export interface UnpricedPlanWithSizingDetails {
    */
   readonly bills: Readonly<Record<SizingBasis, () => readonly TraceableBomLine[]>>;
   readonly sized: readonly SizedManagementCluster[];
-  /** Returns the entries of `figures.limits` that controller flags cannot raise, without checking the others. */
-  readonly untunableLimits: () => readonly CapacityLimitWithPeakUsage[];
+  readonly violations: Violations;
   readonly canary: SizedManagementCluster | undefined;
   readonly subfleets: AllSizedManagementClusters["subfleets"];
   readonly context: SizingContext;
 }
 
-/**
- * Sizes the management plane of a fleet. The management cluster count is computed immediately, and all other results on
- * first access.
- */
-export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWithSizingDetails {
-  const context = createSizingContext(scenario, catalog);
-  const managed = sizeAllManagementClusters(context);
-  const {management, sized} = managed;
-  const demand = collectDemand(managed);
+/** Designs and evaluates a fleet without prices, quotas or messages. */
+export function sizeFleet(scenario: Scenario, catalog: Catalog): TraceableUnpricedPlan {
+  const resolved = resolveDesign(scenario, catalog);
+  return summarizeDesign(resolved, evaluate(resolved.design, resolved.demand)).figures;
+}
 
-  const bill = lazy(() => buildBill(managed, demand, (cluster) => cluster.rowsWithDisks()));
+/** Returns the figures of an evaluated design. Each is computed on first access. */
+export function summarizeDesign(
+  resolved: ResolvedDesign,
+  evaluation: TraceableEvaluation
+): UnpricedPlanWithSizingDetails {
+  const {managed} = resolved;
+  const {management, sized, context} = managed;
+  const {scenario, catalog} = context;
+
+  const bill = lazy(() => buildBill(resolved, (cluster) => cluster.rowsWithDisks()));
   const getBillForBasis = (basis: SizingBasis) =>
     basis === scenario.basis ? bill : lazy(() => buildBillWithoutDiskWrites({...scenario, basis}, catalog));
   const bills = {guide: getBillForBasis("guide"), demand: getBillForBasis("demand")};
-  const summarizeLimits = (usages: "limitUsages" | "untunableUsages") =>
-    listPeakUsagePerCapacityLimit(
-      sized.map(({fleetShare: {id, region}, [usages]: uses}) => ({id, region, uses: uses()})),
-      context
-    );
-  const limits = lazy(() => summarizeLimits("limitUsages"));
-  const untunableLimits = lazy(() => summarizeLimits("untunableUsages"));
+  const limits = () => evaluation.limits;
 
   const eager = {
     schema: "headroom.plan/2",
@@ -138,7 +135,7 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWit
     }),
     totals: () => sumBill(bill()),
     bases: () => defineLazyProperties({}, {guide: () => sumBill(bills.guide()), demand: () => sumBill(bills.demand())}),
-    demand: () => demand,
+    demand: () => collectDemand(resolved),
     limits,
     nodeLoads: () => {
       const largest = findLargestManagementCluster(sized);
@@ -146,19 +143,26 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWit
     },
     binding: () => limits()[0]?.id ?? "",
     needed: () => countManagementClustersByLimitSeverity(limits(), context),
-    room: () => computeManagementPlaneCapacity(managed),
+    room: () => computeManagementPlaneCapacity(managed, evaluation),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskPerformanceTargets(bill())]
   });
-  return {figures, sized, canary: managed.canary, subfleets: managed.subfleets, bills, untunableLimits, context};
+  return {
+    figures,
+    sized,
+    canary: managed.canary,
+    subfleets: managed.subfleets,
+    bills,
+    violations: evaluation.violations,
+    context
+  };
 }
 
-function collectDemand({sized, canary}: AllSizedManagementClusters): TraceableUnpricedPlan["demand"] {
+function collectDemand({managed: {sized, canary}, fleetLoad}: ResolvedDesign): TraceableUnpricedPlan["demand"] {
   const managementClusters = lazy(() => sized.map((cluster) => cluster.demand()));
   return defineLazyProperties(
     {},
     {
-      fleet: () =>
-        aggregateFleetDemand(sized.map(({fleetShare, sharedDemand}) => ({id: fleetShare.id, demand: sharedDemand()}))),
+      fleet: fleetLoad,
       managementClusters,
       ...(canary && {canary: canary.demand})
     }
@@ -166,8 +170,7 @@ function collectDemand({sized, canary}: AllSizedManagementClusters): TraceableUn
 }
 
 function buildBill(
-  {management, parts: fleetShares, sized, context, canary}: AllSizedManagementClusters,
-  demand: TraceableUnpricedPlan["demand"],
+  {managed: {sized, canary}, design}: ResolvedDesign,
   getRows: (cluster: SizedManagementCluster) => readonly (BomLineHardware & DiskWriteRequirements)[]
 ): TraceableBomLine[] {
   const clusterLines: TraceableBomLine[] = [];
@@ -177,11 +180,7 @@ function buildBill(
       clusterLines.push(Object.assign({id: `${id}-${row.role}`, region, managementCluster: id}, row));
   }
 
-  const globalLines = getSizingMethodImplementation(context).globalTierLines(
-    {management, parts: fleetShares, demand: () => demand.fleet},
-    context
-  );
-  return [...clusterLines, ...globalLines.map((line) => withEtcdTargets(line, management.clusters, context))];
+  return [...clusterLines, ...design.globalTier];
 }
 
 /**
@@ -189,8 +188,7 @@ function buildBill(
  * skip the demand estimate.
  */
 function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): TraceableBomLine[] {
-  const managed = sizeAllManagementClusters(createSizingContext(scenario, catalog));
-  return buildBill(managed, collectDemand(managed), (cluster) =>
+  return buildBill(resolveDesign(scenario, catalog), (cluster) =>
     cluster.rows().map((row) => ({...row, ...noDiskWriteRequirements}))
   );
 }
@@ -242,19 +240,6 @@ function sumBill(bill: readonly TraceableBomLine[]): BomHardwareTotals {
     storageGB: total("Block storage", "GB", (line) => line.total.storageGB),
     objectTB: total("Object storage", "TB", ({objectTB}) => objectTB)
   };
-}
-
-/**
- * Adds etcd disk targets to the BOM line of a fleet-wide service that runs its own etcd. That etcd tracks only the
- * management clusters, so the targets of the Small scale tier apply.
- */
-function withEtcdTargets(
-  line: TraceableBomLine,
-  managementClusters: ModelValue,
-  context: SizingContext
-): TraceableBomLine {
-  if (!line.hostsEtcd) return line;
-  return {...line, ...estimateEtcdDiskWrites(selectPerformanceTargets("small", managementClusters, context), context)};
 }
 
 /**

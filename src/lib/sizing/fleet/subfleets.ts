@@ -15,13 +15,23 @@ import {
 import {listDistinctScaleTiers} from "../base/guide.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
 import {copyDemandToIdenticalCluster} from "../demand/demand.js";
+import type {DesignConstraints, SubfleetDesign} from "../design/design.js";
 import {
+  keepManagementClustersInPlace,
   placeManagementClusters,
   type RegionManagementAssignment,
   type SizedManagementClusterPlacement,
   splitFleetAmongManagementClusters
 } from "../placement/placement.js";
-import {type SubfleetSizingResult, sizeWithFewestManagementClusters, withScenarioOverrides} from "./cluster-count.js";
+import {
+  type SubfleetSizingResult,
+  sizeWithFewestManagementClusters,
+  sizeWithPlacement,
+  withScenarioOverrides
+} from "./cluster-count.js";
+
+/** The sized management clusters of an environment or customer, or of the whole fleet if `name` is "". */
+export type NamedSubfleet = SubfleetSizingResult & {readonly name: string};
 
 /** All sized management clusters of a fleet, numbered consecutively across its environments. */
 export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "management"> {
@@ -30,7 +40,7 @@ export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "
    * The parts of the fleet, such as environments, that have their own management clusters. An unsplit fleet has one
    * entry.
    */
-  readonly subfleets: readonly SubfleetSizingResult[];
+  readonly subfleets: readonly NamedSubfleet[];
   readonly canary: SizedManagementCluster | undefined;
 }
 
@@ -38,12 +48,18 @@ export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "
  * Sizes all management clusters of a fleet, separately for each environment or customer that has its own. The canary
  * management cluster, if any, is placed in the same region as the first management cluster.
  */
-export function sizeAllManagementClusters(context: SizingContext): AllSizedManagementClusters {
+export function sizeAllManagementClusters(
+  context: SizingContext,
+  {placement}: DesignConstraints = {}
+): AllSizedManagementClusters {
   const {scenario} = context;
   const definitions = splitIntoSubfleets(context);
-  const subfleets = isSplitByEnvironmentOrCustomer(scenario)
-    ? solveEachSubfleet(definitions, scenario)
-    : [sizeWithFewestManagementClusters(context)];
+  const solved = placement
+    ? definitions.map((subfleet) => sizeInPlace(subfleet, placement))
+    : isSplitByEnvironmentOrCustomer(scenario)
+      ? solveEachSubfleet(definitions, scenario)
+      : [sizeWithFewestManagementClusters(context)];
+  const subfleets = solved.map((subfleet, index) => ({...subfleet, name: definitions[index]?.name ?? ""}));
   const {management, parts, sized} = isSplitByEnvironmentOrCustomer(scenario)
     ? mergeSubfleets(subfleets, definitions, scenario)
     : (subfleets[0] as SubfleetSizingResult);
@@ -63,6 +79,18 @@ export function sizeAllManagementClusters(context: SizingContext): AllSizedManag
     canarySizingContext
   );
   return {management: {...management, canary: region}, parts, sized, context, subfleets, canary};
+}
+
+/** Sizes the management clusters that a subfleet has in `placement`. If it has none, it gets as many as it needs. */
+function sizeInPlace(
+  {name, context}: SeparatelySizedSubfleet,
+  placement: readonly SubfleetDesign[]
+): SubfleetSizingResult {
+  const placed = placement.find((subfleet) => subfleet.name === name);
+  const regions = placed?.clusters.map(({region}) => region) ?? [];
+  if (!placed || !context.scenario.regions.some((region) => regions.includes(region.name)))
+    return sizeWithFewestManagementClusters(context);
+  return sizeWithPlacement(keepManagementClustersInPlace(placed.layout, regions, context), context);
 }
 
 /**

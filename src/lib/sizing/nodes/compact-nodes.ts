@@ -28,6 +28,7 @@ import {
   requiredNodeMemoryGiBFormula,
   sizeGeneralPurposeWorkerDiskGB,
   sizePlatformWorkerNodes,
+  sumWorkerRequests,
   totalDiskSizePerWorkerFormula
 } from "./node-sizes.js";
 import {findSettingRequiringWorkerNodes} from "./topology.js";
@@ -101,7 +102,7 @@ function sizeRequestedCompactNode(
       demand.etcdMemoryGiB
     )
   };
-  const required = computeCompactNodeLoad(group, platform, controlPlane, nodes);
+  const required = sizeCompactNodeForLoad(group, platform, controlPlane, nodes);
   const forLargestPod = figure("Node memory required for the largest pod", "GiB")`
     ceil({largest pod memory}${estimateLargestPodMemoryGiB(demand, context)}
     + {per-node overhead}${platform.perNode.memoryGiB} + {control plane usage}${controlPlane.memoryGiB})`;
@@ -161,7 +162,7 @@ function sizeDefaultCompactNode(
       floor({workers}${futureWorkers} × {worker size}${getDefaultWorkerNodeSize(context)[key]} / {nodes}${nodes})`
   );
 
-  const required = computeCompactNodeLoad(group, platform, controlPlaneUsage, nodes);
+  const required = sizeCompactNodeForLoad(group, platform, controlPlaneUsage, nodes);
   const sizes = mapCpuAndMemory(
     (key) => evaluateNodeGroupSizeFormula(group, key)`
       max({required size}${required[key]}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
@@ -177,7 +178,7 @@ function sizeDefaultCompactNode(
  * Returns the vCPU and GiB, rounded up, that each node needs in a management cluster without workers: an equal part of
  * all pod requests, plus per-node overhead and the node's control plane usage.
  */
-function computeCompactNodeLoad(
+function sizeCompactNodeForLoad(
   group: NodeGroupSizingInput,
   platform: PlatformWithEnabledComponents,
   controlPlaneUsage: CpuAndMemory<Operand>,
@@ -218,4 +219,36 @@ function exceedsSeparateLayout(
       workerSize[key]
     );
   return exceeds("vcpu") || exceeds("memoryGiB");
+}
+
+/**
+ * Returns the unrounded vCPU and GiB that each node needs in a management cluster without workers. Its control plane and
+ * its part of all other pods fit with headroom while one node is down.
+ */
+export function computeCompactNodeLoad(
+  group: NodeGroupSizingInput,
+  platform: PlatformWithEnabledComponents,
+  nodes: ModelValue
+): CpuAndMemory<Operand> {
+  const {demand, context} = group;
+  const {rule} = context;
+  const requests = sumWorkerRequests(group, platform);
+  const controlPlane = {
+    vcpu: figure("Control plane CPU on each node", "cores")`
+      max({API server request}${rule("api-server-request")}, {API server CPU}${demand.apiServerCores} / max(1, {nodes}${nodes} − 1))
+      + {scheduler and controller manager requests}${rule("control-plane-request")} + {etcd request}${rule("etcd-request")}`,
+    memoryGiB: figure("Control plane memory on each node", "GiB")`
+      {API server memory}${demand.apiServerMemoryGB} GB in GiB + {etcd memory}${demand.etcdMemoryGiB}`
+  };
+
+  const size = evaluateCpuAndMemoryFormulas(
+    "Required node size",
+    (tag, key) => tag`
+      ({total requests}${requests[key]} / max(1, {nodes}${nodes} − 1) + {control plane usage}${controlPlane[key]})
+      / (1 − {headroom}${context.input("headroomPercent")}%) + {per-node overhead}${platform.perNode[key]}`
+  );
+  const memoryGiB = figure("Node memory, including room for the largest pod", "GiB")`
+    max({required size}${size.memoryGiB}, {largest pod memory}${estimateLargestPodMemoryGiB(demand, context)}
+    + {per-node overhead}${platform.perNode.memoryGiB} + {control plane usage}${controlPlane.memoryGiB})`;
+  return {...size, memoryGiB};
 }

@@ -7,7 +7,12 @@ import type {
   DedicatedNodesSettingDefinition,
   DedicatedNodesThresholdCheckResult
 } from "../../tiers/definition.js";
-import {type BomTierScenarioFieldKey, type DedicatedNodesEligibleTierId, getBomTier} from "../../tiers/registry.js";
+import {
+  type BomComponentRole,
+  type BomTierScenarioFieldKey,
+  type DedicatedNodesEligibleTierId,
+  getBomTier
+} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {isPrometheusInPlatformBenchmark} from "../demand/platform.js";
@@ -66,4 +71,10 @@ export function decideWhichTiersGetDedicatedNodes(
     observability: isDedicated("observability"),
     controllers: isDedicated("controllers")
   };
+}
+
+/** Returns whether each of etcd, observability and the controllers has one of the given node pools to itself. */
+export function findDedicatedTiers(pools: readonly {readonly role: BomComponentRole}[]): HasDedicatedNodesByTier {
+  const hasPool = (tier: DedicatedNodesEligibleTierId) => pools.some(({role}) => role === tier);
+  return {etcd: hasPool("etcd"), observability: hasPool("observability"), controllers: hasPool("controllers")};
 }

@@ -1,10 +1,11 @@
 // Sizes a management cluster's own control plane for the worker nodes that run hosted control planes. Unlike the
 // fleet's machines, these nodes and their pods are members of the management cluster.
 
-import {figure, toLowPlanHigh} from "../../engine/value.js";
+import type {LowPlanHigh} from "../../engine/estimates.js";
+import {figure, type ModelValue, toLowPlanHigh} from "../../engine/value.js";
 import type {BomLineHardware} from "../../model/bill.js";
 import type {SizingContext} from "../base/context.js";
-import {cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
+import {type CpuAndMemory, cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
 import {getMaxNodeSize, mergeBomLinesKeepingLargerSizes} from "./node-groups.js";
 
 const workersPerUnitRules = {
@@ -21,13 +22,21 @@ export function upsizeControlPlaneForAddedWorkers(
   hosted: BomLineHardware,
   context: SizingContext
 ): BomLineHardware[] {
+  const required = computeControlPlaneSizeForWorkers(hosted, context);
+  return lines.map((line) =>
+    line.role === "control-plane" ? mergeBomLinesKeepingLargerSizes(line, {...line, ...required}) : line
+  );
+}
+
+/** Returns the vCPU and memory (GiB) that each control plane node needs to serve the workers in `hosted`. */
+export function computeControlPlaneSizeForWorkers(
+  hosted: BomLineHardware,
+  context: SizingContext
+): CpuAndMemory<LowPlanHigh<ModelValue>> {
   const maxNodeSize = getMaxNodeSize(context);
-  const required = mapCpuAndMemory((key) =>
+  return mapCpuAndMemory((key) =>
     toLowPlanHigh(figure(`Control plane ${cpuAndMemoryLabels[key]} required for hosting nodes`, cpuAndMemoryUnits[key])`
       min({largest node size}${maxNodeSize[key]},
       ceil({hosting nodes}${hosted.nodes} / {nodes served per unit}${context.rule(workersPerUnitRules[key])}))`)
-  );
-  return lines.map((line) =>
-    line.role === "control-plane" ? mergeBomLinesKeepingLargerSizes(line, {...line, ...required}) : line
   );
 }

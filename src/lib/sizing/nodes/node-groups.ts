@@ -351,50 +351,64 @@ function findVendorSizeRow(
 }
 
 /** Returns whether the platform runs on the control plane nodes, so that the cluster has no workers. */
-function isPlatformOnControlPlane(platform: PlatformWithEnabledComponents, context: SizingContext): boolean {
+export function isPlatformOnControlPlane(platform: PlatformWithEnabledComponents, context: SizingContext): boolean {
   return platform.row.sizedBy === "use" || hasVendorRecommendedNodeSize(platform, "control-plane", context);
 }
 
 /**
- * Enlarges a node group to the platform vendor's published size, or to fit the platform's benchmarked usage on a
- * quorum of its nodes. `otherRequests` adds the pods that the published size or benchmark does not cover.
+ * Returns the platform vendor's published nodes, or the size that fits the platform's benchmarked usage on a quorum of
+ * `nodes`. `otherRequests` adds the pods that the published size or benchmark does not cover.
  */
-function applyVendorSizing(
-  calculated: NodeCountAndSize,
-  group: NodeGroupSizingInput,
+export function computeVendorRequirement(
+  nodes: Operand,
+  {row: {component}, demand, context}: NodeGroupSizingInput,
   {row}: PlatformWithEnabledComponents,
   otherRequests: CpuAndMemory<Operand> | null
-): NodeCountAndSize {
-  const {demand, context, maxNodeSize} = group;
-  const {component} = group.row;
+): CpuAndMemory<Operand> & {readonly nodes: Operand; readonly storageGB?: Operand} {
   const headroomPercent = context.input("headroomPercent");
   const size = (key: CpuOrMemoryKey, suffix: string) =>
     figure(`${component}: ${cpuAndMemoryLabels[key]}${suffix}`, cpuAndMemoryUnits[key]);
-  const enlarge = (key: CpuOrMemoryKey, required: Operand) => size(key, ", capped at the largest node size")`
-    min(${size(key, " including the platform")`max(${calculated[key]}, ${required})`}, ${maxNodeSize[key]})`;
 
   if (row.sizedBy === "use") {
     const use = interpolateBenchmarkedCpuAndMemory(row.id, demand, context);
     const sizeForUsage = (key: CpuOrMemoryKey) => {
       const requests = otherRequests ? size(key, " used by all pods")`${use[key]} + ${otherRequests[key]}` : use[key];
       return size(key, " required per node")`
-        ceil({total usage}${requests} / ((floor({nodes}${calculated.nodes} / 2) + 1) × (1 − {headroom}${headroomPercent}%)))`;
+        ceil({total usage}${requests} / ((floor({nodes}${nodes} / 2) + 1) × (1 − {headroom}${headroomPercent}%)))`;
     };
-    return {...calculated, ...mapCpuAndMemory((key) => enlarge(key, sizeForUsage(key)))};
+    return {nodes, ...mapCpuAndMemory(sizeForUsage)};
   }
 
   const vendor = lookUpVendorRecommendedNodeSize(row.id, demand, context);
-  const used = otherRequests && estimatePlatformUsageFromVendorSizes(row.id, demand, context);
+  if (!otherRequests) return vendor;
+
   // Enlarge the nodes if the other requests do not fit beside the platform, with headroom or with one node down.
-  const withOthers = (key: CpuOrMemoryKey) =>
-    used
-      ? size(key, " based on vendor sizing")`
-        max({vendor size}${vendor[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${otherRequests[key]})
-        / min({nodes}${vendor.nodes} × (1 − {headroom}${headroomPercent}%), {nodes} − 1)))`
-      : vendor[key];
+  const used = estimatePlatformUsageFromVendorSizes(row.id, demand, context);
+  const withOthers = (key: CpuOrMemoryKey) => size(key, " based on vendor sizing")`
+    max({vendor size}${vendor[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${otherRequests[key]})
+    / min({nodes}${vendor.nodes} × (1 − {headroom}${headroomPercent}%), {nodes} − 1)))`;
+  return {...vendor, ...mapCpuAndMemory(withOthers)};
+}
+
+/** Enlarges a node group to the size that its platform requires. */
+function applyVendorSizing(
+  calculated: NodeCountAndSize,
+  group: NodeGroupSizingInput,
+  platform: PlatformWithEnabledComponents,
+  otherRequests: CpuAndMemory<Operand> | null
+): NodeCountAndSize {
+  const {component} = group.row;
+  const vendor = computeVendorRequirement(calculated.nodes, group, platform, otherRequests);
+  const sizes = mapCpuAndMemory((key) => {
+    const size = (suffix: string) =>
+      figure(`${component}: ${cpuAndMemoryLabels[key]}${suffix}`, cpuAndMemoryUnits[key]);
+    return size(", capped at the largest node size")`
+      min(${size(" including the platform")`max(${calculated[key]}, ${vendor[key]})`}, ${group.maxNodeSize[key]})`;
+  });
+  if (vendor.storageGB === undefined) return {...calculated, ...sizes};
 
   return {
-    ...mapCpuAndMemory((key) => enlarge(key, withOthers(key))),
+    ...sizes,
     nodes: figure(`${component}: nodes`, "nodes")`max(${calculated.nodes}, ${vendor.nodes})`,
     storageGB: figure(`${component}: disk`, "GB")`max(${calculated.storageGB}, ${vendor.storageGB})`
   };

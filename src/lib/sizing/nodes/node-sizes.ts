@@ -255,16 +255,20 @@ function clampNodeSize(group: NodeGroupSizingInput, column: CpuOrMemoryKey, size
     min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.maxNodeSize[column]})`;
 }
 
-/** Sizes dedicated etcd nodes for a given number of members. The vCPU comes from etcd's hardware recommendations. */
-export function sizeDedicatedEtcdNodes(group: NodeGroupSizingInput, members: Operand): NodeCountAndSize {
+/** Returns the vCPU and unrounded memory (GiB) of a dedicated etcd node. The vCPU comes from etcd's hardware guide. */
+export function computeEtcdMemberCapacity(group: NodeGroupSizingInput): CpuAndMemory<Operand> {
   const {demand, context} = group;
-  const memory = figure("Memory required per etcd member", "GiB")`
-    max({minimum}${context.rule("etcd-memory-floor")},
-    {usage}${demand.etcdMemoryGiB} / {target utilization}${context.limit("api-memory")}%)`;
+  const memoryGiB = figure("Memory required per etcd member", "GiB")`
+    max({minimum}${context.rule("etcd-memory-floor")}, {usage}${demand.etcdMemoryGiB} / {target utilization}${context.limit("api-memory")}%)`;
+  return {vcpu: selectEtcdVcpu(group), memoryGiB};
+}
+
+export function sizeDedicatedEtcdNodes(group: NodeGroupSizingInput, members: Operand): NodeCountAndSize {
+  const {vcpu, memoryGiB} = computeEtcdMemberCapacity(group);
   return {
     nodes: members,
-    vcpu: selectEtcdVcpu(group),
-    memoryGiB: evaluateNodeGroupSizeFormula(group, "memoryGiB", roundSizeUpToIntegerFormula, memory),
+    vcpu,
+    memoryGiB: evaluateNodeGroupSizeFormula(group, "memoryGiB", roundSizeUpToIntegerFormula, memoryGiB),
     storageGB: sizeEtcdDisk(group)
   };
 }
@@ -320,18 +324,10 @@ export const oddNPlusOneNodeCountFormula: Formula = {
  * members) is given, it is used as the node count.
  */
 export function sizeControlPlaneNodes(group: NodeGroupSizingInput, members?: ModelValue): NodeCountAndSize {
-  const {row, demand, context} = group;
-  const {rule, limit} = context;
+  const {row, context} = group;
+  const {rule} = context;
   const etcd = row.hostsEtcd ? [selectEtcdVcpu(group)] : [];
-  const memory = [demand.apiServerMemoryGB, ...(row.hostsEtcd ? [demand.etcdMemoryGiB] : [])];
-  const cores = figure("CPU required for API servers", "cores", withHeadroom, demand.apiServerCores, limit("api-cpu"));
-  const gib = figure(
-    "Memory required per API server",
-    "GiB",
-    requiredNodeMemoryGiBFormula,
-    limit("api-memory"),
-    ...memory
-  );
+  const {cores, gib} = computeApiServerCapacity(group);
 
   const nodes = members ?? group.guideMinNodes ?? rule("control-plane-nodes");
   const storage = row.hostsEtcd ? [sizeEtcdDisk(group)] : [];
@@ -352,6 +348,31 @@ export function sizeControlPlaneNodes(group: NodeGroupSizingInput, members?: Mod
   };
 }
 
+/** Returns the cores of all API servers and the memory (GiB) of one, with any stacked etcd, at their target utilization. */
+export function computeApiServerCapacity({
+  row,
+  demand,
+  context
+}: NodeGroupSizingInput): Record<"cores" | "gib", Operand> {
+  const memory = [demand.apiServerMemoryGB, ...(row.hostsEtcd ? [demand.etcdMemoryGiB] : [])];
+  return {
+    cores: figure(
+      "CPU required for API servers",
+      "cores",
+      withHeadroom,
+      demand.apiServerCores,
+      context.limit("api-cpu")
+    ),
+    gib: figure(
+      "Memory required per API server",
+      "GiB",
+      requiredNodeMemoryGiBFormula,
+      context.limit("api-memory"),
+      ...memory
+    )
+  };
+}
+
 /** Returns a target utilization in percent, lowered if necessary to leave the scenario's headroom. */
 function lowerTargetForHeadroom(label: string, targetPercent: ModelValue, {input}: SizingContext): ModelValue {
   const headroomPercent = input("headroomPercent");
@@ -367,7 +388,7 @@ function lowerTargetForHeadroom(label: string, targetPercent: ModelValue, {input
 const listNodeOverhead = ({guideMinNodes, context}: NodeGroupSizingInput, key: CpuOrMemoryKey): ModelValue[] =>
   guideMinNodes === undefined ? [getPlatformWithEnabledComponents(context).perNode[key]] : [];
 
-function computeControllerCapacity({
+export function computeControllerCapacity({
   demand,
   platformReservation,
   context
@@ -426,7 +447,7 @@ export function sizeControllerNodes(group: NodeGroupSizingInput): NodeCountAndSi
   };
 }
 
-function computePrometheusReplicaCapacity({
+export function computePrometheusReplicaCapacity({
   demand,
   context
 }: {
@@ -565,6 +586,20 @@ export function listRequestsOnGeneralPurposeWorkers(
   ];
 }
 
+/** Sums the requests of the platform's components and of all other pods that have no dedicated nodes. */
+export function sumWorkerRequests(
+  group: NodeGroupSizingInput,
+  platform: PlatformWithEnabledComponents
+): CpuAndMemory<Operand> {
+  const requests = [
+    sumPlatformRequests(platform, group.demand, group.context),
+    ...listRequestsOnGeneralPurposeWorkers(group, platform)
+  ];
+  return mapCpuAndMemory((key) =>
+    evaluateNodeGroupSizeFormula(group, key, sumFormula, ...requests.map((amount) => amount[key]))
+  );
+}
+
 const workerLoadExpression = "max({cores} / {usable cores per worker}, {memory} / {usable memory per worker})";
 const standardWorkerCountFormula = formula(`max({minimum workers}, ceil(${workerLoadExpression}) + 1)`);
 const enlargedWorkerCountFormula = formula(
@@ -582,17 +617,11 @@ export function sizePlatformWorkerNodes(
   group: NodeGroupSizingInput,
   platform: PlatformWithEnabledComponents
 ): NodeCountAndSize {
-  const {demand, context} = group;
+  const {context} = group;
   const {rule} = context;
   const standardSize = getDefaultWorkerNodeSize(context);
   const capacity = computeWorkerAllocatable(platform, context);
-  const requests = [
-    sumPlatformRequests(platform, demand, context),
-    ...listRequestsOnGeneralPurposeWorkers(group, platform)
-  ];
-  const totalRequests = mapCpuAndMemory((key) =>
-    evaluateNodeGroupSizeFormula(group, key, sumFormula, ...requests.map((amount) => amount[key]))
-  );
+  const totalRequests = sumWorkerRequests(group, platform);
 
   const multiplier = computeWorkerSizeMultiplier(group, standardSize.memoryGiB, capacity.memoryGiB);
   const isStandardSize = holdsForAllSamples((factor) => factor === 1, multiplier);

@@ -1,6 +1,6 @@
 // Chooses the layout, distributes management clusters over regions, and gives each one its share of the fleet.
 
-import {range} from "d3-array";
+import {range, sum} from "d3-array";
 import type {ScalingGuideTierId} from "../../catalog/vocabulary.js";
 import {
   apportionByWeight,
@@ -25,6 +25,7 @@ import type {ClusterProfile} from "../../scenario/field-kinds.js";
 import {type managementLayoutIds, type Scenario, scenarioFields} from "../../scenario/fields.js";
 import {sumClustersAndMachinesInProfiles} from "../../scenario/parse.js";
 import {upperFirst} from "../../text/format.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import type {ScalingGuideRecommendedLayout} from "../base/guide.js";
 import {assignManagingRegionToEachRegion} from "./managing-regions.js";
@@ -477,4 +478,47 @@ export function distributeCloudManagedClusters(clusters: ModelValue, regions: Sc
       ...shares
     )
   );
+}
+
+/**
+ * Returns whether the planner may add management clusters for `reason`: an exceeded capacity limit ("limits"), or more
+ * workload clusters than one has been benchmarked with ("size"). It is false if the scenario or layout fixes the count.
+ */
+export function canAddManagementClusters(reason: "limits" | "size", context: SizingContext): boolean {
+  const {managementClusters, layout} = context.scenario;
+  const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
+  return !isFixed && getSizingMethodTraits(context.scenario).scaleOutTriggers.includes(reason);
+}
+
+/**
+ * Assigns a fleet to management clusters that stay where they are.
+ *
+ * @param clusterRegions the region of each management cluster
+ */
+export function keepManagementClustersInPlace(
+  layout: ManagementClusterLayoutId,
+  clusterRegions: readonly string[],
+  context: SizingContext
+): ManagementClusterPlacement {
+  const {regions} = context.scenario;
+  const counts = regions.map(({name}) => clusterRegions.filter((region) => region === name).length);
+  const managingIndexes = assignManagingRegionToEachRegion(
+    regions.map(({share}) => share),
+    counts
+  );
+  const cite = (label: string, count = 0) =>
+    createValueCitingScenarioField("managementClusters", label, "clusters", count);
+  return {
+    layout,
+    clusters: cite("Running management clusters", sum(counts)),
+    regions: getRegionLoads(context).map(({name, workloadClusters, machines}, index) => ({
+      name,
+      managementClusters: cite(`Running management clusters in ${name}`, counts[index]),
+      workloadClusters,
+      machines,
+      managedFrom: regions[managingIndexes[index] ?? index]?.name ?? name
+    })),
+    raised: false,
+    shards: countShards(layout, context)
+  };
 }

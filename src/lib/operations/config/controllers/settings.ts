@@ -13,13 +13,13 @@ import {evaluateAsNumbers} from "../../../engine/value.js";
 import type {PlanBomLine} from "../../../model/bill.js";
 import {getModelParameterValue} from "../../../model/catalog-lookup.js";
 import {getCapacityLimitRow, getLoadCoefficientRow} from "../../../sizing/base/context.js";
-import {findNodeGroupRunningControllers} from "../../../sizing/cluster/limit-usage.js";
 import {
   getMachineProvisioningSpeed,
   recommendedClientQpsFormula,
   reconcilerConcurrencyFormula,
   resyncsPerSecondFormula
 } from "../../../sizing/demand/controllers.js";
+import {findNodeGroupRunningControllers} from "../../../sizing/evaluation/limit-usage.js";
 import {formatToAboutThreeDigits} from "../../../text/format.js";
 import type {ConfigSettingWithRationale} from "../config-file.js";
 import {type ConfigGenerationInputs, formatSixSignificantDigits, getLargestManagementClusterLoad} from "../context.js";

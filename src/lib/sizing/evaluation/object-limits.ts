@@ -272,7 +272,7 @@ function checkClosestType(
   const maximums = {
     count: getCapacityLimitRow(id, catalog).value,
     megabytes: getCapacityLimitRow(byBytes, catalog).value,
-    ...(run && {maxMachines: run.objects})
+    ...(run && {maxMachines: context.ignoresMachineBenchmark ? Number.MAX_SAFE_INTEGER : run.objects})
   };
 
   const {
