@@ -146,9 +146,11 @@ describe("the model, compared with public reports from production,", () => {
     expect(managers("cluster-api", 101)).toBe(1);
   });
 
-  test("sizes the management cluster for eight vSphere clusters at three 4-vCPU VMs", () => {
+  test("sizes the management cluster for eight vSphere clusters at three small VMs", () => {
+    // Four vCPU run the load with one node down, but leave no headroom.
     const {bill, bought} = plan({clusters: 8, provider: "vsphere"}, catalog);
-    expect(bill.map(({nodes, vcpu, memoryGiB}) => [nodes.plan, vcpu.plan, memoryGiB.plan])).toEqual([[3, 4, 16]]);
+    expect(bill.map(({nodes, vcpu, memoryGiB}) => [nodes.plan, vcpu.plan, memoryGiB.plan])).toEqual([[3, 5, 16]]);
+    expect(plan({clusters: 8, provider: "vsphere", headroomPercent: 0}, catalog).bill[0]?.vcpu.plan).toBe(4);
     expect(bought?.totals.instances.plan ?? 3).toBe(3);
   });
 });

@@ -29,7 +29,16 @@ const libLayers: Layers = [
   ["cli"]
 ];
 
-const sizingLayers: Layers = [["base"], ["demand"], ["nodes"], ["placement"], ["cluster"], ["fleet"]];
+const sizingLayers: Layers = [
+  ["base"],
+  ["demand"],
+  ["nodes"],
+  ["placement"],
+  ["design"],
+  ["evaluation"],
+  ["cluster"],
+  ["fleet"]
+];
 
 const libImports = readImports(LIB);
 

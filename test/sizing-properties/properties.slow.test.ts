@@ -4,7 +4,16 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {tries} from "../tries.js";
 import {type Fleet, realisticFleet} from "./fleets.js";
-import {findOverloadedNodes, findSufficientLowerCounts, findUnorderedRanges, findUnpricedLines} from "./violations.js";
+import {
+  findFallingUtilization,
+  findOverloadedMonths,
+  findOverloadedNodes,
+  findSufficientLowerCounts,
+  findUnorderedRanges,
+  findUnpricedLines,
+  findViolationsOfAutomaticDesign,
+  findWrongCapacities
+} from "./violations.js";
 
 const fiveRegions = ["a", "b", "c", "d", "e"].map((name) => ({name, share: 0.2}));
 
@@ -29,6 +38,10 @@ const regressions: readonly Fleet[] = [
 describe("the plan for a realistic fleet", () => {
   test.each([
     ["uses the fewest management clusters", findSufficientLowerCounts],
+    ["passes evaluation, including its headroom", findViolationsOfAutomaticDesign],
+    ["has node pools whose utilization never falls with more load", findFallingUtilization],
+    ["passes evaluation at its reported capacity, and fails with one more cluster", findWrongCapacities],
+    ["carries its fleet in every month of a forecast", findOverloadedMonths],
     ["has a price for every BOM line", findUnpricedLines],
     ["has low ≤ plan ≤ high in every range", findUnorderedRanges],
     ["fits the nodes that it buys with one node down", findOverloadedNodes]

@@ -1,9 +1,17 @@
 // Checks the properties that every plan must have. Each function lists the ways in which a fleet's plan violates one.
 
-import {range} from "d3-array";
+import {max, pairs, range, rollup} from "d3-array";
+import {forecastGrowth} from "../../src/lib/growth/forecast.js";
+import {computeCurrentRemainingCapacity} from "../../src/lib/growth/headroom/table.js";
+import {findMaxSupportedWorkloadClusters} from "../../src/lib/plan/capacity.js";
 import {listNodeUtilization} from "../../src/lib/plan/node-utilization.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {listInfeasibilityReasons} from "../../src/lib/plan/violation-notices.js";
+import type {Design} from "../../src/lib/sizing/design/design.js";
+import type {Evaluation} from "../../src/lib/sizing/evaluation/evaluate.js";
+import {hasCapacity} from "../../src/lib/sizing/evaluation/violations.js";
+import {evaluateFleet} from "../../src/lib/sizing/fleet/resolve-design.js";
+import {scaleScenarioToClusterCount} from "../../src/lib/sizing/placement/placement.js";
 import {catalogs} from "../priced.js";
 import {type Fleet, planFleet} from "./fleets.js";
 
@@ -54,4 +62,66 @@ export function findOverloadedNodes(fleet: Fleet): string[] {
   return listNodeUtilization(planned, catalogs[planned.scenario.priceBook])
     .filter(({used, nodeSize}) => !(used <= nodeSize))
     .map(({pool, used, nodeSize, unit}) => `${pool}: ${used} of ${nodeSize} ${unit}`);
+}
+
+/** Returns a function that evaluates a plan's design, after a round trip through JSON, at any cluster count. */
+function fixDesign({design, scenario}: Plan): (clusters: number) => Evaluation {
+  const stored: Design = JSON.parse(JSON.stringify(design));
+  return (clusters) =>
+    evaluateFleet(stored, scaleScenarioToClusterCount(scenario, clusters), catalogs[scenario.priceBook]);
+}
+
+export function findViolationsOfAutomaticDesign(fleet: Fleet): string[] {
+  const planned = planFleet(fleet);
+  return [planned.evaluation, fixDesign(planned)(fleet.clusters)]
+    .flatMap(({violations: {placement, limits, pools}}) => [...placement, ...limits, ...pools])
+    .map((violation) => JSON.stringify(violation));
+}
+
+/** Lists the node pools of a fixed design whose peak utilization falls when the fleet grows. */
+export function findFallingUtilization(fleet: Fleet): string[] {
+  const evaluateAt = fixDesign(planFleet(fleet));
+  const peaks = [1, 1.01, 1.3, 2].map((factor) =>
+    rollup(
+      evaluateAt(Math.ceil(factor * fleet.clusters)).pools,
+      (pools) => max(pools, ({utilization}) => utilization) ?? 0,
+      ({role}) => role
+    )
+  );
+  return pairs(peaks).flatMap(([before, after]) =>
+    [...before].flatMap(([role, used]) =>
+      Number(after.get(role)) >= used - 1e-9 ? [] : `${role}: ${used} to ${after.get(role)}`
+    )
+  );
+}
+
+/** Lists the reported capacities that the design does not pass, or that it also passes with one more cluster. */
+export function findWrongCapacities(fleet: Fleet): string[] {
+  const planned = planFleet(fleet);
+  const catalog = catalogs[planned.scenario.priceBook];
+  const evaluateAt = fixDesign(planned);
+  // On purchased servers, capacity includes larger VMs. test/lib/growth/headroom.slow.test.ts checks that case.
+  if (planned.design.servers.length) return [];
+
+  const reported = [
+    findMaxSupportedWorkloadClusters(planned, catalog).bought,
+    computeCurrentRemainingCapacity(planned.scenario, catalog).enough ?? 0
+  ];
+  return reported.flatMap((clusters) => {
+    const fits = [clusters, clusters + 1].map((count) => hasCapacity(evaluateAt(count).violations));
+    return fits[0] && !fits[1] ? [] : `${clusters} of ${reported}: ${fits}`;
+  });
+}
+
+/** Lists the months of a forecast whose design does not carry that month's fleet. */
+export function findOverloadedMonths(fleet: Fleet): string[] {
+  const {scenario} = planFleet(fleet);
+  const {months} = forecastGrowth(
+    {...scenario, clustersPercent: 80, horizon: 8},
+    catalogs[scenario.priceBook],
+    "2026-12-28"
+  );
+  return months.flatMap(({fleet: {month, clusters}, plan}) =>
+    fixDesign(plan)(clusters).violations.pools.map((pool) => `${month}: ${JSON.stringify(pool)}`)
+  );
 }

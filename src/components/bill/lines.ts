@@ -31,7 +31,6 @@ export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
   const notes = [
-    scope === "reserve" && view.forecast?.value.temporaryCapacity.join(" "),
     scope === "reserve" && "Monthly costs apply once the fleet has grown to this size.",
     scope === "reserve" && "The other downloads and the sections below describe today's fleet.",
     existingHosts && convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, catalog), currency),

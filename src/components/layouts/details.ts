@@ -177,7 +177,7 @@ function blastRadiusCell({id, losses}: EvaluatedManagementLayout, scope: Failure
   const loss = findLargestBlastRadius(losses, scope);
   return renderExplainableNumber(
     loss.clusterShare,
-    `layouts.${id}.failure.rows.${losses.indexOf(loss)}.clusterShare`,
+    `layouts.${id}.losses.${losses.indexOf(loss)}.clusterShare`,
     formatPercent
   );
 }
@@ -185,5 +185,5 @@ function blastRadiusCell({id, losses}: EvaluatedManagementLayout, scope: Failure
 function clustersDownCell({id, losses}: EvaluatedManagementLayout, scope: FailureScope): HTMLElement | string {
   const down = countMaxClustersDown(losses, scope);
   const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
-  return renderExplainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
+  return renderExplainableNumber(down, `layouts.${id}.losses.${index}.down.clusters`);
 }

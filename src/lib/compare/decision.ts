@@ -7,7 +7,6 @@ import {type FailureAnalysisRow, findWorstFailure, recoversWithoutRestore} from 
 import {buildActionPlan} from "../growth/actions.js";
 import {addMonths, formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {describeCapacityToBorrow} from "../growth/rebalancing.js";
 import {formatMessage} from "../model/messages.js";
 import {listLargerManagementClusterCounts} from "../plan/design-options.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -29,7 +28,7 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
   const followUp =
     next &&
     formatMessage(catalog, "memo-next-purchase", {date: formatForecastDate(next.date), step: lowerFirst(next.what)});
-  return [decision, ...describeCapacityToBorrow(forecast), followUp].filter(Boolean).join(" ");
+  return [decision, followUp].filter(Boolean).join(" ");
 }
 
 /**

@@ -19,8 +19,10 @@ import {
   type ModelValue,
   toNumberBranchingOnSamples
 } from "../engine/value.js";
-import type {TraceableBomLine} from "../model/bill.js";
+import {countNodesAndInstances, type TraceableBomLine} from "../model/bill.js";
 import {isProvidedByManagedService, type TraceablePlan} from "../plan/plan.js";
+import type {Scenario} from "../scenario/fields.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatLimitUsage, toNumericLimitUsage} from "../sizing/base/limits.js";
 import {getZonesPerRegion} from "./losses.js";
 
@@ -140,11 +142,12 @@ function areRemainingServersEnough(
  */
 export function computeZoneFailureShortfall(region: string, plan: TraceablePlan, catalog: Catalog): HardwareShortfall {
   const machines: InstanceCountChange[] = [];
-  const lacking = plan.bill.flatMap((line): NodeRoleHardwareShortfall[] => {
+  const inRegion = plan.bill.filter((line) => runsInRegion(line, region, plan.scenario));
+  const lacking = inRegion.flatMap((line): NodeRoleHardwareShortfall[] => {
     const nodes = getLineAmount("nodes", line, plan);
     const lost = figure(`Nodes lost beyond N+1: ${line.role}`, "nodes")`
       max(0, ceil({nodes}${nodes} / {zones}${getZonesPerRegion(catalog)}) − 1)`;
-    if (line.region !== region || toNumberBranchingOnSamples(lost) === 0) return [];
+    if (toNumberBranchingOnSamples(lost) === 0) return [];
 
     machines.push(...toInstanceChanges(line, plan, toNumberBranchingOnSamples(lost)));
     const shortfall = (amount: Amount, unit: string) => {
@@ -174,7 +177,7 @@ function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePl
   if (isProvidedByManagedService(line, plan))
     return createValueCitingScenarioField("managedControlPlane", "Managed by the cloud provider", unit, 0);
   const bought = plan.bought?.lines.find(({lineId}) => lineId === line.id);
-  if (amount === "nodes") return (bought?.count ?? line.nodes).plan;
+  if (amount === "nodes") return (bought?.count ?? countNodesAndInstances(line)).plan;
   return bought
     ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, bought.count.plan, bought[amount].plan)
     : line.total[amount].plan;
@@ -213,4 +216,9 @@ export function listLimitsExceededAfterFailover(
       description: formatLimitUsage(toNumericLimitUsage(limit)),
       alreadyOver: exceededBefore.has(limit.id)
     }));
+}
+
+/** Returns whether a BOM line's hardware is in a region. The global tier runs in the scenario's first region. */
+export function runsInRegion(line: Pick<TraceableBomLine, "region">, region: string, {regions}: Scenario): boolean {
+  return (line.region === GLOBAL_REGION ? regions[0]?.name : line.region) === region;
 }

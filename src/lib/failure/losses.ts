@@ -1,7 +1,7 @@
 // Computes the blast radius of a zone, management cluster or region failure: the workload clusters and machines that go
 // down, and those that keep running unmanaged.
 
-import {greatest} from "d3-array";
+import {greatest, groups, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {fractionOfTotalFormula, sumValues, sumValuesBy} from "../engine/common-formulas.js";
 import {
@@ -9,7 +9,8 @@ import {
   figure,
   labelValueWithPlanSection,
   type ModelValue,
-  toNumberBranchingOnSamples
+  toNumberBranchingOnSamples,
+  toNumberFromOneSample
 } from "../engine/value.js";
 import {getManagementLayoutParameter} from "../model/catalog-lookup.js";
 import type {TraceablePlan} from "../plan/plan.js";
@@ -103,6 +104,46 @@ export function computeBlastRadiusPerFailureDomain(
     computeZoneLoss(largest.region, plan, catalog),
     computeManagementClusterLoss(largest, plan, catalog),
     ...regions
+  ];
+}
+
+/**
+ * Lists the failures to test: a zone and the largest management cluster in every region, and then each region.
+ * Larger management clusters come first, and those in an identical position are tested once.
+ */
+export function listFailureCases(plan: TraceablePlan, catalog: Catalog): TraceableFailureBlastRadius[] {
+  const {management, scenario} = plan;
+  const getEnvironment = (id: string) => management.environments?.find(({ids}) => ids.includes(id));
+  const largestFirst = sort(
+    plan.demand.managementClusters,
+    ({clusters}) => -toNumberFromOneSample(clusters),
+    ({machines}) => -toNumberFromOneSample(machines)
+  );
+
+  // The RTO applies to production, which comes first. Another environment matters if it has the largest blast radius.
+  const tested = [management.environments?.[0], getEnvironment(largestFirst[0]?.id ?? "")];
+  const candidates = largestFirst.filter(({id}) => tested.includes(getEnvironment(id)));
+  const distinct = new Map<string, TraceableManagementClusterDemand>();
+  for (const [, peers] of groups(candidates, ({id, region}) => `${getEnvironment(id)?.name}/${region}`)) {
+    const cluster = peers[0] as TraceableManagementClusterDemand;
+    const load = [cluster.clusters, cluster.machines].map(toNumberFromOneSample);
+    const position = [
+      ...load,
+      peers.length,
+      getEnvironment(cluster.id)?.ids.length,
+      scenario.residency.includes(cluster.region)
+    ].join();
+    if (!distinct.has(position)) distinct.set(position, cluster);
+  }
+
+  const zoneRegions = new Set([
+    ...largestFirst.map(({region}) => region),
+    ...scenario.regions.slice(0, 1).map(({name}) => name)
+  ]);
+  return [
+    ...Array.from(zoneRegions, (region) => computeZoneLoss(region, plan, catalog)),
+    ...Array.from(distinct.values(), (cluster) => computeManagementClusterLoss(cluster, plan, catalog)),
+    ...management.regions.map(({name}) => computeRegionLoss(name, plan, catalog))
   ];
 }
 

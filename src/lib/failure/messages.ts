@@ -50,6 +50,8 @@ export interface TraceableFailureAnalysisRow extends TraceableFailureBlastRadius
   readonly outcome: FailureOutcome;
   /** Whether all running clusters stay managed on the existing hardware, within hard limits and without a restore. */
   readonly survived: boolean;
+  /** Whether the failure takes out Thanos and its bucket. */
+  readonly losesMetrics: boolean;
   readonly missing: HardwareShortfall;
   /**
    * The number of limits that are exceeded after failover but not before.
@@ -74,7 +76,7 @@ export type FailureBlastRadius = ModelValuesAsNumbers<TraceableFailureBlastRadiu
 /** The analysis of one failure, evaluated to plain numbers. */
 export type FailureAnalysisRow = ModelValuesAsNumbers<TraceableFailureAnalysisRow>;
 
-/** A plan's failure analysis, with one row for the worst zone, the largest management cluster and each region. */
+/** A plan's failure analysis, with one row for the worst zone, the worst management cluster and each region. */
 export interface FailureAnalysis {
   readonly rows: readonly FailureAnalysisRow[];
   readonly note: string;
@@ -159,7 +161,7 @@ function describeGlobalTierLoss(
   const isMultiRegion = scenario.regions.length > 1;
   return [
     ...(isMultiRegion && includesBomTier(bill, "fleet") ? [formatMessage(catalog, "failure-fleet-controller")] : []),
-    ...(hasMetrics ? [formatMessage(catalog, "failure-metrics")] : [])
+    ...(hasMetrics ? [formatMessage(catalog, "failure-metrics", {region})] : [])
   ];
 }
 
@@ -284,7 +286,7 @@ export function formatFailureSummary(failure: FailureAnalysisRow, catalog: Catal
     unmanaged.clusters > 0 && formatMessage(catalog, "after-failure/unmanaged", {clusters: unmanaged.clusters, time}),
     !clusterShare && formatMessage(catalog, "after-failure/none", {vcpu: missing.vcpu}),
     hasOthers && formatMessage(catalog, `after-failure/${outcome}`, {limits: countExceededLimits(failure)}),
-    failure.stops.includes(formatMessage(catalog, "failure-metrics")) && formatMessage(catalog, "after-failure/metrics")
+    failure.losesMetrics && formatMessage(catalog, "after-failure/metrics")
   ];
   return phrases.filter(Boolean).join("; ");
 }

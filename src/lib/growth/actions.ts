@@ -29,6 +29,7 @@ import {type CapacityShortage, getFleetCapacityCalculator} from "./headroom/sear
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./headroom/table.js";
 import {type GrowthForecastMonth, roundToNearestCent} from "./inventory.js";
 import type {ForecastCostTotals} from "./money.js";
+import {getServerModel} from "./monthly-plans.js";
 import {computePurchaseDeadline, isDueWithinOneMonth, type ScheduledHardwarePurchase} from "./purchases.js";
 import {describeRebalancing} from "./rebalancing.js";
 
@@ -390,7 +391,14 @@ function purchaseTasks(
   const task = (kind: "order" | "reserve", what: string, shortage?: CapacityShortage): Task => {
     const id = shortage || !month ? kind : "renewal";
     const lacksEndDate = month ? shortage : !reserved && !until;
-    const note = lacksEndDate && purchase.onHosts ? describeCoverage(purchase, forecast) : "";
+    const replacesServers =
+      month > 0 && getServerModel(plan) !== getServerModel((months[month - 1] as GrowthForecastMonth).plan);
+    const note = [
+      replacesServers && formatMessage(catalog, "reason/replacement"),
+      lacksEndDate && purchase.onHosts && describeCoverage(purchase, forecast)
+    ]
+      .filter(Boolean)
+      .join(". ");
     return {kind, id, deadline: purchase, params: {...params, what}, shortage, note, path: vcpuPathAt(month)};
   };
 

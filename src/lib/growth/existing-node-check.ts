@@ -4,12 +4,7 @@ import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {
-  describeNodePoolResize,
-  findRequiredNodePoolResizes,
-  type NodePoolResize,
-  nodePoolResourceLimits
-} from "../plan/capacity.js";
+import {describeNodePoolResize, findRequiredNodePoolResizes, type NodePoolResize} from "../plan/existing-design.js";
 import type {Plan} from "../plan/plan.js";
 import {type Scenario, scenarioFields} from "../scenario/fields.js";
 import {
@@ -149,3 +144,18 @@ export function recommendNodeUpgrades(
     why
   }));
 }
+
+/** Identifies the capacity limit on one resource of one node pool, such as the memory of the control plane nodes. */
+interface NodePoolCapacityLimit {
+  readonly nodes: "control plane" | "others";
+  readonly resource: "vcpu" | "memoryGiB";
+  readonly limit: string;
+}
+
+/** Pairs each node pool resource, such as control plane memory, with the ID of the capacity limit that checks it. */
+export const nodePoolResourceLimits: readonly NodePoolCapacityLimit[] = [
+  {nodes: "control plane", resource: "vcpu", limit: "api-cpu"},
+  {nodes: "control plane", resource: "memoryGiB", limit: "api-memory"},
+  {nodes: "others", resource: "vcpu", limit: "controller-cpu"},
+  {nodes: "others", resource: "memoryGiB", limit: "controller-memory"}
+];

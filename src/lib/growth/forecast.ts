@@ -6,8 +6,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {ScalingGuideTierId} from "../catalog/vocabulary.js";
 import {type PlanCostBreakdown, sumOneTimeCosts} from "../cost/cost.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
-import {buildLowPlanHigh, lowPlanHighKeys} from "../engine/estimates.js";
-import {memoize} from "../engine/memoize.js";
+import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../engine/estimates.js";
 import {defineLazyProperties, lazy} from "../engine/value.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
 import type {Explanation} from "../model/explanation.js";
@@ -15,22 +14,21 @@ import {formatMessage} from "../model/messages.js";
 import {explain} from "../plan/explain.js";
 import {buildQuotaActionRequiredNotice} from "../plan/open-quotas.js";
 import {type Plan, plan} from "../plan/plan.js";
-import {type Scenario, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import type {GrowthFieldKey} from "../scenario/growth-fields.js";
 import {applyOverrides} from "../scenario/overrides/apply.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {getCapacityLimitRow} from "../sizing/base/context.js";
+import {createBucketFillCurve, priceUnbilledStorage} from "./bucket-fill.js";
 import {formatForecastDate} from "./dates.js";
 import {
   computeOrderDeadline,
-  type FleetSize,
   type GrowthForecastInputs,
   type MonthlyFleetSize,
   type OrderDeadline,
   projectFleetAtMonth,
-  resolveForecastInputs,
-  withFleetSize
+  resolveForecastInputs
 } from "./fleet.js";
 import {
   computeServerAndCommitmentCosts,
@@ -39,10 +37,12 @@ import {
   listExtraHostsToBuy,
   listServersAndCloudCommitments,
   type MonthlyServerAndCommitmentCost,
-  type MonthlyServerAndCommitmentNeeds
+  type MonthlyServerAndCommitmentNeeds,
+  rentsInstances
 } from "./inventory.js";
 import {buildLimitTimelines, type LimitUtilizationTimeline} from "./limit-timelines.js";
 import {type ForecastCostTotals, summarizeForecastCosts} from "./money.js";
+import {type FleetPlanners, getServerModel, planEachMonth} from "./monthly-plans.js";
 import {
   buildScheduledHardwarePurchases,
   countMonthsCoveredByOrder,
@@ -50,6 +50,7 @@ import {
   type HardwarePurchaseOrder,
   type PaymentTotalsForPeriod,
   type ScheduledHardwarePurchase,
+  scheduleCloudOrders,
   schedulePurchaseOrders
 } from "./purchases.js";
 
@@ -57,18 +58,12 @@ import {
  * The monthly plans, purchases and payments of a growing fleet. The properties from `limits` onward are computed
  * lazily, on first access.
  */
-export interface GrowthForecast {
+export interface GrowthForecast extends FleetPlanners {
   readonly growth: GrowthForecastInputs;
   readonly catalog: Catalog;
   /** The months from the start up to and including the planning horizon. */
   readonly months: readonly GrowthForecastMonth[];
-  /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
-  readonly planFleet: FleetPlanner;
-  /**
-   * Plans a fleet of any size without checking that its VMs fit on the forecast's server model. This is fast, but the
-   * plan's cost may be incomplete, so use it only for sizing.
-   */
-  readonly sizeFleet: FleetPlanner;
+
   readonly orders: readonly HardwarePurchaseOrder[];
   /** The additions of management clusters, one per month and region. */
   readonly scaleOuts: readonly RegionScaleOut[];
@@ -85,9 +80,6 @@ export interface GrowthForecast {
   readonly quotaWarnings: readonly ForecastWarning[];
   readonly notices: readonly GrowthNotice[];
 }
-
-/** Returns the plan for a fleet of the given size. */
-type FleetPlanner = (fleet: FleetSize) => Plan;
 
 /**
  * The deadline to order the hardware for a change such as a new management cluster, and the purchase that covers it.
@@ -147,15 +139,16 @@ export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today:
 export function forecastThroughMonth(last: number, growth: GrowthForecastInputs, tables: Catalog): GrowthForecast {
   const catalog = applyOverrides(tables, growth.scenario);
   const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
-  const planners = createFleetPlanners(growth.scenario, catalog);
-  const plans = fleets.map((fleet) => planners.planFleet(fleet));
-
-  const orders = schedulePurchaseOrders(
-    fleets,
-    plans.map((monthPlan) => getHardwareRequiredByPlan(monthPlan, catalog)),
-    growth
-  );
-  const months = buildMonths(fleets, plans, orders, growth, catalog);
+  const fill = createBucketFillCurve(growth.scenario, catalog);
+  const {plans, ...planners} = planEachMonth(fleets, growth.scenario, catalog, fill);
+  const orders = plans.every(rentsInstances)
+    ? scheduleCloudOrders(plans, catalog)
+    : schedulePurchaseOrders(
+        fleets,
+        plans.map((monthPlan) => getHardwareRequiredByPlan(monthPlan, catalog)),
+        growth
+      );
+  const months = buildMonths(fleets, plans, priceUnbilledStorage(plans, fill), orders, growth, catalog);
   const purchases = buildScheduledHardwarePurchases(months, orders, growth, catalog);
   const payments = groupPaymentsByYear(months);
   const scaleOuts = findRegionScaleOuts(months, purchases, growth);
@@ -188,6 +181,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
 function buildMonths(
   fleets: readonly MonthlyFleetSize[],
   plans: readonly Plan[],
+  unbilled: readonly LowPlanHigh[],
   orders: readonly HardwarePurchaseOrder[],
   growth: GrowthForecastInputs,
   catalog: Catalog
@@ -203,7 +197,10 @@ function buildMonths(
           ...listServersAndCloudCommitments(planned.cost, growth.scenario, catalog.prices),
           ...listExtraHostsToBuy(planned, catalog)
         ],
-        monthsCovered: monthsCovered.get(month) ?? 1
+        // No servers are bought ahead for the months after their replacement.
+        monthsCovered: plans
+          .slice(month, month + (monthsCovered.get(month) ?? 1))
+          .filter((later) => getServerModel(later) === getServerModel(planned)).length
       })
     )
   );
@@ -216,11 +213,27 @@ function buildMonths(
 
     const cost =
       plan.cost &&
-      buildLowPlanHigh((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
+      buildLowPlanHigh((bound) =>
+        addUsd(
+          (plan.cost?.month[bound] ?? 0) - (unbilled[index]?.[bound] ?? 0),
+          addUsd(commitments.idle, commitments.rounding)
+        )
+      );
     const spent = cost && buildLowPlanHigh((bound) => cents[bound] / 100);
     for (const bound of lowPlanHighKeys) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
     const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
-    return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, newAssets: commitments.newAssets}];
+    return [
+      {
+        fleet,
+        plan,
+        cost,
+        idle: cost ? commitments.idle : 0,
+        unbilledStorage: unbilled[index]?.plan ?? 0,
+        spent,
+        paid,
+        newAssets: commitments.newAssets
+      }
+    ];
   });
 }
 
@@ -245,38 +258,6 @@ function computePayments(
 
 function addUsd(a: number, b: number): number {
   return (Math.round(a * 100) + Math.round(b * 100)) / 100;
-}
-
-const getServerModel = ({cost}: Plan) => cost?.hosts[0]?.server;
-
-type FleetPlanners = Pick<GrowthForecast, "planFleet" | "sizeFleet">;
-
-/**
- * Returns cached functions that plan a scenario at any fleet size. They keep the initial fleet's server model while its
- * VMs fit, because teams expand with the hardware that they already run.
- */
-const createFleetPlanners = memoize(buildFleetPlanners, (scenario, catalog) => [catalog, JSON.stringify(scenario)], 1);
-
-function buildFleetPlanners(scenario: Scenario, catalog: Catalog): FleetPlanners {
-  const isBuying = scenario.hosts === "new" && catalog.prices?.id === "onprem";
-  const server = isBuying ? getServerModel(plan(scenario, catalog)) : undefined;
-  const planOnServerModel = memoize(
-    (fleet: FleetSize) => plan(withFleetSize(scenario, fleet), catalog, {serverModel: server}),
-    ({clusters, machines, classes}) => [JSON.stringify([clusters, machines, classes])]
-  );
-  if (server === undefined) return {planFleet: planOnServerModel, sizeFleet: planOnServerModel};
-
-  const replanIfUnpriced = memoize(
-    (planned: Plan, fleet: FleetSize) =>
-      planned.cost?.unpriced.length ? plan(withFleetSize(scenario, fleet), catalog) : planned,
-    (planned) => [planned]
-  );
-  return {planFleet: (fleet) => replanIfUnpriced(planOnServerModel(fleet), fleet), sizeFleet: planOnServerModel};
-}
-
-/** Returns the plan of one forecast month, without planning the months before it. */
-export function buildPlanForForecastMonth(month: number, growth: GrowthForecastInputs, catalog: Catalog): Plan {
-  return createFleetPlanners(growth.scenario, catalog).planFleet(projectFleetAtMonth(month, growth));
 }
 
 /**

@@ -25,7 +25,7 @@ export interface ForecastCostTotals {
   readonly atStart: number;
   /** The part of `atStart` that is for one-time costs that the user entered. */
   readonly ownAtStart: number;
-  /** The recurring payment in the first month, excluding amortization of the upfront payment. */
+  /** The recurring payment for the first month's fleet with a full metrics bucket, excluding amortization. */
   readonly eachMonth: number;
   /** The recurring payment at the planning horizon. */
   readonly lastMonth: number;
@@ -58,7 +58,7 @@ export interface ForecastCostTotals {
   readonly lacksNetwork: boolean;
   /** How many of the initial servers are bought for growth that occurs before a second purchase could be delivered. */
   readonly forGrowth: number;
-  /** The ISO date from which a node's high estimate exceeds the initial server model. Replacements are not priced. */
+  /** The ISO date from which a node's high estimate exceeds the initial server model. The TCO includes new servers. */
   readonly serversOutgrownOn?: string;
 }
 
@@ -88,7 +88,7 @@ export function summarizeForecastCosts(
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
     atStart: start.total,
     ownAtStart: sumOneTimeCosts(first.plan.cost),
-    eachMonth: first.paid.byMonth,
+    eachMonth: roundToNearestCent(first.paid.byMonth + first.unbilledStorage),
     lastMonth: last.paid.byMonth,
     amortizedMonthly: first.plan.cost.month.plan,
     ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,

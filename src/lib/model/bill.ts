@@ -7,6 +7,7 @@ import {createExactLowPlanHigh, type LowPlanHigh} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {figure, isNumberEvaluatorActive, type ModelValue, type ModelValuesAsNumbers} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
+import {getBomComponentRoleDefinition} from "../tiers/registry.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
 export interface BomLineHardware {
@@ -118,6 +119,10 @@ export const getNodeOrInstanceCount = <V>(line: {
 }): LowPlanHigh<V> =>
   line.instanceRange ?? (line.instances === undefined ? line.nodes : createExactLowPlanHigh(line.instances));
 
+/** Returns the machines that a BOM line requires: its nodes or instances, or none for a bucket. */
+export const countNodesAndInstances = (line: TraceableBomLine): LowPlanHigh<ModelValue> =>
+  line.objectTB ? line.nodes : getNodeOrInstanceCount(line);
+
 /**
  * Returns the BOM lines that match a selector such as `role=etcd&region=us-east`. "|" separates alternative values, and
  * `like=mc1-etcd` matches every line with the same role and sizes as that line.
@@ -174,3 +179,7 @@ export interface Notice {
   /** The reason why the plan cannot be built as requested, and what it requires. It is absent if it can be built. */
   readonly obstacle?: string;
 }
+
+/** Returns whether a managed control plane, such as that of EKS, would replace a BOM line's VMs. */
+export const isReplaceableByManagedControlPlane = ({role}: Pick<TraceableBomLine, "role">): boolean =>
+  getBomComponentRoleDefinition(role).isCloudManaged === true;

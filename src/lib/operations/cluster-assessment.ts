@@ -8,12 +8,12 @@ import type {CapiControllerId} from "../catalog/vocabulary.js";
 import {
   checkExistingNodeCapacity,
   describeEtcdQuotaAlarm,
+  nodePoolResourceLimits,
   recommendNodeUpgrades
 } from "../growth/existing-node-check.js";
 import type {ResourceHeadroomRow} from "../growth/headroom/table.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {nodePoolResourceLimits} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
 import {type EvaluatedCapacityLimit, formatLimitUsage} from "../sizing/base/limits.js";
@@ -24,8 +24,7 @@ import {type ExistingNodeGroup, listExistingNodeGroups} from "../sizing/nodes/ex
 import {formatLongDate} from "../text/dates.js";
 import {formatPercent} from "../text/format.js";
 import {parseDurationSeconds} from "./config/check/values.js";
-import type {ConfigSettingWithRationale} from "./config/config-file.js";
-import {setScriptVariables} from "./config/config-file.js";
+import {type ConfigSettingWithRationale, setScriptVariables} from "./config/config-file.js";
 import type {ConfigGenerationInputs} from "./config/context.js";
 import {type ControllerWithPlannedSettings, listControllersWithPlannedSettings} from "./config/controllers/settings.js";
 import {findFlagDefault} from "./config/flags.js";

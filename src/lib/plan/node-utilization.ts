@@ -3,9 +3,8 @@
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {getBomRoleDisplayName} from "../catalog/vocabulary.js";
-import {isReplaceableByManagedControlPlane} from "../cost/cloud.js";
 import {toNumberFromOneSample} from "../engine/value.js";
-import type {Notice} from "../model/bill.js";
+import {isReplaceableByManagedControlPlane, type Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
 import {usesBareMetalNodes} from "../scenario/scenario.js";
 import type {CpuOrMemoryKey} from "../sizing/base/resources.js";

@@ -1,7 +1,6 @@
 // Runs the model's pipeline: demand, design, evaluation and prices. See docs/contributing/architecture.md.
 
 import type {Catalog} from "../catalog/tables.js";
-import {isReplaceableByManagedControlPlane} from "../cost/cloud.js";
 import {computeCost} from "../cost/cost.js";
 import {buildPriceWarningsAndNotes} from "../cost/notices.js";
 import {createPricingContext, type PricingContext} from "../cost/pricing.js";
@@ -9,7 +8,7 @@ import {provisionDesign} from "../cost/provision.js";
 import {summarizeProvisionedHardware} from "../cost/purchase-summary.js";
 import type {LowPlanHigh} from "../engine/estimates.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy, toNumberBranchingOnSamples} from "../engine/value.js";
-import type {Notice, TraceableBomLine} from "../model/bill.js";
+import {isReplaceableByManagedControlPlane, type Notice, type TraceableBomLine} from "../model/bill.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";

@@ -9,7 +9,8 @@ import {computeBlastRadiusPerFailureDomain, type FailureScope} from "../failure/
 import {type FailureAnalysisRow, findLargestBlastRadius} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
-import {buildPlanForForecastMonth, forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {
   type EvaluatedManagementLayout,

@@ -8,7 +8,6 @@ import {buildForecastHeadline} from "../growth/headline.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/headroom/table.js";
 import type {GrowthForecastMonth} from "../growth/inventory.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
-import {describeCapacityToBorrow} from "../growth/rebalancing.js";
 import {
   describeHardwareToReserveNow,
   findLargestPlanOnInitialHardware,
@@ -27,8 +26,7 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
    * `undefined` if no hardware is reserved for growth.
    */
   readonly reservedFor: Pick<Plan, "scenario" | "constraints"> | undefined;
-  /** Sentences on the capacity that a scale-out temporarily requires in addition to `reserve`. */
-  readonly temporaryCapacity: readonly string[];
+
   readonly actions: readonly ActionPlanStep[];
   /** A sentence or two on whether the planned hardware is sufficient for the growing fleet, and until when. */
   readonly verdict: string;
@@ -48,7 +46,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     addedPurchase: findExtraHostPurchase(plan, money),
     reserve: describeHardwareToReserveNow(forecast),
     reservedFor: reserved && {scenario: reserved.scenario, constraints: reserved.constraints},
-    temporaryCapacity: describeCapacityToBorrow(forecast),
+
     actions: buildActionPlan(forecast, catalog),
     verdict: [
       describeEtcdQuotaAlarm(plan, catalog),

@@ -3,7 +3,8 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {reuseBinPacking} from "../cost/hosts.js";
-import {buildPlanForForecastMonth, forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {runMonteCarloForEachMonth} from "./growth-risk.js";

@@ -27,7 +27,7 @@ describe("hardware reserved for growth", () => {
   });
 
   test("has the same upfront cost as the forecast's first purchase of new servers", () => {
-    const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 4_000, by: "2030-01-01"});
+    const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 12_000, by: "2030-01-01"});
 
     expect(forecast.money?.forGrowth).toBeGreaterThan(0);
     expect(findLargestPlanOnInitialHardware(forecast)?.cost?.upfront.plan).toBe(forecast.money?.atStart);

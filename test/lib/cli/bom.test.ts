@@ -21,7 +21,7 @@ describe.each([
   {name: "existing hosts", flags: xl, code: "USD", rate: 1, totalRow: "Required today"},
   {
     name: "new servers in EUR",
-    flags: "--clusters 1800 --provider metal3 --to 4000 --by 2029-12 --currency EUR:0.92",
+    flags: "--clusters 1800 --provider metal3 --to 12000 --by 2029-12 --currency EUR:0.92",
     code: "EUR",
     rate: 0.92,
     totalRow: "First order"

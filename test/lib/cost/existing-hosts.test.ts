@@ -47,7 +47,7 @@ describe("checking whether the VMs fit on existing hosts", () => {
 
   test("reports whether the VMs fit, which resource is short and how many hosts to add", () => {
     const describeFit = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>, overrides: ScenarioInput = {}) => {
-      const planned = plan({clusters: 8, provider: "vsphere", ownHosts, ...overrides}, onprem);
+      const planned = plan({clusters: 8, provider: "vsphere", headroomPercent: 0, ownHosts, ...overrides}, onprem);
       const fit = checkExistingHostCapacity(planned, onprem);
       return fit && describeExistingHostCapacityCheck(fit, onprem);
     };

@@ -8,7 +8,7 @@ import {
   inferScenarioFromSnapshot,
   parseClusterSnapshot
 } from "../../../src/lib/operations/health-check/snapshot.js";
-import {findRequiredNodePoolResizes} from "../../../src/lib/plan/capacity.js";
+import {findRequiredNodePoolResizes} from "../../../src/lib/plan/existing-design.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildOverviewPageGrowthForecast} from "../../../src/lib/queries/overview.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../src/lib/sizing/nodes/existing-nodes.js";

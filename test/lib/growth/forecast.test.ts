@@ -37,13 +37,18 @@ describe("growth forecast", () => {
     ]
   ];
 
-  test("matches plan() for each month's fleet", () => {
+  test("matches plan() for each month's fleet and inherited hardware", () => {
     for (const [scenario, input] of cases) {
       const {months} = forecastGrowth({...scenario, ...input}, onprem, TODAY);
       expect(months.length).toBe((input.horizon ?? 0) + 1);
       for (const {fleet, plan: planned} of months) {
         const {clusters, machines} = fleet;
-        expect(planned).toEqual(plan({...scenario, ...input, clusters, machines}, onprem));
+        const {bill, cost, limits} = plan(
+          {...scenario, ...input, clusters, machines},
+          onprem,
+          fleet.month ? planned.constraints : {}
+        );
+        expect([planned.bill, planned.cost, planned.limits]).toEqual([bill, cost, limits]);
       }
     }
   });

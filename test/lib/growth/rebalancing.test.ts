@@ -1,8 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {computeRebalancingOverlap, describeCapacityToBorrow} from "../../../src/lib/growth/rebalancing.js";
-import {plan} from "../../../src/lib/plan/plan.js";
 import {pricedCatalog} from "../../library.js";
 
 const catalog = await pricedCatalog("onprem");
@@ -14,31 +12,31 @@ const rancher = {platform: "rancher", provider: "vsphere", observabilityNodes: "
 const nearlyFull = {...rancher, clusters: 240, machines: 4_800};
 
 describe("capacity during a scale-out", () => {
-  test("counts the original nodes at their old size, next to the new management cluster", () => {
-    const split = plan({...rancher, clusters: 260, machines: 5_200}, catalog);
-    const overlap = computeRebalancingOverlap(plan(nearlyFull, catalog), split);
-    expect(overlap?.released.vcpu).toBe(3 * 8);
-    expect(overlap?.peak.vcpu).toBe(3 * 16 + 3 * 8);
+  const forecast = forecastGrowth(nearlyFull, catalog, TODAY);
+  const month = forecast.scaleOuts[0]?.month ?? Number.NaN;
+  const [before, during, after] = forecast.months.slice(month - 1);
+
+  test("keeps the original nodes for one month, next to the new management cluster", () => {
+    expect([before, during, after].map((entry) => entry?.plan.totals.vcpu.plan)).toEqual([
+      3 * 16,
+      3 * 16 + 3 * 8,
+      2 * 3 * 8
+    ]);
   });
 
-  test("needs no overlap if the original management cluster already has the minimum size", () => {
-    const split = plan({clusters: 20, managementClusters: 2}, catalog);
-    expect(computeRebalancingOverlap(plan({clusters: 20}, catalog), split)).toBeUndefined();
+  test("reserves the peak", () => {
+    expect(forecast.purchases.findLast((purchase) => purchase.month <= month)?.reserved?.after.vcpu).toBe(72);
+  });
+
+  test("pays for the peak", () => {
+    // CPU and memory are 1.5× those of the next month, and disks are the same.
+    const ratio = Number(during?.cost?.plan) / Number(after?.cost?.plan);
+    expect(ratio).toBeGreaterThan(1.3);
+    expect(ratio).toBeLessThanOrEqual(1.5);
   });
 
   test("gives the peak in the step that adds the management cluster", () => {
-    const steps = buildActionPlan(forecastGrowth(nearlyFull, catalog, TODAY), catalog);
-    expect(steps.find(({kind}) => kind === "management-clusters")?.why).toMatch(
-      /requires 72 vCPU.* exceeds the reservation/
-    );
-  });
-
-  test("asks for temporary capacity if the peak exceeds the first reservation", () => {
-    const forecast = forecastGrowth(nearlyFull, catalog, TODAY);
-    expect(describeCapacityToBorrow(forecast)).toEqual([expect.stringContaining("another 24 vCPU")]);
-  });
-
-  test("asks for no temporary capacity without a scale-out", () => {
-    expect(describeCapacityToBorrow(forecastGrowth({clusters: 60}, catalog, TODAY))).toEqual([]);
+    const step = buildActionPlan(forecast, catalog).find(({kind}) => kind === "management-clusters");
+    expect(step?.why).toMatch(/free 24 vCPU.* requires 72 vCPU/);
   });
 });

@@ -44,11 +44,14 @@ function toCompared(input: ScenarioInput): NamedPlanToCompare {
   return {name: "", plan: plan(input, catalog), catalog, money};
 }
 
-/** Adds up 36 separately calculated plans of the large fleet, which grows by 20% per year on existing hosts. */
+/** Adds up the 36 monthly plans of the large fleet, which grows by 20% per year on existing hosts. */
 function sumMonthlyPlans(): {readonly payments: number; readonly depreciation: number; readonly tco: number} {
   const costs = forecast(largeFleet)
     .months.slice(0, 36)
-    .map(({fleet: {clusters, machines}}) => plan({...largeFleet, clusters, machines}, catalogs.onprem).cost);
+    .map(
+      ({fleet: {clusters, machines}, plan: {constraints}}) =>
+        plan({...largeFleet, clusters, machines}, catalogs.onprem, constraints).cost
+    );
   const payments = Math.round(sum(costs, (cost) => cost?.eachMonth.plan));
   const tco = Math.round(sum(costs, (cost) => cost?.month.plan));
   return {payments, depreciation: tco - payments, tco};

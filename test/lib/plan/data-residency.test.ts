@@ -24,12 +24,13 @@ const reason =
 describe("data residency", () => {
   test("adds regional management clusters when a secondary region requires residency", () => {
     for (const basis of ["demand", "guide", "larger"] as const) {
-      const {management, notices} = plan({...withResidency, basis}, catalog);
+      const planned = plan({...withResidency, basis}, catalog);
+      const {management, notices} = planned;
       expect(
         management.regions.map(({managementClusters}) => managementClusters),
         basis
       ).toEqual([1, 0, 1]);
-      expect(isInfeasible({notices}), basis).toBe(false);
+      expect(isInfeasible(planned), basis).toBe(false);
       expect(notices.map(({code}) => code)).toContain("several-as-kept");
     }
     expect(plan({...withResidency, residency: ["us-east"]}, catalog).management.clusters).toBe(1);

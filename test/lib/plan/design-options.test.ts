@@ -43,11 +43,12 @@ describe("the design option of one management cluster per region", () => {
 
 describe("design options for management clusters without worker nodes", () => {
   test("the compact topology saves the cost of the workers if the control plane keeps its instance type", () => {
-    const lines = plan(startup, hetzner).cost?.lines.filter(({lineId}) => lineId === "mc1-platform") ?? [];
+    const fleet = {...startup, headroomPercent: 10};
+    const lines = plan(fleet, hetzner).cost?.lines.filter(({lineId}) => lineId === "mc1-platform") ?? [];
     const workers = sum(lines, ({month}) => month.plan);
 
     expect(workers).toBeGreaterThan(0);
-    expect(findOption("compact", startup)?.month).toBeCloseTo(-workers, 1);
+    expect(findOption("compact", fleet)?.month).toBeCloseTo(-workers, 1);
   });
 
   test("a single node saves more than three compact nodes", () => {

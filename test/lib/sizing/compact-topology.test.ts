@@ -22,9 +22,9 @@ const listTopologyNotices = ({notices}: Plan) => notices.filter(({code}) => code
 
 describe("sizing a compact management cluster (three control plane nodes, no workers)", () => {
   test("sizes three nodes for the load with one node down", () => {
-    // CPU: 3.88 shared / 2 + 0.835 per node + 0.65 for the control plane = 3.43.
-    // Memory: 7.51 shared / 2 + 2.82 per node + (2.04 API server + 0.33 etcd) / 60% = 10.5.
-    expect(listNodes(plan({...startup, ...compact}, catalog))).toEqual([["control-plane", 3, 4, 11]]);
+    // CPU: (3.88 shared / 2 + 0.65 for the control plane) / 80% + 0.835 per node = 4.07.
+    // Memory: (7.51 shared / 2 + 2.04 API server + 0.33 etcd) / 80% + 2.82 per node = 10.5.
+    expect(listNodes(plan({...startup, ...compact}, catalog))).toEqual([["control-plane", 3, 5, 11]]);
   });
 
   test("uses the minimum node size when Cluster API runs without a platform", () => {

@@ -1,9 +1,11 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {capacityLimitSeverities} from "../../../src/lib/catalog/vocabulary.js";
-import {evaluateLimitsOnHardware} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import type {Design} from "../../../src/lib/sizing/design/design.js";
+import {hasCapacity} from "../../../src/lib/sizing/evaluation/violations.js";
+import {evaluateFleet} from "../../../src/lib/sizing/fleet/resolve-design.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -123,9 +125,9 @@ describe("the capacity limit check", () => {
         const scaled = share * row[size].plan;
         return row.role === role ? {...row, [size]: {low: scaled, plan: scaled, high: scaled}} : row;
       });
-      return evaluateLimitsOnHardware(base, {managementClusters: 1, rows}, 300, catalog).every(
-        ({status}) => status !== "over"
-      );
+      const clusters = [{id: "mc1", region: "region-1", pools: rows}];
+      const design: Design = {subfleets: [{name: "", layout: "single", clusters}], globalTier: [], servers: []};
+      return hasCapacity(evaluateFleet(design, base, catalog).violations);
     };
     expect(isWithinLimits("memoryGiB", "control-plane", 1)).toBe(true);
     expect(isWithinLimits("memoryGiB", "control-plane", 0.5)).toBe(false);

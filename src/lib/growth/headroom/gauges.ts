@@ -1,6 +1,6 @@
 // Measures how much of each resource a plan uses: hosts, the nodes of each tier, scaling limits and provider quotas.
 
-import {greatest, sort, sum} from "d3-array";
+import {greatest, groups, sort, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import type {BomComponentRole} from "../../catalog/vocabulary.js";
 import {
@@ -12,15 +12,17 @@ import {
 } from "../../cost/existing-hosts.js";
 import {createPricingContext} from "../../cost/pricing.js";
 import {computeHostCapacityAndWatts} from "../../cost/servers.js";
-import {memoize} from "../../engine/memoize.js";
-import {evaluateAsNumbers} from "../../engine/value.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy, toNumberFromOneSample} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
-import {findRequiredNodePoolResizes} from "../../plan/capacity.js";
-import {findLargestManagementClusterDemand, type Plan, plan} from "../../plan/plan.js";
+import {findLargestManagementClusterDemand, type Plan} from "../../plan/plan.js";
 import {createSizingContext} from "../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../sizing/base/environments.js";
+import type {CpuOrMemoryKey} from "../../sizing/base/resources.js";
+import {listComponentsOnDesign} from "../../sizing/cluster/platform-breakdown.js";
 import {computeHostedControlPlaneResourceTotals} from "../../sizing/demand/hosted-control-planes.js";
-import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
+import {evaluate} from "../../sizing/evaluation/evaluate.js";
+import {isPoolOverloaded} from "../../sizing/evaluation/pool-usage.js";
+import type {DesignWithDemand} from "../../sizing/fleet/resolve-design.js";
 import {formatQuantity, lowerFirst, roundToThreeDigits} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
 import {type BomTierId, getBomTierContainingRole} from "../../tiers/registry.js";
@@ -131,7 +133,7 @@ export function measurePurchasedServerUsage(
     const storageGB = load.storageGB + (serversWithDrives ? 0 : Math.round(1000 * load.objectTB));
     const uses = computeHostResourceUsage([{...host, hosts: servers - reserve}], {...load, storageGB});
     const params = {servers, isBought: true, region: (inventory.hosts?.size ?? 0) > 1 && region};
-    const isExceeded = hosts.plan > servers;
+    const isExceeded = hosts.plan > servers || server !== inventory.serverModel;
     const serverUse = {unit: "", used: hosts.plan - reserve, capacity: servers - reserve, isExceeded};
     const gauges: ResourceUsageAndCapacity[] = planned.scenario.bareMetal
       ? [
@@ -207,9 +209,8 @@ function createNodeGauge(
 ): ResourceUsageAndCapacity {
   const machines = formatMessage(catalog, `machines/${tier}`);
   const resource = formatMessage(catalog, `own-hosts/${resourceId}`);
-  const {headroomPercent, priceBook} = planned.scenario;
-  const isCloud = tier === "platform" && priceBook !== "onprem" && !listExistingNodeGroups(planned.scenario).length;
-  const params = {machines, resource, percent: tier === "platform" && headroomPercent, isCloud};
+  const {headroomPercent} = planned.scenario;
+  const params = {machines, resource, percent: tier === "platform" && headroomPercent};
   const unit = units[resourceId] ?? resourceId; // A counted resource, such as pods, is its own unit.
   return {
     id: `machines/${tier}`,
@@ -225,7 +226,7 @@ function createNodeGauge(
 
 /**
  * Measures a plan's resource requests on each node pool (BOM tier), and marks the pools that outgrow `inventory`. It
- * applies to cloud instances and to VMs reserved on existing hosts.
+ * applies to VMs reserved on existing hosts.
  */
 export function measureNodeUsagePerBomTier(
   planned: Plan,
@@ -290,40 +291,30 @@ function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Resour
   );
 }
 
-/**
- * Returns a copy of the catalog in which even the smallest management cluster gets worker nodes. By default, a small
- * management cluster runs its platform components on the control plane nodes.
- */
-const withWorkersAtAnySize = memoize(
-  (catalog: Catalog): Catalog => ({
-    ...catalog,
-    rules: catalog.rules.map((rule) => (rule.id === "usual-fleet-clusters" ? {...rule, value: 0} : rule))
-  })
-);
-
-/** Measures a plan's usage of the CPU and memory on the nodes of a running management cluster. */
-export function measureExistingNodeUsage(
-  {scenario}: Plan,
-  nodes: readonly ExistingNodeGroup[],
+/** Measures a fleet's requests on each BOM tier of a fixed design, and marks the resource that each tier lacks. */
+export function measureDesignUsage(
+  {design, demand}: DesignWithDemand,
+  planned: Plan,
   catalog: Catalog
 ): ResourceUsageAndCapacity[] {
-  // If the cluster has workers, the load of the platform counts against them, however small the fleet is.
-  const tables = nodes.some(({role}) => role === "worker") ? withWorkersAtAnySize(catalog) : catalog;
-  const single = plan({...scenario, basis: "demand", managementClusters: 1}, tables);
-  const tierOfPool = ({role}: ExistingNodeGroup) => (role === "worker" ? "platform" : role);
-  const tiers = new Set(nodes.map(tierOfPool));
-  const upgrades = findRequiredNodePoolResizes(nodes, single, catalog);
-  return Array.from(tiers).flatMap((tier) => {
-    const upgrade = upgrades.find(({current}) => findHostingTier(tierOfPool(current), tiers) === tier);
+  const components = lazy(() => listComponentsOnDesign(design, demand));
+  const sumUsed = (tier: BomTierId, resource: CpuOrMemoryKey) => {
+    const isInTier = ({role}: {readonly role: BomComponentRole | null}) =>
+      role !== null && getBomTierIdForBomRole(role) === tier;
+    const requests = sum(components().filter(isInTier), (component) => toNumberFromOneSample(component[resource].plan));
+    return requests || sum(planned.bill.filter(isInTier), ({total}) => total[resource].plan);
+  };
+
+  return groups(evaluate(design, demand).pools, ({role}) => getBomTierIdForBomRole(role)).flatMap(([tier, usages]) => {
+    const fullest = greatest(usages.filter(isPoolOverloaded), ({utilization}) => utilization);
+    if (tier === "hosted-control-planes") return hostedGauges(planned, fullest !== undefined, catalog);
+
+    const lacking = fullest?.resource === "nodes" ? "memoryGiB" : fullest?.resource;
+    // Searches read only `isExceeded`.
     return (["vcpu", "memoryGiB"] as const).map((resource) =>
-      createNodeGauge(
-        tier,
-        resource,
-        sumRequests(tier, resource, single, tiers),
-        upgrade?.resource === resource,
-        single,
-        catalog
-      )
+      defineLazyProperties(createNodeGauge(tier, resource, 0, resource === lacking, planned, catalog), {
+        used: () => sumUsed(tier, resource)
+      })
     );
   });
 }

@@ -5,15 +5,28 @@ import {greatest, group} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import {checkExistingHostCapacityByRegion, hasExistingHostInventory} from "../../cost/existing-hosts.js";
 import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
+import {memoize} from "../../engine/memoize.js";
 import {getModelParameterRow} from "../../model/catalog-lookup.js";
-import {findRequiredNodePoolResizes, type NodePoolResize} from "../../plan/capacity.js";
+import {
+  findRequiredNodePoolResizes,
+  type NodePoolResize,
+  placeFleetOnExistingNodes
+} from "../../plan/existing-design.js";
 import {type Plan, plan} from "../../plan/plan.js";
+import type {Scenario} from "../../scenario/fields.js";
+import {evaluate} from "../../sizing/evaluation/evaluate.js";
+import {type DesignWithDemand, estimateDemand} from "../../sizing/fleet/resolve-design.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
-import {getHardwareRequiredByPlan, type HardwareInventory, isInventoryInsufficient} from "../inventory.js";
 import {
+  getHardwareRequiredByPlan,
+  type HardwareInventory,
+  isInventoryInsufficient,
+  rentsInstances
+} from "../inventory.js";
+import {
+  measureDesignUsage,
   measureExistingHostUsage,
-  measureExistingNodeUsage,
   measureMaxClustersPerManagementCluster,
   measureNodeUsagePerBomTier,
   measureObjectStorageUsage,
@@ -195,19 +208,23 @@ function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): Inst
   const ordersFrom = (firstMonth: number) =>
     orders.flatMap(({month, after: next}) => (month >= firstMonth ? install(next, month) : []));
 
+  const periodsFrom = (month: number, since?: number) =>
+    rentsInstances(start.plan)
+      ? buildDesignTimeline(months.slice(month), since, catalog)
+      : [install(inventoryIn(month), since), ...ordersFrom(month + 1)];
+
   const nodes = listExistingNodeGroups(growth.scenario);
   if (nodes.length) {
     const scaleOutMonth = months.find(({plan, fleet}) => fleet.month > 0 && plan.management.clusters > 1)?.fleet.month;
     if (scaleOutMonth === undefined) return buildNodeTimeline(nodes, months, catalog);
     return [
       ...buildNodeTimeline(nodes, months.slice(0, scaleOutMonth), catalog),
-      install(inventoryIn(scaleOutMonth), scaleOutMonth),
-      ...ordersFrom(scaleOutMonth + 1)
+      ...periodsFrom(scaleOutMonth, scaleOutMonth)
     ];
   }
 
   // The first order counts as initial capacity, unless it adds hosts to existing ones.
-  if (!hasExistingHosts) return [install(inventoryIn(0)), ...ordersFrom(1)];
+  if (!hasExistingHosts) return periodsFrom(0);
   return [install({...inventoryIn(0), hosts: new Map()}), ...ordersFrom(0)];
 }
 
@@ -221,7 +238,7 @@ function buildNodeTimeline(
   catalog: Catalog
 ): InstalledCapacityPeriod[] {
   const install = (nodes: readonly ExistingNodeGroup[], since?: number) =>
-    capacityFromGauges((planned) => measureExistingNodeUsage(planned, nodes, catalog), since);
+    installDesign((scenario) => placeFleetOnExistingNodes(nodes, scenario, catalog), since, catalog);
 
   let nodes = initialNodes;
   const upgrades = months.flatMap(({plan}, month) => {
@@ -234,4 +251,40 @@ function buildNodeTimeline(
     return {...install(nodes, month), changes};
   });
   return [install(initialNodes), ...upgrades];
+}
+
+/** Lists the instances that a cloud forecast runs: those of its first month, and of each month that changes them. */
+function buildDesignTimeline(
+  months: GrowthForecast["months"],
+  since: number | undefined,
+  catalog: Catalog
+): InstalledCapacityPeriod[] {
+  const instances = months.map(({plan}) =>
+    plan.bought?.lines.map(({lineId, item, count}) => [lineId, item, count.plan]).join()
+  );
+  return months.flatMap(({plan: {design}, fleet}, index) => {
+    if (index && instances[index] === instances[index - 1]) return [];
+    return installDesign(
+      (scenario) => ({design, demand: estimateDemand(scenario, design, catalog)}),
+      index ? fleet.month : since,
+      catalog
+    );
+  });
+}
+
+/** Returns the capacity of a fixed design. `place` divides a fleet among its management clusters. */
+function installDesign(
+  place: (scenario: Scenario) => DesignWithDemand,
+  since: number | undefined,
+  catalog: Catalog
+): InstalledCapacityPeriod {
+  const placeOnce = memoize(place);
+  return {
+    since,
+    isExceededBy: ({scenario}) => {
+      const {design, demand} = placeOnce(scenario);
+      return evaluate(design, demand).violations.pools.length > 0;
+    },
+    gauges: (planned) => measureDesignUsage(placeOnce(planned.scenario), planned, catalog)
+  };
 }

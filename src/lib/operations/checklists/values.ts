@@ -2,9 +2,8 @@
 
 import type {Catalog, OperationsTables} from "../../catalog/tables.js";
 import type {BomComponentRole} from "../../catalog/vocabulary.js";
-import {isReplaceableByManagedControlPlane} from "../../cost/cloud.js";
 import {memoize} from "../../engine/memoize.js";
-import {filterBomLinesByQuery, formatBomLineFilterQuery} from "../../model/bill.js";
+import {filterBomLinesByQuery, formatBomLineFilterQuery, isReplaceableByManagedControlPlane} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import {getPlanValueAtPath} from "../../plan/explain.js";
 import type {Plan} from "../../plan/plan.js";

@@ -49,6 +49,8 @@ import {
   PLATFORMS_FILE,
   type PlatformWithEnabledComponents
 } from "../demand/platform.js";
+import type {Demand} from "../design/demand.js";
+import {matchClusters, type TraceableDesign} from "../design/design.js";
 import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../evaluation/limit-usage.js";
 import {
   estimatePlatformUsageFromVendorSizes,
@@ -217,6 +219,26 @@ export function listCpuAndMemoryByComponent({
     getPlatformWithEnabledComponents(context),
     context
   );
+}
+
+/** Lists the components of every management cluster of a design. The NKP scaling guide alone models none. */
+export function listComponentsOnDesign(design: TraceableDesign, {subfleets}: Demand): ComponentCpuAndMemory[] {
+  return subfleets.flatMap(({name, clusters, context}) => {
+    if (!getSizingMethodTraits(context.scenario).hasPlatform) return [];
+    const matches = matchClusters(
+      clusters,
+      design.subfleets.find((subfleet) => subfleet.name === name)
+    );
+    return clusters.flatMap(({demand}, index) => {
+      const cluster = matches[index];
+      if (!cluster) return [];
+      return listComponentsCached(
+        {fleetShare: cluster, demand: demand.load(), rows: cluster.pools},
+        getPlatformWithEnabledComponents(context),
+        context
+      );
+    });
+  });
 }
 
 function listComponents(

@@ -2,7 +2,7 @@
 
 import type {LowLikelyHigh} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
-import {figure, type ModelValue} from "../../engine/value.js";
+import {figure, type ModelValue, type Operand, toLowLikelyHigh, toNumberFromOneSample} from "../../engine/value.js";
 import {
   downsampledToRawSizeRatioFormula,
   estimateCompactorScratchDiskGB,
@@ -26,7 +26,22 @@ export function estimateThanosStorageDemand(
 ): ThanosStorageDemand {
   const {constant, rule, input} = context;
   const scrape = input("scrapeSeconds");
-  const {raw, fiveMinute, hourly} = estimateStoredDaysByResolution(context);
+  const days = countRawEquivalentDays(estimateStoredDaysByResolution(context), context);
+  const stored = [series, scrape, days, constant("bytes-per-sample"), rule("prometheus-replicas")];
+
+  return {
+    objectStorageTB: evaluateLoadMetricFormula("objectStorageTB", objectStorageTBFormula, ...stored),
+    compactorDiskGB: evaluateLoadMetricFormula("compactorDiskGB")`
+      max({minimum}${rule("compactor-disk-floor")}, {scratch space}${estimateCompactorScratchDiskGB(series, context)})`
+  };
+}
+
+/** Converts the days that are stored at each resolution to the days of raw samples that take the same space. */
+function countRawEquivalentDays(
+  {raw, fiveMinute, hourly}: Record<"raw" | "fiveMinute" | "hourly", Operand>,
+  {constant, rule, input}: SizingContext
+): Operand {
+  const scrape = input("scrapeSeconds");
   const share = (resolution: string) =>
     figure(
       "Downsampled size relative to raw samples",
@@ -36,14 +51,16 @@ export function estimateThanosStorageDemand(
       scrape,
       rule(resolution)
     );
-  const days = figure("Stored samples, in days of raw samples", "days")`
+  return figure("Stored samples, in days of raw samples", "days")`
     {raw days}${raw} + {5-minute days}${fiveMinute} × {5-minute size}${share("thanos-medium-resolution")}
     + {1-hour days}${hourly} × {1-hour size}${share("thanos-low-resolution")}`;
-  const stored = [series, scrape, days, constant("bytes-per-sample"), rule("prometheus-replicas")];
+}
 
-  return {
-    objectStorageTB: evaluateLoadMetricFormula("objectStorageTB", objectStorageTBFormula, ...stored),
-    compactorDiskGB: evaluateLoadMetricFormula("compactorDiskGB")`
-      max({minimum}${rule("compactor-disk-floor")}, {scratch space}${estimateCompactorScratchDiskGB(series, context)})`
-  };
+/** Returns how full a new bucket is after `days` of constant ingestion, from 0 to 1. */
+export function estimateBucketFill(days: number, context: SizingContext): number {
+  const likely = (value: Operand) => toNumberFromOneSample(toLowLikelyHigh(value).likely);
+  const retained = estimateStoredDaysByResolution(context);
+  const soFar = (retention: Operand) => Math.min(days, likely(retention));
+  const written = {raw: soFar(retained.raw), fiveMinute: soFar(retained.fiveMinute), hourly: soFar(retained.hourly)};
+  return likely(countRawEquivalentDays(written, context)) / likely(countRawEquivalentDays(retained, context));
 }

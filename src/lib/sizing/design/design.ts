@@ -53,6 +53,10 @@ export type Design = ModelValuesAsNumbers<TraceableDesign>;
 export interface DesignConstraints {
   /** The hardware that is already running. Its node pools are kept for as long as they carry their load. */
   readonly deployed?: Design | undefined;
+  /** Whether a management cluster in `deployed` is downsized if its load has fallen. */
+  readonly downsizes?: boolean;
+  /** The contents of the metrics bucket. By default, it holds a full retention period of this fleet's samples. */
+  readonly bucket?: BucketContents | undefined;
   /** The management clusters to plan for, even if the fleet needs more. Only their layout and regions are read. */
   readonly placement?: readonly SubfleetDesign[] | undefined;
   /** The ID of the server model to buy. */
@@ -61,6 +65,16 @@ export interface DesignConstraints {
   readonly packing?: VmToServerBinPackingResult | undefined;
   /** Whether a management cluster can have more machines than any benchmark has tested. */
   readonly ignoresMachineBenchmark?: boolean;
+}
+
+/** What a metrics bucket must hold while the fleet's size changes. */
+export interface BucketContents {
+  /** The capacity that is already provisioned. */
+  readonly provisionedTB: number;
+  /** The retained samples from before the fleet reached its current size. */
+  readonly earlierTB: number;
+  /** The fraction of a full bucket that the fleet writes at its current size. */
+  readonly currentShare: number;
 }
 
 /** Returns the vCPU or memory (GiB) that each node of a pool really has. */

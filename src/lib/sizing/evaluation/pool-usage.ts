@@ -1,8 +1,12 @@
 // Compares node pools with the size that their load requires.
 
-import {isReplaceableByManagedControlPlane} from "../../cost/cloud.js";
 import {type ModelValue, toNumberFromOneSample} from "../../engine/value.js";
-import {type BomLineHardware, getNodeOrInstanceCount, type TraceableBomLine} from "../../model/bill.js";
+import {
+  type BomLineHardware,
+  getNodeOrInstanceCount,
+  isReplaceableByManagedControlPlane,
+  type TraceableBomLine
+} from "../../model/bill.js";
 import type {BomComponentRole} from "../../tiers/registry.js";
 import {isWithinUsableCapacity, utilizationFormula} from "../base/limits.js";
 import type {ClusterDemand} from "../design/demand.js";

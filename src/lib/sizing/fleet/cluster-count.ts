@@ -214,3 +214,6 @@ export function findLimitForcingMoreManagementClusters({
   ]);
   return greatest(causes, ({usableShare}) => toNumberFromOneSample(usableShare))?.row;
 }
+
+/** The sized management clusters of an environment or customer, or of the whole fleet if `name` is "". */
+export type NamedSubfleet = SubfleetSizingResult & {readonly name: string};

@@ -14,7 +14,9 @@ import {selectPerformanceTargets} from "../demand/targets.js";
 import type {Demand} from "../design/demand.js";
 import type {Design, DesignConstraints, TraceableDesign} from "../design/design.js";
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
-import {type AllSizedManagementClusters, type NamedSubfleet, sizeAllManagementClusters} from "./subfleets.js";
+import {carryOverBucket} from "./carry-over.js";
+import type {NamedSubfleet} from "./cluster-count.js";
+import {type AllSizedManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
 
 export interface DesignWithDemand {
   readonly design: TraceableDesign;
@@ -51,7 +53,7 @@ export function resolveDesign(
   const globalTier = lazy(() =>
     getSizingMethodImplementation(context)
       .globalTierLines({management, parts, demand: fleetLoad}, context)
-      .map((line) => withEtcdTargets(line, management.clusters, context))
+      .map((line) => withEtcdTargets(carryOverBucket(line, constraints.bucket), management.clusters, context))
   );
   return {...separateDesignFromDemand(subfleets, context, globalTier, canary), managed, fleetLoad};
 }

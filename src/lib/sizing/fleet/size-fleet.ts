@@ -14,7 +14,7 @@ import {
   type ModelValuesAsNumbers,
   toNumberFromOneSample
 } from "../../engine/value.js";
-import type {BomLineHardware, TraceableBomLine} from "../../model/bill.js";
+import {type BomLineHardware, countNodesAndInstances, type TraceableBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {SizingContext} from "../base/context.js";
@@ -210,6 +210,7 @@ export function findLargestManagementCluster(
 
 /** The hardware totals of a BOM. */
 export interface BomHardwareTotals {
+  /** The nodes of all BOM lines, plus the instances of services such as Thanos. */
   readonly nodes: LowPlanHigh<ModelValue>;
   readonly vcpu: LowPlanHigh<ModelValue>;
   readonly memoryGiB: LowPlanHigh<ModelValue>;
@@ -234,7 +235,7 @@ function sumBill(bill: readonly TraceableBomLine[]): BomHardwareTotals {
   };
 
   return {
-    nodes: total("Nodes", "nodes", ({nodes}) => nodes),
+    nodes: total("Nodes", "nodes", countNodesAndInstances),
     vcpu: total("vCPU", "vCPU", (line) => line.total.vcpu),
     memoryGiB: total("RAM", "GiB", (line) => line.total.memoryGiB),
     storageGB: total("Block storage", "GB", (line) => line.total.storageGB),

@@ -23,15 +23,14 @@ import {
   type SizedManagementClusterPlacement,
   splitFleetAmongManagementClusters
 } from "../placement/placement.js";
+import {carryOverClusters} from "./carry-over.js";
 import {
+  type NamedSubfleet,
   type SubfleetSizingResult,
   sizeWithFewestManagementClusters,
   sizeWithPlacement,
   withScenarioOverrides
 } from "./cluster-count.js";
-
-/** The sized management clusters of an environment or customer, or of the whole fleet if `name` is "". */
-export type NamedSubfleet = SubfleetSizingResult & {readonly name: string};
 
 /** All sized management clusters of a fleet, numbered consecutively across its environments. */
 export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "management"> {
@@ -50,16 +49,19 @@ export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "
  */
 export function sizeAllManagementClusters(
   context: SizingContext,
-  {placement}: DesignConstraints = {}
+  constraints: DesignConstraints = {}
 ): AllSizedManagementClusters {
   const {scenario} = context;
+  const {placement} = constraints;
   const definitions = splitIntoSubfleets(context);
   const solved = placement
     ? definitions.map((subfleet) => sizeInPlace(subfleet, placement))
     : isSplitByEnvironmentOrCustomer(scenario)
       ? solveEachSubfleet(definitions, scenario)
       : [sizeWithFewestManagementClusters(context)];
-  const subfleets = solved.map((subfleet, index) => ({...subfleet, name: definitions[index]?.name ?? ""}));
+  const subfleets = solved.map((subfleet, index) =>
+    carryOverClusters({...subfleet, name: definitions[index]?.name ?? ""}, constraints)
+  );
   const {management, parts, sized} = isSplitByEnvironmentOrCustomer(scenario)
     ? mergeSubfleets(subfleets, definitions, scenario)
     : (subfleets[0] as SubfleetSizingResult);

@@ -1,6 +1,6 @@
 // Sizes a management cluster without workers, whose control plane nodes run every pod.
 
-import {maxFormula, sumFormula} from "../../engine/common-formulas.js";
+import {maxFormula} from "../../engine/common-formulas.js";
 import {
   branchOnModelValues,
   createValueCitingScenarioField,
@@ -16,16 +16,15 @@ import {
   evaluateCpuAndMemoryFormulas,
   mapCpuAndMemory
 } from "../base/resources.js";
-import {getDefaultWorkerNodeSize, type PlatformWithEnabledComponents, sumPlatformRequests} from "../demand/platform.js";
+import {getDefaultWorkerNodeSize, type PlatformWithEnabledComponents} from "../demand/platform.js";
 import {
+  computeApiServerCapacity,
   estimateLargestPodMemoryGiB,
   evaluateNodeGroupSizeFormula,
   getEtcdMemberCount,
   getMinimumWorkerCountAndSize,
-  listRequestsOnGeneralPurposeWorkers,
   type NodeCountAndSize,
   type NodeGroupSizingInput,
-  requiredNodeMemoryGiBFormula,
   sizeGeneralPurposeWorkerDiskGB,
   sizePlatformWorkerNodes,
   sumWorkerRequests,
@@ -35,8 +34,7 @@ import {findSettingRequiringWorkerNodes} from "./topology.js";
 
 /**
  * Sizes a compact management cluster, in which the control plane nodes also run all other pods. This applies on
- * request, and by default to small fleets on existing hosts. The load fits with headroom when all nodes are up, and
- * still fits with one of several nodes down.
+ * request, and by default to small fleets on existing hosts. The load fits with headroom while one node is down.
  * @returns `undefined` if the cluster needs separate worker nodes
  */
 export function sizeCompactClusterNodes(
@@ -79,44 +77,18 @@ function sizeRequestedCompactNode(
   group: NodeGroupSizingInput,
   platform: PlatformWithEnabledComponents
 ): CompactNodeSize | undefined {
-  const {demand, context} = group;
-  const {rule, limit} = context;
+  const {context} = group;
+  const {rule} = context;
   const nodes =
     context.scenario.managementTopology === "single-node"
       ? createValueCitingScenarioField("managementTopology", "Single-node topology", "nodes", 1)
       : getEtcdMemberCount(context);
   const floor = {vcpu: rule("compact-vcpu-floor"), memoryGiB: rule("compact-memory-floor")};
 
-  // The API server gets the same margins as on a separate control plane.
-  const controlPlane = {
-    vcpu: figure("CPU required for the control plane on each node", "cores")`
-      max({API server request}${rule("api-server-request")},
-      {API server CPU}${demand.apiServerCores} / {target utilization}${limit("api-cpu")}% / max(1, {nodes}${nodes} − 1))
-      + {scheduler and controller manager requests}${rule("control-plane-request")} + {etcd request}${rule("etcd-request")}`,
-    memoryGiB: figure(
-      "Memory required per API server",
-      "GiB",
-      requiredNodeMemoryGiBFormula,
-      limit("api-memory"),
-      demand.apiServerMemoryGB,
-      demand.etcdMemoryGiB
-    )
-  };
-  const required = sizeCompactNodeForLoad(group, platform, controlPlane, nodes);
-  const forLargestPod = figure("Node memory required for the largest pod", "GiB")`
-    ceil({largest pod memory}${estimateLargestPodMemoryGiB(demand, context)}
-    + {per-node overhead}${platform.perNode.memoryGiB} + {control plane usage}${controlPlane.memoryGiB})`;
-  const sizes = {
-    vcpu: evaluateNodeGroupSizeFormula(group, "vcpu", maxFormula, floor.vcpu, required.vcpu),
-    memoryGiB: evaluateNodeGroupSizeFormula(
-      group,
-      "memoryGiB",
-      maxFormula,
-      floor.memoryGiB,
-      required.memoryGiB,
-      forLargestPod
-    )
-  };
+  const required = sizeCompactNodeForLoad(group, platform, nodes);
+  const sizes = mapCpuAndMemory((key) =>
+    evaluateNodeGroupSizeFormula(group, key, maxFormula, floor[key], required[key])
+  );
 
   if (exceedsSeparateLayout(sizes, getDefaultWorkerNodeSize(context), context)) return undefined;
   return {nodes, ...sizes, unsharedVcpu: floor.vcpu};
@@ -142,15 +114,6 @@ function sizeDefaultCompactNode(
   if (!branchOnModelValues((clusters, end) => clusters < end, demand.clusters, to)) return undefined;
 
   const nodes = getEtcdMemberCount(context);
-  const controlPlaneUsage = {
-    vcpu: evaluateNodeGroupSizeFormula(group, "vcpu")`
-      max({API server request}${rule("api-server-request")}, {API server CPU}${demand.apiServerCores} / ({nodes}${nodes} − 1))
-      + {scheduler and controller manager requests}${rule("control-plane-request")} + {etcd request}${rule("etcd-request")}`,
-    memoryGiB: evaluateNodeGroupSizeFormula(
-      group,
-      "memoryGiB"
-    )`{API server memory}${demand.apiServerMemoryGB} GB in GiB + {etcd memory}${demand.etcdMemoryGiB}`
-  };
 
   const floor = getMinimumWorkerCountAndSize(context);
   const futureWorkers = figure("Workers required once the fleet grows", "nodes")`
@@ -162,7 +125,7 @@ function sizeDefaultCompactNode(
       floor({workers}${futureWorkers} × {worker size}${getDefaultWorkerNodeSize(context)[key]} / {nodes}${nodes})`
   );
 
-  const required = sizeCompactNodeForLoad(group, platform, controlPlaneUsage, nodes);
+  const required = sizeCompactNodeForLoad(group, platform, nodes);
   const sizes = mapCpuAndMemory(
     (key) => evaluateNodeGroupSizeFormula(group, key)`
       max({required size}${required[key]}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
@@ -174,34 +137,22 @@ function sizeDefaultCompactNode(
   return {nodes, ...sizes, unsharedVcpu: floor.vcpu};
 }
 
-/**
- * Returns the vCPU and GiB, rounded up, that each node needs in a management cluster without workers: an equal part of
- * all pod requests, plus per-node overhead and the node's control plane usage.
- */
+/** Returns the vCPU and GiB, rounded up, that each node needs. The API server gets its usual margins. */
 function sizeCompactNodeForLoad(
   group: NodeGroupSizingInput,
   platform: PlatformWithEnabledComponents,
-  controlPlaneUsage: CpuAndMemory<Operand>,
   nodes: ModelValue
 ): CpuAndMemory<Operand> {
-  const {demand, context} = group;
-  const requests = [
-    sumPlatformRequests(platform, demand, context),
-    ...listRequestsOnGeneralPurposeWorkers(group, platform)
-  ];
-  const headroomPercent = context.input("headroomPercent");
-
-  return mapCpuAndMemory((key) => {
-    const totalRequests = evaluateNodeGroupSizeFormula(
+  const load = computeCompactNodeLoad(group, platform, nodes);
+  const {cores, gib} = computeApiServerCapacity(group);
+  return {
+    vcpu: evaluateNodeGroupSizeFormula(group, "vcpu")`
+      ceil(max({all pods}${load.vcpu}, {API servers}${cores} / max(1, {nodes}${nodes} − 1)))`,
+    memoryGiB: evaluateNodeGroupSizeFormula(
       group,
-      key,
-      sumFormula,
-      ...requests.map((amount) => amount[key])
-    );
-    return evaluateNodeGroupSizeFormula(group, key)`
-      ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / max(1, {nodes} − 1))
-      + {per-node overhead}${platform.perNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
-  });
+      "memoryGiB"
+    )`ceil(max({all pods}${load.memoryGiB}, {API server}${gib}))`
+  };
 }
 
 /** Returns whether a node has more vCPU or memory than the smallest control plane node and a worker combined. */

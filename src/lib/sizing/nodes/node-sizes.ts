@@ -355,19 +355,15 @@ export function computeApiServerCapacity({
   context
 }: NodeGroupSizingInput): Record<"cores" | "gib", Operand> {
   const memory = [demand.apiServerMemoryGB, ...(row.hostsEtcd ? [demand.etcdMemoryGiB] : [])];
+  const getTarget = (limitId: string) =>
+    lowerTargetForHeadroom("Target API server utilization", context.limit(limitId), context);
   return {
-    cores: figure(
-      "CPU required for API servers",
-      "cores",
-      withHeadroom,
-      demand.apiServerCores,
-      context.limit("api-cpu")
-    ),
+    cores: figure("CPU required for API servers", "cores", withHeadroom, demand.apiServerCores, getTarget("api-cpu")),
     gib: figure(
       "Memory required per API server",
       "GiB",
       requiredNodeMemoryGiBFormula,
-      context.limit("api-memory"),
+      getTarget("api-memory"),
       ...memory
     )
   };
