@@ -4,6 +4,8 @@ import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {buildForecastHeadline} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {hasCapacity} from "../../../src/lib/sizing/evaluation/violations.js";
+import {evaluateFleet} from "../../../src/lib/sizing/fleet/resolve-design.js";
 import {aws, onprem} from "../../priced.js";
 
 const TODAY = "2026-12-22";
@@ -87,8 +89,15 @@ describe("the schedule of actions that fleet growth requires", () => {
       summarize({clusters, to: 468, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
         what.startsWith("Add platform workers and move pods")
       );
-    // Adding 460 clusters to 8 in 23 months gives 68 in month 3. Above 59, the three nodes get workers once they are full.
-    expect(findMoves(8)).toMatchObject([{neededBy: expect.stringMatching(/^2027-(0[4-9]|1)/), late: false}]);
+    // Three nodes are enlarged for up to 59 clusters. After that, they get workers in the month in which they are full.
+    const {months, catalog: tables} = forecastGrowth(
+      {clusters: 8, to: 468, by: "2028-12-01", provider: "vsphere"},
+      onprem,
+      TODAY
+    );
+    const {design} = months.findLast(({fleet}) => fleet.clusters <= 59)?.plan ?? expect.fail("No month");
+    const full = months.find(({plan}) => !hasCapacity(evaluateFleet(design, plan.scenario, tables).violations));
+    expect(findMoves(8)).toMatchObject([{neededBy: full?.fleet.date, late: false}]);
     expect(findMoves(70)).toEqual([]);
   });
 
