@@ -44,6 +44,10 @@ export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<Pl
 export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
+/** Requests the IDs of the overrides that make no difference to the plan. */
+export const requestIneffectiveOverrides = (input: ScenarioInput): Promise<readonly string[]> =>
+  sendWebWorkerQuery(comparer, "overrides", input, {type: "ineffectiveOverrides", today: getTodayIsoDate()});
+
 let latestLayoutInput: ScenarioInput | undefined;
 
 /**

@@ -28,4 +28,17 @@ describe("overrides", () => {
     await expect.poll(readLimit).toMatch(/60%.*12,500/);
     expect(problems).toEqual([]);
   });
+
+  test("are marked if they are withdrawn or have no effect, and dropped if they leave no capacity", async () => {
+    const overrides = "metrics/bytes-per-sample:8,hosted/kamaji/cores:2,rule/worker-vcpu:16,rule/worker-memory:2";
+    const {page, problems} = await visit(`?clusters=100&overrides=${overrides}`, {folded: true});
+    await page.getByRole("button", {name: "3 overrides (2 unused)"}).click();
+
+    const readItem = (id: string) => page.locator("#override-list li", {hasText: id}).textContent();
+    expect(await readItem("metrics/bytes-per-sample")).toContain("use constant/bytes-per-sample");
+    expect(await readItem("hosted/kamaji/cores")).toContain("has no effect");
+    expect(await readItem("rule/worker-vcpu")).not.toContain("has no effect");
+    expect(await page.locator(".scenario .link-message").textContent()).toContain("at least 3 GiB");
+    expect(problems).toEqual([]);
+  });
 });

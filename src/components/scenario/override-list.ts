@@ -1,6 +1,12 @@
 // Lists the scenario's overridden limits and model parameters below the input bar, each with a Reset button.
+// It also marks the overrides that have no effect on the plan.
 
-import {describeOverrides} from "../../lib/scenario/overrides/describe.js";
+import {
+  describeIneffectiveOverride,
+  describeOverrides,
+  isWorkloadClusterParameter
+} from "../../lib/scenario/overrides/describe.js";
+import {isWithdrawnOverride} from "../../lib/scenario/overrides/withdrawn.js";
 import {formatCount} from "../../lib/text/format.js";
 import {createButton, el} from "../dom.js";
 import type {ScenarioStore} from "./store.js";
@@ -21,6 +27,7 @@ export function createOverridesPopover(store: ScenarioStore): HTMLElement {
     resetAll
   );
   const element = el("span", "", toggle, popover);
+  const notes = new Map<string, HTMLElement>();
   let shown = store.value.overrides;
 
   function reset(id: string): void {
@@ -31,21 +38,52 @@ export function createOverridesPopover(store: ScenarioStore): HTMLElement {
 
   function show(): void {
     shown = store.value.overrides;
+    notes.clear();
     const items = describeOverrides(store.value, store.catalog).map(({id, label, value}) => {
       const button = Object.assign(
         createButton("Reset", () => reset(id)),
         {ariaLabel: `Reset ${label}`}
       );
-      return el("li", "", el("span", "", `${label}: ${value}`, el("small", "origin", id)), button);
+      const note = el("small", "no-effect");
+      notes.set(id, note);
+      return el("li", "", el("span", "", `${label}: ${value}`, el("small", "origin", id), note), button);
     });
 
     list.replaceChildren(...items);
-    toggle.textContent = formatCount(items.length, "overrides");
+    markIneffective([]);
     element.hidden = !items.length;
     if (element.hidden && popover.isConnected) popover.togglePopover(false);
   }
 
+  function markIneffective(ids: readonly string[]): void {
+    for (const [id, note] of notes) {
+      if (isWithdrawnOverride(id)) note.textContent = "This parameter cannot be overridden.";
+      else note.textContent = ids.includes(id) ? `This override ${describeIneffectiveOverride(id)}.` : "";
+    }
+
+    const unused = [...notes.keys()].filter(
+      (id) => isWithdrawnOverride(id) || (ids.includes(id) && !isWorkloadClusterParameter(id))
+    );
+    toggle.replaceChildren(
+      formatCount(notes.size, "overrides"),
+      unused.length ? el("span", "no-effect", ` (${unused.length} unused)`) : ""
+    );
+  }
+
+  /** Asks a worker which overrides have no effect. It runs only after the inputs settle, so it never slows a drag. */
+  async function checkEffects(): Promise<void> {
+    if (!notes.size) return;
+
+    const input = store.value;
+    const ids = await import("../worker-queries.js")
+      .then(({requestIneffectiveOverrides}) => requestIneffectiveOverrides(input))
+      .catch(() => []); // If the check fails, no override is marked until the next change repeats it.
+    if (input === store.value) markIneffective(ids);
+  }
+
+  store.on("settle", checkEffects);
   store.on("change", () => shown === store.value.overrides || show());
   show();
+  checkEffects();
   return element;
 }

@@ -106,8 +106,7 @@ export class ScenarioStore {
 
     const changes = {[field]: Object.keys(entries).length ? entries : undefined};
     const {problem} = this.#check({...this.#value, ...changes});
-    if (!problem)
-      this.set(changes, value === undefined ? "Restored the default value." : "The plan now uses your value.");
+    if (!problem) this.set(changes, value === undefined ? "Restored the default value." : "Saved your value.");
     return problem;
   }
 
@@ -178,7 +177,10 @@ export class ScenarioStore {
     const defined = Object.entries(next).filter(([, value]) => value !== undefined);
     const input = omitFieldsWithNoEffect(Object.fromEntries(defined) as ScenarioInput);
     const invalidOverride = findOverrideProblem(input, this.catalog);
-    if (invalidOverride) return {input, problem: `Override ${invalidOverride.message}.`};
+    if (invalidOverride) {
+      const {field, message} = invalidOverride;
+      return {input, problem: `${field === "overrides" ? "Override" : "Component"} ${message}.`};
+    }
 
     const problem = findConflictBetweenScenarioFields(input);
     if (problem?.field === "machines" && next.machines === this.#value.machines)

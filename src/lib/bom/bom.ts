@@ -8,6 +8,7 @@ import type {VmsProvisionedForBomLine} from "../cost/purchase-summary.js";
 import type {PlanBomLine} from "../model/bill.js";
 import {isProvidedByManagedService, type Plan} from "../plan/plan.js";
 import {listNonHardwareCosts} from "../plan/roll-up.js";
+import {isWithdrawnOverride} from "../scenario/overrides/withdrawn.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {type Currency, getDisplayCurrency} from "../text/currency.js";
 import {formatCount, formatNumber} from "../text/format.js";
@@ -118,7 +119,9 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
       })
     );
 
-  const overrides = Object.entries(plan.scenario.overrides).map(([id, value]) => `${id} = ${value} (your value)`);
+  const overrides = Object.entries(plan.scenario.overrides).map(
+    ([id, value]) => `${id} = ${value} (${isWithdrawnOverride(id) ? "ignored" : "your value"})`
+  );
   return {
     lines: roundCosts([...hardware, ...others], currency.rate),
     currency,

@@ -22,6 +22,7 @@ import {formatList, truncateErrorMessageList} from "../text/format.js";
 import {getErrorMessage} from "../text/parse.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
+import {printOverrideNotices} from "./override-notices.js";
 
 /**
  * The parsed command line and input loaders that every command handler receives. On bad input, the loaders throw an
@@ -84,7 +85,8 @@ export async function createCliInvocation(
       if (overrides) merged.overrides = {...saved.overrides, ...overrides};
       if (prices && command.keepsSavedPrices) merged.prices = {...saved.prices, ...prices};
       const overrideProblem = findOverrideProblem(merged, catalog);
-      if (overrideProblem) throw new Error(`${formatFlagAsTyped("overrides", command)} ${overrideProblem.message}`);
+      if (overrideProblem)
+        throw new Error(`${formatFlagAsTyped(overrideProblem.field, command)} ${overrideProblem.message}`);
 
       const input = command.input.prices ? inferOnPremPriceBookFromOverrides(merged) : merged;
       const problem = findConflictBetweenScenarioFields(input);
@@ -133,6 +135,8 @@ export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promi
     true
   );
   if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+
+  await printOverrideNotices(input, call);
   return input;
 }
 

@@ -36,6 +36,7 @@ import {
   readScenarioFromFile,
   resolveMonteCarloSettings
 } from "./inputs.js";
+import {printOverrideNotices} from "./override-notices.js";
 
 /** The handler of each command. Less common handlers are imported on demand, so that `plan` starts quickly. */
 const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<PartialCommandResult>>> = {
@@ -132,6 +133,7 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
   for (const file of command.positionals) {
     const saved = await readScenarioFromFile(file, file, call);
     const input = call.withFlags(saved);
+    await printOverrideNotices(input, call, `${file}: `);
     const pricedCatalog = await call.loadPricedCatalog(input);
     const planned = plan(input, pricedCatalog);
     const growthSummary = buildExportedGrowthForecast(planned.scenario, pricedCatalog, today);

@@ -6,22 +6,33 @@ import type {DeploymentConfigTables} from "../catalog/tables.js";
 import {renderKubernetesObjectsByTemplateId, toYaml} from "../operations/config/template-renderer.js";
 import {type ScenarioInput, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
+import {findOverrideProblem} from "../scenario/overrides/validate.js";
 import {resolvePriceBookId} from "../scenario/scenario.js";
 import {countSweepScenarios, createSweepGrid, type SweepGrid} from "../sweep/grid.js";
 import {listFixedSweepFields, type SweepFormat, UNSHARDED_SWEEP} from "../sweep/rows.js";
 import {formatCount} from "../text/format.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
 import {throwInvalidValue, unwrapParseResult, withErrorPrefix} from "../text/parse.js";
-import type {ParsedCommand} from "./arguments.js";
+import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
 import {type CliInvocation, readScenarioFileIfGiven} from "./inputs.js";
+import {printOverrideNotices} from "./override-notices.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */
 export async function runSweepCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, catalog, files} = call;
   const {axes, job, shard = UNSHARDED_SWEEP, input} = command;
   const format = command.format === "ndjson" ? "ndjson" : "csv";
-  const fixed = {...(await readScenarioFileIfGiven(call)), ...input};
+  const saved = await readScenarioFileIfGiven(call);
+  const fixed = {...saved, ...input};
+  if (input.overrides) fixed.overrides = {...saved.overrides, ...input.overrides};
+
+  // The per-node overhead depends on the platform. If that varies, each row reports its own error.
+  const variesPlatform = axes.some(({key}) => ["platform", "provider", "edition", "components"].includes(key));
+  const problem = variesPlatform ? undefined : findOverrideProblem(fixed, catalog);
+  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+  await printOverrideNotices(fixed, call);
+
   // A Job's pods receive the scenario file's prices as flags, so those prices must be valid too.
   await call.rejectUnknownPrice(job === undefined ? input : fixed);
   const grid = createSweepGrid(axes, fixed);

@@ -32,7 +32,7 @@ export interface PlannerQueryInputs {
 export type PlannerQuery =
   | {readonly type: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
   | {readonly type: "marginal"}
-  | ({readonly type: "cost" | "limits"} & DatedQuery)
+  | ({readonly type: "cost" | "limits" | "ineffectiveOverrides"} & DatedQuery)
   | {readonly type: "outcome"; readonly outcome: SimulationOutcomeId}
   | ({readonly type: "growth"} & DatedQuery)
   | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
@@ -76,6 +76,7 @@ export interface PlannerQueryResults {
   readonly budget: number | undefined;
   readonly cost: CostForecast | undefined;
   readonly marginal: CostOfAddingClusters | undefined;
+  readonly ineffectiveOverrides: readonly string[];
   readonly limits: LimitUtilizationForecast;
 }
 

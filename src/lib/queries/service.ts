@@ -59,6 +59,8 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.type === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
     if (query.type === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeCostOfAddingClusters(input, catalog);
+    if (query.type === "ineffectiveOverrides")
+      return (await import("../growth/override-effects.js")).findIneffectiveOverrides(input, catalog, query.today);
     if (query.type === "alternatives")
       return (await import("./layout-forecast.js")).forecastAlternativeLayouts(input, catalog, query.today);
     if (query.type === "budget") {

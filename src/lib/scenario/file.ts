@@ -94,7 +94,7 @@ export function validateScenario(object: Readonly<Record<string, unknown>>, cata
   const problem = findConflictBetweenScenarioFields(input);
   if (problem) throw new Error(formatFieldValidationError(problem));
   const overrideProblem = catalog && findOverrideProblem(input, catalog);
-  if (overrideProblem) throw new Error(`overrides: ${overrideProblem.message}`);
+  if (overrideProblem) throw new Error(`${overrideProblem.field}: ${overrideProblem.message}`);
   return input;
 }
 

@@ -253,10 +253,13 @@ function parseParameter(key: FieldKey, text: string): FieldValidationResult {
 function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): ParsedScenarioQuery {
   const invalid = findOverrideProblem(input, catalog);
   if (invalid) {
-    const {[invalid.id]: _ignored, ...overrides} = input.overrides ?? {};
+    const {[invalid.id]: _ignored, ...others} = input[invalid.field] ?? {};
     return resolveConflicts(
-      {...input, overrides},
-      [...problems, `An override was ignored: ${invalid.message}`],
+      {...input, [invalid.field]: others},
+      [
+        ...problems,
+        `${invalid.field === "overrides" ? "An override" : "A component count"} was ignored: ${invalid.message}`
+      ],
       catalog
     );
   }

@@ -7,6 +7,7 @@ import {evaluateAsNumbers} from "../engine/value.js";
 import {addPricesToPlan, type Plan, plan} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
+import {findOverrideProblem} from "../scenario/overrides/validate.js";
 import {
   completeScenario,
   findConflictBetweenScenarioFields,
@@ -45,7 +46,7 @@ function* generateRows({grid, shard, catalog, books}: SweepRunInputs): Generator
 
   for (let index = from; index < to; index++) {
     const input = getSweepScenario(grid, index);
-    const problem = findConflictBetweenScenarioFields(input);
+    const problem = findConflictBetweenScenarioFields(input) ?? findOverrideProblem(input, catalog);
     const priceBook = resolvePriceBookId(input);
     const result = problem ? undefined : planScenario(input);
     const scenario = result?.scenario ?? {...input, priceBook};

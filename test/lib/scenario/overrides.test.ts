@@ -1,6 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {listScenarioSettingsForPrintout} from "../../../src/lib/compare/assumptions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
+import {findIneffectiveOverrides} from "../../../src/lib/growth/override-effects.js";
 import type {Explanation} from "../../../src/lib/model/explanation.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
@@ -159,5 +160,117 @@ describe("--set", () => {
     ["limit/etcd-db=4 --set limit/etcd-db=6", /specified twice/]
   ])("rejects the invalid override %s and explains why", async (text, message) => {
     await expect(commandLine(`plan --set ${text}`)).rejects.toThrow(message);
+  });
+});
+
+describe("etcd disk overrides", () => {
+  test.each(["own", "shared"] as const)("set the BOM's IOPS and latency with %s etcd nodes", (etcdNodes) => {
+    const overrides = {"disk/etcd/iopsAtLeast": 5_000, "disk/etcd/writeMs": 2};
+    const {bill, targets} = plan({clusters: 300, etcdNodes, overrides}, onprem);
+    // 5,000 writes of 4 kB per second are 20 MB/s.
+    expect(bill.find(({hostsEtcd}) => hostsEtcd)).toMatchObject({iops: 5_000, latencyMs: 2, writeMBps: 20});
+    expect(targets.find(({metric}) => metric === "fsync-p99")?.value).toBe(2);
+  });
+
+  test("keep a published IOPS target that exceeds the user's minimum", () => {
+    const {bill} = plan({clusters: 300, overrides: {"disk/etcd/iopsAtLeast": 100}}, onprem);
+    expect(bill.find(({hostsEtcd}) => hostsEtcd)?.iops).toBe(1_200);
+  });
+});
+
+describe("a withdrawn ID", () => {
+  const input = {clusters: 30, overrides: {"metrics/bytes-per-sample": 8}};
+
+  test("still opens from a link, and the plan names its replacement", () => {
+    expect(parseScenarioQuery(formatScenarioQuery(input, catalog), catalog)).toMatchObject({input, problems: []});
+    expect(plan(input, catalog).notices.find(({code}) => code === "overrides")?.message).toContain(
+      "ignored; use constant/bytes-per-sample"
+    );
+  });
+
+  test.each([
+    "plan --format bom --set metrics/bytes-per-sample=8",
+    "plan --format table --scenario a.json",
+    "sweep --clusters 10,20 --scenario a.json"
+  ])("is reported, and not labeled as the user's value, by %s", async (line) => {
+    const {said, output} = await commandLine(line, {"a.json": formatScenarioFile(input)});
+    expect(said).toEqual(["Override metrics/bytes-per-sample is ignored: use constant/bytes-per-sample instead."]);
+    expect(output).not.toContain("your value");
+  });
+});
+
+describe("an override without effect", () => {
+  test("is reported by the CLI, unlike one that changes the plan", async () => {
+    const {said} = await commandLine(
+      "plan --clusters 100 --format bom --set hosted/kamaji/cores=2,rule/worker-memory=64,workload/pod-kb=20"
+    );
+    expect(said).toEqual([
+      expect.stringContaining("hosted/kamaji/cores has no effect"),
+      expect.stringContaining("workload/pod-kb applies only to the Workload cluster page")
+    ]);
+  });
+
+  test("is reported if the model reads it but a stricter value wins", () => {
+    const input = {clusters: 30, overrides: {"disk/etcd/iopsAtLeast": 100}};
+    expect(findIneffectiveOverrides(input, onprem, TODAY)).toEqual(["disk/etcd/iopsAtLeast"]);
+  });
+
+  test("is not reported if the fleet grows into it", () => {
+    // Rancher's medium size applies from 151 clusters.
+    const overrides = {"vendor-size/rancher-medium/vcpu": 24, "hosted/kamaji/cores": 2};
+    const input = {platform: "rancher", clusters: 20, machines: 100, by: "2028-01-15", overrides} as const;
+    expect(findIneffectiveOverrides({...input, to: 21}, onprem, TODAY)).toEqual(Object.keys(overrides));
+    expect(findIneffectiveOverrides({...input, to: 200}, onprem, TODAY)).toEqual(["hosted/kamaji/cores"]);
+  });
+});
+
+describe("a node without allocatable capacity", () => {
+  // NKP reserves 2.2 + 0.3418 + 0.2344 = 2.7762 GiB and 0.18 + 0.35 + 0.205 = 0.735 vCPU per node.
+  test.each([
+    ["--set rule/worker-memory=2", /^--set rule\/worker-memory must be at least 3 GiB, got 2.* 2.7762 GiB/],
+    ["--set rule/worker-vcpu=1,component/kubelet/cores=0.445", /worker-vcpu must be at least 2 vCPU/],
+    ["--set rule/metrics-node-vcpu=1,component/kubelet/cores=1", /metrics-node-vcpu must be at least 2 vCPU/],
+    ["--set rule/node-memory-cap=2,rule/node-memory-floor=1", /node-memory-cap must be at least 3 GiB/],
+    ["--set rule/largest-memory-onprem=4,component/kubelet/memoryGiB=4", /onprem must be at least 5 GiB/],
+    ["--set rule/hosted-node-memory=2 --hosted-control-planes kamaji", /hosted-node-memory must be at least 3 GiB/],
+    ["--set component/kubelet/memoryGiB=40", /kubelet\/memoryGiB = 40 .*worker-memory from 32 to at least 41 GiB/],
+    ["--set component/log-shipper/cores=8", /log-shipper\/cores = 8 .*worker-vcpu from 8 to at least 9 vCPU/],
+    ["--components kubelet:20", /^--components kubelet = 20 .* at least 45 GiB/],
+    ["--set rule/controller-nodes=1", /controller-nodes must be a whole number from 2/]
+  ])("is rejected with the smallest usable size: %s", async (flags, message) => {
+    await expect(commandLine(`plan --format bom ${flags}`)).rejects.toThrow(message);
+  });
+
+  test("can be planned at the size that the error suggests", async () => {
+    expect(await commandOutput("plan --clusters 200 --format bom --set rule/worker-memory=3")).toContain(
+      "Platform workers"
+    );
+  });
+
+  test("is rejected in a sweep that combines a file's overrides with --set", async () => {
+    const files = {"a.json": '{"overrides": {"component/kubelet/memoryGiB": 8}}'};
+    const line = "sweep --clusters 10,20 --scenario a.json --set rule/worker-memory=8";
+    await expect(commandLine(line, files)).rejects.toThrow("at least 9 GiB");
+  });
+
+  test("is rejected in a file", () => {
+    expect(() => parseScenarioFile('{"overrides": {"rule/worker-memory": 2}}', catalog)).toThrow("at least 3 GiB");
+  });
+
+  test.each([
+    ["overrides=rule/worker-memory:2,limit/etcd-db:4", "overrides", {"limit/etcd-db": 4}],
+    ["components=kubelet:20,harbor:1", "components", {harbor: 1}]
+  ] as const)("is dropped from the link %s", (query, field, kept) => {
+    const {input, problems} = parseScenarioQuery(`?${query}`, catalog);
+    expect(input[field]).toEqual(kept);
+    expect(problems).toEqual([expect.stringContaining("at least")]);
+  });
+
+  test("fails only the sweep rows whose platform runs the oversized DaemonSet", async () => {
+    const {lines} = await commandLine(
+      "sweep --platform cluster-api,nkp --set component/log-shipper/cores=8 --format ndjson"
+    );
+    const rows = lines.join("").trim().split("\n");
+    expect(rows.map((row) => row.includes("at least 9 vCPU"))).toEqual([false, true]);
   });
 });

@@ -6,12 +6,13 @@ import {memoize} from "../../engine/memoize.js";
 import type {NameToNumberMap} from "../field-kinds.js";
 import type {ScenarioInput} from "../fields.js";
 import {
-  indexOverridableParameters,
+  indexAcceptedParameters,
   type OverridableParameter,
   type OverridableRow,
   type OverridableTableName,
   SCALING_GUIDE_RANGE_POSITION_COLUMN
 } from "./parameters.js";
+import {isWithdrawnOverride} from "./withdrawn.js";
 
 /** The maximum number of catalogs to cache, one per set of overrides. Each catalog has its own sizing caches. */
 const MAX_CACHED_CATALOGS = 16;
@@ -31,13 +32,14 @@ const deriveCatalogCached = memoize(deriveCatalog, (catalog, key) => [catalog, k
 
 function deriveCatalog(catalog: Catalog, key: string, overrides: NameToNumberMap): Catalog {
   const original = {...catalog, ...catalog.overridden?.originalTables};
-  const parameters = indexOverridableParameters(catalog);
+  const parameters = indexAcceptedParameters(catalog);
   const originalTables: Partial<Record<OverridableTableName, readonly OverridableRow[]>> = {};
   const changedTables: typeof originalTables = {};
 
   for (const [id, value] of Object.entries(overrides)) {
     const parameter = parameters.get(id);
     if (!parameter) throw new Error(`overrides: ${JSON.stringify(id)} is not a known parameter`);
+    if (isWithdrawnOverride(id)) continue;
 
     const {table} = parameter;
     const rows: readonly OverridableRow[] = changedTables[table] ?? original[table];

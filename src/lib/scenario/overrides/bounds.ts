@@ -7,6 +7,14 @@ export interface OverrideBounds {
   readonly integer: boolean;
 }
 
+/** An invalid override. The message starts with the override's ID. */
+export interface OverrideProblem {
+  /** The setting that contains `id`. Component counts multiply the per-node overhead, so they can be the cause too. */
+  readonly field: "overrides" | "components";
+  readonly id: string;
+  readonly message: string;
+}
+
 interface ParameterFacts {
   readonly id: string;
   readonly unit: string;
@@ -31,6 +39,8 @@ const specialBounds: Readonly<Record<string, Partial<OverrideBounds>>> = {
   "layout/move-limit-holds": fraction,
   "layout/sites": {max: 9},
   "rule/control-plane-nodes": {min: 3, max: 9},
+  // N+1 sizing leaves no capacity in a pool of one node.
+  "rule/controller-nodes": {min: 2},
   "rule/edition-plan-share": fraction,
   "rule/memory-kept": {min: 0, max: 50},
   "rule/prometheus-replicas": {max: 9},

@@ -3,7 +3,8 @@
 import type {Catalog} from "../../catalog/tables.js";
 import {formatQuantity, formatUpToTenDecimals} from "../../text/format.js";
 import type {ScenarioInput} from "../fields.js";
-import {indexOverridableParameters} from "./parameters.js";
+import {indexAcceptedParameters} from "./parameters.js";
+import {describeOverrideReplacement, isWithdrawnOverride} from "./withdrawn.js";
 
 export interface OverrideDescription {
   readonly id: string;
@@ -18,8 +19,20 @@ export function describeOverrides(
   catalog: Catalog
 ): OverrideDescription[] {
   return Object.entries(overrides).map(([id, value]) => {
-    const {label = id, unit = "", defaultValue} = indexOverridableParameters(catalog).get(id) ?? {};
+    const {label = id, unit = "", defaultValue} = indexAcceptedParameters(catalog).get(id) ?? {};
     const builtIn = defaultValue === undefined ? "" : `; default ${formatUpToTenDecimals(defaultValue)}`;
-    return {id, label, value: `${formatQuantity(value, unit, formatUpToTenDecimals)} (your value${builtIn})`};
+    const status = isWithdrawnOverride(id) ? `ignored; ${describeOverrideReplacement(id)}` : `your value${builtIn}`;
+    return {id, label, value: `${formatQuantity(value, unit, formatUpToTenDecimals)} (${status})`};
   });
+}
+
+/** Returns whether a parameter belongs to the Workload cluster page, so that no management plane result depends on it. */
+export const isWorkloadClusterParameter = (id: string): boolean =>
+  /^(?:workload|threshold)\/|^etcd-class\/.+\/concurrentIops$/.test(id);
+
+/** Describes an override that makes no difference to the plan, as a phrase that follows its name. */
+export function describeIneffectiveOverride(id: string): string {
+  return isWorkloadClusterParameter(id)
+    ? "applies only to the Workload cluster page"
+    : "has no effect on this plan's BOM, cost, limits or forecast";
 }

@@ -6,6 +6,7 @@ import {getDataFilePathForRow} from "../../catalog/vocabulary.js";
 import {memoize} from "../../engine/memoize.js";
 import type {DataRowWithCitation, Explanation} from "../../engine/value.js";
 import {getOverrideBounds, type OverrideBounds} from "./bounds.js";
+import {isWithdrawnOverride} from "./withdrawn.js";
 
 interface OverridableTable {
   /** The first segment of the parameters' IDs, as in "limit/prism-vms". */
@@ -87,7 +88,13 @@ export interface OverridableParameter extends OverrideBounds {
 const DEFAULT_DENSITY_ID = "rule/machines-per-cluster";
 
 /** Returns every overridable parameter by ID. The defaults are the built-in values, even if `catalog` has overrides. */
-export const indexOverridableParameters = memoize((catalog: Catalog): ReadonlyMap<string, OverridableParameter> => {
+export const indexOverridableParameters = memoize(
+  (catalog: Catalog): ReadonlyMap<string, OverridableParameter> =>
+    new Map([...indexAcceptedParameters(catalog)].filter(([id]) => !isWithdrawnOverride(id)))
+);
+
+/** Returns every parameter whose ID a scenario may contain, including the withdrawn ones. */
+export const indexAcceptedParameters = memoize((catalog: Catalog): ReadonlyMap<string, OverridableParameter> => {
   const tables = {...catalog, ...catalog.overridden?.originalTables};
   const parameters = (Object.keys(overridableTables) as OverridableTableName[]).flatMap((name) =>
     tables[name].flatMap((row) => listRowParameters(name, row))

@@ -6,14 +6,10 @@ import {quoteForMessage} from "../../text/parse.js";
 import {suggestClosestName} from "../../text/suggest.js";
 import type {NameToNumberMap} from "../field-kinds.js";
 import type {ScenarioInput} from "../fields.js";
-import type {OverrideBounds} from "./bounds.js";
-import {indexOverridableParameters} from "./parameters.js";
-
-/** An invalid override. The message starts with the override's ID. */
-export interface OverrideProblem {
-  readonly id: string;
-  readonly message: string;
-}
+import type {OverrideBounds, OverrideProblem} from "./bounds.js";
+import {findNodeCapacityProblem} from "./node-capacity.js";
+import {indexAcceptedParameters, indexOverridableParameters} from "./parameters.js";
+import {isWithdrawnOverride} from "./withdrawn.js";
 
 /** Pairs of parameters in which the first must be less than the second. */
 const orderedPairs = [
@@ -25,20 +21,19 @@ const orderedPairs = [
 ] as const;
 
 /** Returns the first invalid override of a scenario, or `undefined` if all are valid. */
-export function findOverrideProblem(
-  {overrides = {}}: Pick<ScenarioInput, "overrides">,
-  catalog: Catalog
-): OverrideProblem | undefined {
+export function findOverrideProblem(input: ScenarioInput, catalog: Catalog): OverrideProblem | undefined {
+  const {overrides = {}} = input;
   for (const [id, value] of Object.entries(overrides)) {
-    const parameter = indexOverridableParameters(catalog).get(id);
-    if (!parameter) return {id, message: describeUnknownId(id, catalog)};
+    const parameter = indexAcceptedParameters(catalog).get(id);
+    if (!parameter) return {field: "overrides", id, message: describeUnknownId(id, catalog)};
+    if (isWithdrawnOverride(id)) continue;
 
     const {min, max, integer} = parameter;
     const isInRange = value >= min && value <= max && (!integer || Number.isInteger(value));
     const requirement = isInRange ? findModelConflict(id, overrides, catalog) : describeOverrideBounds(parameter);
-    if (requirement) return {id, message: `${id} ${requirement}, got ${value}`};
+    if (requirement) return {field: "overrides", id, message: `${id} ${requirement}, got ${value}`};
   }
-  return undefined;
+  return findNodeCapacityProblem(input, catalog);
 }
 
 /** Describes the allowed values as a phrase that follows a name, such as "must be a number from 1 to 100%". */

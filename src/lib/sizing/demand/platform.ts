@@ -3,13 +3,7 @@
 
 import type {AddonOperatorApiLoadRow} from "../../catalog/demand-schemas.js";
 import type {PlatformComponentRow, PlatformRow, PodMemoryPerCachedObjectRow} from "../../catalog/platform-schemas.js";
-import {
-  addOnOperatorIds,
-  componentIds,
-  getProviderMetadata,
-  type PlatformId,
-  platformIds
-} from "../../catalog/vocabulary.js";
+import {addOnOperatorIds} from "../../catalog/vocabulary.js";
 import {
   productFormula,
   sumFormula,
@@ -29,7 +23,7 @@ import {
   type Operand
 } from "../../engine/value.js";
 import {getRowById} from "../../model/catalog-lookup.js";
-import type {Scenario} from "../../scenario/fields.js";
+import {listEnabledComponentIds, resolvePlatformId} from "../../scenario/platform.js";
 import {type ManagedMachineCountsByRole, type SizingContext, sumOverClustersAndMachines} from "../base/context.js";
 import {
   applyFormulaToCpuAndMemory,
@@ -80,18 +74,7 @@ export interface PlatformWithEnabledComponents {
   readonly storageGB: ModelValue;
 }
 
-/**
- * Returns the ID of the scenario's platform. "auto" resolves to the infrastructure provider's own platform in the
- * chosen edition, such as NKP on Nutanix, or else to Argo CD.
- */
-export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
-  if (platform !== "auto") return platform;
-  const entered = getProviderMetadata(provider).platform ?? "argo-cd";
-  if (edition === "none") return entered as PlatformId;
-
-  const editionId = `${entered}-${edition}`;
-  return platformIds.find((id) => id === editionId) ?? (entered as PlatformId);
-}
+export {resolvePlatformId};
 
 export const getPlatformWithEnabledComponents = memoize(buildPlatform, ({scenario, catalog}) => [
   getActiveEvaluator(),
@@ -107,20 +90,6 @@ export const getPlatformWithEnabledComponents = memoize(buildPlatform, ({scenari
  */
 export function isPrometheusInPlatformBenchmark(context: SizingContext): boolean {
   return getPlatformWithEnabledComponents(context).row.sizedBy === "use" && !context.scenario.centraliseMetrics;
-}
-
-/**
- * Lists the IDs of the enabled platform components. A bundled component is omitted if the platform's published or
- * benchmarked total already includes it.
- */
-function listEnabledComponentIds({components, tenants}: Scenario, {sizedBy, components: builtInIds}: PlatformRow) {
-  const isSummed = sizedBy === "requests";
-  return componentIds.filter((id) => {
-    const isBuiltIn = builtInIds?.includes(id) ?? false;
-    const chosen = components[id];
-    if (chosen !== undefined) return chosen > 0;
-    return isBuiltIn ? isSummed || id === "kubelet" : (tenants[id] ?? 0) > 0;
-  });
 }
 
 function buildPlatform({scenario, catalog}: SizingContext): PlatformWithEnabledComponents {

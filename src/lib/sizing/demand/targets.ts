@@ -25,7 +25,7 @@ import {
   type NumericColumnKey,
   toNumberBranchingOnSamples
 } from "../../engine/value.js";
-import {getModelParameterRow} from "../../model/catalog-lookup.js";
+import {getModelParameterRow, getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {SizingContext} from "../base/context.js";
@@ -155,8 +155,32 @@ function listCandidates(
   return [
     ...readStorageCandidates(metric, row),
     ...settings("guide/settings.csv", catalog.settings, guideTier),
-    ...settings("upstream/targets.csv", catalog.targets, tier === "extreme" ? "xl" : tier)
+    ...settings("upstream/targets.csv", catalog.targets, tier === "extreme" ? "xl" : tier),
+    ...readUserDiskCandidates(metric, catalog)
   ];
+}
+
+/**
+ * Returns the user's own requirement for etcd's disk. Both cells are 0 unless they are overridden. The IOPS is a
+ * minimum, and the latency replaces the published targets.
+ */
+function readUserDiskCandidates(metric: RecommendedControlPlaneSettingId, {diskWrites}: Catalog): TargetCandidate[] {
+  if (metric !== "iops" && metric !== "fsync-p99") return [];
+
+  const file = "demand/disk-writes.csv";
+  const row = getRowById(diskWrites, "etcd", file);
+  const column = metric === "iops" ? "iopsAtLeast" : "writeMs";
+  if (!row[column]) return [];
+
+  const alternative: Alternative = {
+    source: "headroom",
+    section: "Disk writes",
+    value: createValueCitingTableCell(file, row, column),
+    printed: `${row[column]} ${metric === "iops" ? "IOPS" : "ms"} (your value)`,
+    kind: "estimate",
+    correction: ""
+  };
+  return [{alternative, decides: column === "writeMs", reason: "Your value"}];
 }
 
 function readCandidate<

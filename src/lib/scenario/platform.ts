@@ -1,0 +1,35 @@
+// Resolves the platform and the platform components that a scenario selects.
+
+import type {PlatformRow} from "../catalog/platform-schemas.js";
+import {componentIds, getProviderMetadata, type PlatformId, platformIds} from "../catalog/vocabulary.js";
+import type {Scenario} from "./fields.js";
+
+/**
+ * Returns the ID of the scenario's platform. "auto" resolves to the infrastructure provider's own platform in the
+ * chosen edition, such as NKP on Nutanix, or else to Argo CD.
+ */
+export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
+  if (platform !== "auto") return platform;
+  const entered = getProviderMetadata(provider).platform ?? "argo-cd";
+  if (edition === "none") return entered as PlatformId;
+
+  const editionId = `${entered}-${edition}`;
+  return platformIds.find((id) => id === editionId) ?? (entered as PlatformId);
+}
+
+/**
+ * Lists the IDs of the enabled platform components. A bundled component is omitted if the platform's published or
+ * benchmarked total already includes it.
+ */
+export function listEnabledComponentIds(
+  {components, tenants}: Scenario,
+  {sizedBy, components: builtInIds}: PlatformRow
+): (typeof componentIds)[number][] {
+  const isSummed = sizedBy === "requests";
+  return componentIds.filter((id) => {
+    const isBuiltIn = builtInIds?.includes(id) ?? false;
+    const chosen = components[id];
+    if (chosen !== undefined) return chosen > 0;
+    return isBuiltIn ? isSummed || id === "kubelet" : (tenants[id] ?? 0) > 0;
+  });
+}
