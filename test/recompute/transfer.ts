@@ -34,7 +34,7 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
     const here = tables.priceRegionOf(from);
     const there = tables.priceRegionOf(to);
     const near = tables.continentOf(here) === tables.continentOf(there) ? "transfer/region" : "transfer/continent";
-    return priceTransfer(from, here, here === there ? "transfer/zone" : near, gib, tables);
+    return priceTransfer(from, here, from === to ? "transfer/zone" : near, gib, tables);
   };
   const controller = (clusters: number) =>
     mapBounds((bound) => (clusters * controllerMB[bound] * HOURS) / 1000 / GB_PER_GIB);

@@ -231,7 +231,7 @@ function priceFlow(flow: Flow, pricing: PricingContext): CostLinesAndUnpricedIte
     return {lines: [], unpriced: [reportUnpricedFlow(flow, {region}, "regions", pricing)]};
   }
 
-  const item = getTransferItem(from, to, pricing);
+  const item = getTransferItem(flow, from, to, pricing);
   const tiers = findPriceTiers(book, from, item);
   if (!tiers.length) return {lines: [], unpriced: [reportUnpricedFlow(flow, {place: from, item}, "prices", pricing)]};
 
@@ -267,11 +267,16 @@ function reportUnpricedFlow(
 }
 
 /**
- * Returns the kind of data transfer between two cloud regions: cross-zone if they are the same region, and otherwise
- * cross-region or cross-continent.
+ * Returns the kind of data transfer for a flow whose ends use the price regions `from` and `to`. Sharing a price region
+ * does not make two regions one, because every unrecognized name uses the default prices.
  */
-function getTransferItem(from: string, to: string, {book}: PricingContext): TransferItem {
-  if (from === to) return "transfer/zone";
+function getTransferItem(flow: Flow, from: string, to: string, {book}: PricingContext): TransferItem {
+  if (flow.from === flow.to || (isZoneOf(from, flow.from) && isZoneOf(from, flow.to))) return "transfer/zone";
   const findContinent = (name: string) => book.regions.find(({region}) => region === name)?.continent;
   return findContinent(from) === findContinent(to) ? "transfer/region" : "transfer/continent";
+}
+
+/** Returns whether a name is a zone of a cloud region, such as us-east-1a, us-central1-b or eastus2-1. */
+function isZoneOf(cloudRegion: string, name: string): boolean {
+  return name.startsWith(cloudRegion) && /^(-?[a-z]|-\d)$/.test(name.slice(cloudRegion.length));
 }

@@ -1,3 +1,4 @@
+import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
@@ -106,5 +107,38 @@ describe("data transfer cost", () => {
     expect(findLine(lines, "region2/upload").quantity.plan).toBe(100);
     expect(findLine(lines, "region2/upload/above-100").quantity.plan).toBeCloseTo(totalGiB - 100, 9);
     expect(findLine(lines, "region2/upload/above-100").unitPrice.plan).toBe(0.01);
+  });
+});
+
+describe("traffic between regions that share a price region", () => {
+  const between = (...names: string[]): ScenarioInput => ({
+    ...xl,
+    layout: "multi",
+    regions: names.map((name) => ({name, share: 0.5}))
+  });
+
+  // These are the list prices within the default region's continent. OCI includes the first 10 TB.
+  test.each([
+    ["aws", 0.02, 0],
+    ["azure", 0.02, 0],
+    ["gcp", 0.02, 0],
+    ["oci", 0.0085, 10_240],
+    ["hetzner", 0, 0]
+  ] as const)("pays the cross-region rate on %s", async (id, usdPerGiB, freeGiB) => {
+    const {lines} = transfer(between("region-1", "region-2"), await loadPriceBook(id, readDataFile));
+    const writes = lines.filter((line) => line.id.startsWith("region2/remote-write"));
+    const gib = sum(writes, ({quantity}) => quantity.plan);
+
+    expect(new Set(writes.map(({item}) => item))).toEqual(new Set(["transfer/region"]));
+    expect(sum(writes, ({month}) => month.plan)).toBeCloseTo((gib - freeGiB) * usdPerGiB, 1);
+    expect(findLine(lines, "region1/etcd").item).toBe("transfer/zone");
+  });
+
+  test.each([
+    ["us-east-1", "us-east-2", "transfer/region"],
+    ["us-east-1", "dr-site", "transfer/region"],
+    ["us-east-1a", "us-east-1b", "transfer/zone"]
+  ])("between %s and %s is %s", (first, second, item) => {
+    expect(findLine(transfer(between(first, second), aws).lines, "region2/remote-write").item).toBe(item);
   });
 });
