@@ -1,0 +1,83 @@
+// Works out the capacity to order in addition to today's VMs, so that each order lasts until the next.
+
+import {max, pairs, sum} from "d3-array";
+import {computeTotalDiskGiB} from "../cost/disk-size.js";
+import {hasExistingHostInventory} from "../cost/existing-hosts.js";
+import type {Plan} from "../plan/plan.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
+import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
+import type {GrowthForecast} from "./forecast.js";
+import {computePurchaseDeadline} from "./purchases.js";
+import {computeRebalancingOverlap} from "./rebalancing.js";
+
+const hostResources = ["vcpu", "memoryGiB", "diskGiB", "objectTB"] as const;
+type HostResource = (typeof hostResources)[number];
+
+interface ExtraCapacity {
+  readonly resource: HostResource;
+  readonly quantity: number;
+}
+
+/** Capacity that a region requires by the ISO date `until`, but not today. */
+export interface CapacityForGrowth extends ExtraCapacity {
+  readonly region: string;
+  readonly until: string;
+}
+
+/** Capacity above the reservation that is required only while workload clusters move to a new management cluster. */
+export interface CapacityForScaleOut extends ExtraCapacity {
+  readonly orderBy: string;
+  readonly neededBy: string;
+}
+
+/** Lists how far each region's peak before the second order exceeds today's plan. Servers are not included. */
+export function listCapacityForGrowth(forecast: GrowthForecast): CapacityForGrowth[] {
+  const {purchases, months, growth} = forecast;
+  const [first] = purchases;
+  if (first?.month !== 0) return [];
+
+  const covered = months.slice(0, first.lastsTo + 1);
+  const until = covered.at(-1)?.fleet.date ?? growth.start;
+  const resources = hostResources.filter(
+    (resource) => reservesHostCapacity(forecast) || (resource === "objectTB" && first.ordersObjects)
+  );
+  return growth.scenario.regions.flatMap(({name: region}) =>
+    resources.flatMap((resource) => {
+      const required = covered.map(({plan}) => sumRequiredInRegion(resource, region, plan));
+      const quantity = Math.ceil((max(required) ?? 0) - (required[0] ?? 0));
+      return quantity > 0 ? {region, resource, quantity, until} : [];
+    })
+  );
+}
+
+/** Lists how far each scale-out exceeds the capacity that is reserved by then. */
+export function listCapacityForScaleOuts(forecast: GrowthForecast): CapacityForScaleOut[] {
+  if (!reservesHostCapacity(forecast)) return [];
+
+  return pairs(forecast.months).flatMap(([before, {plan, fleet}]) => {
+    const peak = computeRebalancingOverlap(before.plan, plan)?.peak;
+    const reserved = forecast.purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
+    if (!peak || !reserved) return [];
+
+    const {orderBy, late} = computePurchaseDeadline(fleet, forecast.growth);
+    const dates = {orderBy: late ? forecast.growth.today : orderBy, neededBy: fleet.date};
+    return (["vcpu", "memoryGiB"] as const)
+      .map((resource) => ({resource, quantity: peak[resource] - reserved[resource], ...dates}))
+      .filter(({quantity}) => quantity > 0);
+  });
+}
+
+/** A plan that lists its hosts or nodes grows into them, so it has no reservation to enlarge. */
+function reservesHostCapacity({purchases: [first], growth: {scenario}}: GrowthForecast): boolean {
+  return Boolean(first?.reserved) && !hasExistingHostInventory(scenario) && !listExistingNodeGroups(scenario).length;
+}
+
+function sumRequiredInRegion(resource: HostResource, name: string, {bill, bought, scenario}: Plan): number {
+  const isInRegion = ({region}: {readonly region: string}) =>
+    (region === GLOBAL_REGION ? scenario.regions[0]?.name : region) === name;
+  if (resource === "objectTB") return sum(bill.filter(isInRegion), ({objectTB}) => objectTB?.plan);
+
+  const lines = bought?.lines.filter(isInRegion) ?? [];
+  if (resource === "diskGiB") return computeTotalDiskGiB(lines);
+  return sum(lines, (line) => line.count.plan * line[resource].plan);
+}
