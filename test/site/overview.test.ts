@@ -57,11 +57,11 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("lowers the monthly cost by the stated amount when a lower-cost option is selected", async () => {
+  test("lowers the TCO by the stated amount when a lower-cost option is selected", async () => {
     const {page, problems} = await visit("?clusters=15&provider=hetzner");
-    const saving = amount(await textOf(page, ".savings span:has-text('Compact')"));
+    const [saving] = /−\$[\d,]+/.exec(await textOf(page, ".savings span:has-text('Compact')")) ?? ["a saving"];
     await page.locator(".savings").getByRole("button", {name: "Compact topology"}).click();
-    await expect.poll(() => keyFigure(page, "Monthly"), {timeout: 10_000}).toContain(`−$${saving}`);
+    await expect.poll(() => keyFigure(page, "3-year TCO"), {timeout: 10_000}).toContain(saving);
     expect(problems).toEqual([]);
   });
 

@@ -79,7 +79,12 @@ export async function forecastCostPerCommitmentTerm(
       : requestCostForecast(comparisonQueue, commitment, {...input, commitment}));
     return forecast ? [{...forecast, commitment}] : [];
   });
-  return (await Promise.all(options)).flat();
+  const rows = (await Promise.all(options)).flat();
+
+  // Terms that are cheaper today can cost more as the fleet changes.
+  return rows.filter(
+    ({book, variant, money}) => !variant || rows.some((row) => row.book === book && row.money.tco > money.tco)
+  );
 }
 
 export interface ProviderCostForecast extends CostForecast {

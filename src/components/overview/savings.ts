@@ -16,7 +16,7 @@ export function renderCostSavings(
   const heading = el("b", "", "Lower-cost options");
   if (!details || !layouts) return el("p", "savings", heading, "…");
 
-  const savings = listCostSavings(details.plan.cost?.month.plan ?? 0, details.value, layouts.value);
+  const savings = listCostSavings(details.value, layouts.value);
   const offers = savings.map(({label, price, input}) => {
     const button = createScenarioChangeButton(label, input, `Switched to: ${label}.`);
     button.classList.add("text-link");

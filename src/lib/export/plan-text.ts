@@ -21,6 +21,7 @@ import {formatBomRegion} from "../cost/pricing.js";
 import {buildForecastHeadline, describeFleetGrowth} from "../growth/headline.js";
 import {forecastRemainingCapacity} from "../growth/headroom/table.js";
 import {findExtraHostPurchase} from "../growth/money.js";
+import {dropFalseSavings} from "../growth/offers.js";
 import type {PlanBomLine} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {listManagementDesignAlternatives, type ManagementDesignAlternative} from "../plan/design-options.js";
@@ -122,7 +123,7 @@ export function formatPlanReport(
       formatNoticeList([...warnings, ...(forecast ? listForecastWarnings(forecast) : [])], bom.currency),
       formatBulletList(forecast?.notices.map(({message}) => message) ?? [])
     ),
-    designOptionsSection(plan, catalog, bom.currency),
+    designOptionsSection(plan, catalog, bom.currency, forecast),
     details
       ? joinParagraphs(
           formatDetails(plan, bom, catalog, forecast),
@@ -227,7 +228,7 @@ function formatDetails(
       ),
     requirementsSection(plan),
     optionalTiersSection(plan, catalog, bom.currency),
-    formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog).map(convert))),
+    formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog, forecast).map(convert))),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
     nodeUtilizationSection(plan, catalog),
@@ -270,8 +271,13 @@ function requirementsSection(plan: Plan): string {
 const formatOption = ({text, input}: Pick<ManagementDesignAlternative, "text" | "input">): string =>
   `${text} (${formatInputAsFlags(input)}).`;
 
-function designOptionsSection(plan: Plan, catalog: Catalog, currency: Currency): string {
-  const options = listManagementDesignAlternatives(plan, catalog).map((option) =>
+function designOptionsSection(
+  plan: Plan,
+  catalog: Catalog,
+  currency: Currency,
+  forecast?: GrowthForecastWithP90Budget
+): string {
+  const options = dropFalseSavings(listManagementDesignAlternatives(plan, catalog), forecast).map((option) =>
     convertDollarAmountsInText(formatOption(option), currency)
   );
   return formatTitledSection("Alternative designs", formatBulletList(options));
@@ -305,9 +311,9 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency):
   );
 }
 
-function listOtherOptions(plan: Plan, catalog: Catalog): string[] {
+function listOtherOptions(plan: Plan, catalog: Catalog, forecast?: GrowthForecastWithP90Budget): string[] {
   if (!plan.cost) return [];
-  const managed = estimateManagedControlPlaneCost(plan, catalog);
+  const [managed] = dropFalseSavings([estimateManagedControlPlaneCost(plan, catalog)], forecast);
   const metrics = describeSelfHostedVsManagedMetricsCost(plan, catalog);
   const canary = estimateCanaryClusterCost(plan, catalog);
   const change = Math.round(managed?.month ?? 0);
@@ -318,7 +324,7 @@ function listOtherOptions(plan: Plan, catalog: Catalog): string[] {
         less: Math.max(0, -change),
         more: Math.max(0, change)
       }),
-    ...listServerPurchaseAlternatives(plan, catalog).map(formatOption),
+    ...dropFalseSavings(listServerPurchaseAlternatives(plan, catalog), forecast).map(formatOption),
     metrics && `${metrics} (--managed-metrics true --centralize-metrics false).`,
     canary && `${canary.text} (${formatFlag("upgradeFirst", "canary")}).`
   ].flatMap((option) => option || []);

@@ -10,6 +10,7 @@ import {type FailureAnalysisRow, findLargestBlastRadius} from "../failure/messag
 import {formatForecastDate} from "../growth/dates.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
 import {buildPlanForForecastMonth, forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {findFirstInfeasibleMonth} from "../growth/offers.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {
   type EvaluatedManagementLayout,
@@ -34,8 +35,10 @@ export interface LayoutCostAndBlastRadius extends Pick<EvaluatedManagementLayout
   readonly regions: readonly number[];
   /** The scenario changes that select this layout. */
   readonly changes: ScenarioInput;
-  /** Why the layout is not viable, either now or at the planning horizon. It is "" if the layout is viable. */
+  /** Why the layout is not viable, now or in any forecast month. It is "" if the layout is viable. */
   readonly infeasibleReason: string;
+  /** Whether any month exceeds a limit. A viable layout can still exceed a policy limit. */
+  readonly exceedsLimit: boolean;
   /** A description of the hardware to acquire at the start and by the planning horizon. */
   readonly hardware: string;
   /** The TCO in USD, or `undefined` without prices. */
@@ -117,7 +120,8 @@ function buildCandidate(
   catalog: Catalog
 ): LayoutCandidate {
   const column = buildColumn(option, forecast, catalog);
-  return {name: column.name, infeasibleReason: column.infeasibleReason, column};
+  const {name, infeasibleReason} = column;
+  return infeasibleReason && !option.isCurrent ? {name, infeasibleReason} : {name, infeasibleReason, column};
 }
 
 /**
@@ -233,7 +237,11 @@ function buildColumn(
     }),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    infeasibleReason: explainWhyLayoutIsRuledOut(plan) || explainWhyLayoutIsRuledOut(lastMonth.plan),
+    infeasibleReason:
+      explainWhyLayoutIsRuledOut(plan) ||
+      explainWhyLayoutIsRuledOut(lastMonth.plan) ||
+      explainWhyLayoutIsRuledOut(findFirstInfeasibleMonth(forecast)?.plan ?? plan),
+    exceedsLimit: forecast.months.some((month) => month.plan.limits.some(({status}) => status === "over")),
     hardware: describePurchases(forecast, plan, catalog),
     usd: forecast.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,

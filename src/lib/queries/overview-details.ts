@@ -5,6 +5,7 @@ import {describeFailureTolerance} from "../failure/messages.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../growth/headroom/table.js";
 import type {GrowthForecastMonth} from "../growth/inventory.js";
+import {type CheckedOffer, dropFalseSavings} from "../growth/offers.js";
 import {listManagementDesignAlternatives, type ManagementDesignAlternative} from "../plan/design-options.js";
 import {listServerPurchaseAlternatives, type ServerPurchaseAlternative} from "../plan/server-options.js";
 import {describeCostOfEnablingBomTier} from "../plan/tier-quote.js";
@@ -25,9 +26,9 @@ export interface OverviewPageDetails {
   /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
   readonly tierPrices: Readonly<Record<string, string>>;
   readonly managed: ManagedControlPlaneCostEstimate | undefined;
-  readonly designOptions: readonly ManagementDesignAlternative[];
-  readonly serverOptions: readonly ServerPurchaseAlternative[];
-  readonly withoutPlatform: PricedScenarioChange | undefined;
+  readonly designOptions: readonly CheckedOffer<ManagementDesignAlternative>[];
+  readonly serverOptions: readonly CheckedOffer<ServerPurchaseAlternative>[];
+  readonly withoutPlatform: CheckedOffer<PricedScenarioChange> | undefined;
   readonly canary: CanaryClusterCostEstimate | undefined;
   /** Text that says which platform, such as NKP, the plan assumes, or `undefined` if the user chose a platform. */
   readonly platform: string | undefined;
@@ -45,10 +46,10 @@ export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPa
   return {
     utilization: forecastRemainingCapacity(forecast).rows,
     tierPrices: Object.fromEntries(prices),
-    managed: estimateManagedControlPlaneCost(plan, catalog),
-    designOptions: listManagementDesignAlternatives(plan, catalog),
-    serverOptions: listServerPurchaseAlternatives(plan, catalog),
-    withoutPlatform: priceRemovingAssumedPlatform(plan, catalog),
+    managed: dropFalseSavings([estimateManagedControlPlaneCost(plan, catalog)], forecast)[0],
+    designOptions: dropFalseSavings(listManagementDesignAlternatives(plan, catalog), forecast),
+    serverOptions: dropFalseSavings(listServerPurchaseAlternatives(plan, catalog), forecast),
+    withoutPlatform: dropFalseSavings([priceRemovingAssumedPlatform(plan, catalog)], forecast)[0],
     canary: estimateCanaryClusterCost(plan, catalog),
     platform: describeDefaultPlatformCostShare(plan, catalog),
     resilience: describeFailureTolerance(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog)

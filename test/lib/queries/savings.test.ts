@@ -1,5 +1,8 @@
 import {describe, expect, test} from "vitest";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../src/lib/compare/memo.js";
+import {formatPlanReport} from "../../../src/lib/export/plan-text.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
+import {dropFalseSavings} from "../../../src/lib/growth/offers.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {compareClusterLayoutsOverForecast} from "../../../src/lib/queries/layout-forecast.js";
 import {computeOverviewPageDetails} from "../../../src/lib/queries/overview-details.js";
@@ -9,13 +12,13 @@ import {pricedCatalog} from "../../library.js";
 
 const TODAY = "2026-12-28";
 const hetzner = await pricedCatalog("hetzner");
+const aws = await pricedCatalog("aws");
 const onPremises = await pricedCatalog("onprem");
 
 function listOfferedChanges(input: ScenarioInput, catalog = onPremises): ScenarioInput[] {
   const forecast = forecastGrowth(input, catalog, TODAY);
   const layouts = compareClusterLayoutsOverForecast(input, catalog, TODAY, forecast);
-  const cost = plan(input, catalog).cost?.month.plan ?? 0;
-  return listCostSavings(cost, computeOverviewPageDetails(forecast), layouts).map((saving) => saving.input);
+  return listCostSavings(computeOverviewPageDetails(forecast), layouts).map((saving) => saving.input);
 }
 
 describe("lower-cost options", () => {
@@ -39,5 +42,61 @@ describe("lower-cost options", () => {
 
   test("offers nothing for one NKP management cluster of the minimum size", () => {
     expect(listOfferedChanges({clusters: 60})).toEqual([]);
+  });
+});
+
+describe("a change that is cheaper only today", () => {
+  const rancher = {clusters: 1_800, provider: "aws", platform: "rancher"} as const;
+  const servers = {clusters: 300, provider: "vsphere", hosts: "new"} as const;
+
+  test.each([
+    ["--management-clusters", rancher, {managementClusters: 12}, aws],
+    ["--bare-metal", servers, {bareMetal: true, managementTopology: "compact"}, onPremises]
+  ] as const)("is not offered on the site or in the terminal: %s", (flag, input, change, catalog) => {
+    const forecast = forecastGrowth(input, catalog, TODAY);
+    const changed = forecastGrowth({...input, ...change}, catalog, TODAY);
+    expect(changed.money?.tco).toBeGreaterThan(Number(forecast.money?.tco));
+
+    const {designOptions, serverOptions} = computeOverviewPageDetails(forecast);
+    expect([...designOptions, ...serverOptions].map((offer) => offer.input)).not.toContainEqual(change);
+
+    const planned = plan(input, catalog);
+    expect(formatPlanReport(planned, catalog, undefined, {details: true})).toContain(`(${flag}`);
+    expect(formatPlanReport(planned, catalog, forecast, {details: true})).not.toContain(`(${flag}`);
+  });
+});
+
+describe("a cheaper design that fails in the middle of the forecast", () => {
+  const peaking: ScenarioInput = {
+    clusters: 100,
+    provider: "aws",
+    layout: "multi",
+    managementClusters: 20,
+    mode: "milestones",
+    milestones: [
+      {date: "2027-05-01", clusters: 100},
+      {date: "2027-06-01", clusters: 9_000},
+      {date: "2027-07-01", clusters: 100}
+    ]
+  };
+  const single = {layout: "single", managementClusters: 1} as const;
+  const forecast = forecastGrowth(peaking, aws, TODAY);
+
+  test("is dropped although its TCO is lower", () => {
+    expect(forecastGrowth({...peaking, ...single}, aws, TODAY).money?.tco).toBeLessThan(Number(forecast.money?.tco));
+    expect(dropFalseSavings([{input: single, month: -1}], forecast)).toEqual([]);
+  });
+
+  test("is not offered as a layout", () => {
+    expect(listOfferedChanges(peaking, aws).map(({layout}) => layout)).not.toContain("single");
+  });
+
+  test("is not presented as a saving in the memo", () => {
+    const candidates = [
+      {letter: "a", name: "", plan: plan(peaking, aws), catalog: aws},
+      {letter: "b", name: "", plan: plan({...peaking, ...single}, aws), catalog: aws}
+    ] as const;
+    const {options, fleet} = buildDecisionMemo(candidates, aws, new Date(TODAY));
+    expect(summarizeSelectedPlan(options, fleet, aws)).toContain("Option B cannot support the fleet in June 2027.");
   });
 });
