@@ -79,12 +79,7 @@ export async function forecastCostPerCommitmentTerm(
       : requestCostForecast(comparisonQueue, commitment, {...input, commitment}));
     return forecast ? [{...forecast, commitment}] : [];
   });
-  const rows = (await Promise.all(options)).flat();
-
-  // Terms that are cheaper today can cost more as the fleet changes.
-  return rows.filter(
-    ({book, variant, money}) => !variant || rows.some((row) => row.book === book && row.money.tco > money.tco)
-  );
+  return (await Promise.all(options)).flat();
 }
 
 export interface ProviderCostForecast extends CostForecast {
@@ -123,7 +118,12 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
       ...(cheaperTerms ? [forecastProvider({...repriced, ...cheaperTerms.input}, catalog, cheaperTerms.label)] : [])
     ];
   });
-  return (await Promise.all(options)).flat();
+  const rows = (await Promise.all(options)).flat();
+
+  // Terms that are cheaper today can cost more as the fleet changes.
+  return rows.filter(
+    ({book, variant, money}) => !variant || rows.some((row) => row.book === book && row.money.tco > money.tco)
+  );
 }
 
 /** Forecasts one row of the provider comparison. The list is empty if the scenario cannot be priced. */
