@@ -7,6 +7,14 @@ import {findPageByUrl, type SitePage, sitePages} from "./src/components/site-pag
 const icon =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cpath d='M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z' fill='%233b5bdb'/%3E%3C/svg%3E";
 
+/** Browsers refuse to load modules from disk, so only a classic inline script can explain why nothing happens. */
+const fileProtocolScript = `if (location.protocol === "file:") addEventListener("DOMContentLoaded", () => {
+  const main = document.querySelector("main");
+  main.innerHTML = "<h1>Headroom needs a web server</h1><p>Browsers cannot run this site from a file. " +
+    "Run <code>headroom serve</code>, or copy the site to any web server.</p>";
+  main.setAttribute("aria-busy", "false");
+});`;
+
 export default {
   root: "src",
   output: "dist",
@@ -28,6 +36,7 @@ export default {
   head: ({path}: {path: string}) => `<title>${formatDocumentTitle(findPageByUrl(path))}</title>
 <link rel="icon" href="${icon}">
 <script>document.documentElement.lang = "en"; document.querySelector("meta[name=viewport]").content = "width=device-width, initial-scale=1";</script>
+<script>${fileProtocolScript}</script>
 <script type="module" src="/components/site.js"></script>`,
   header: ({path}: {path: string}) => renderHeader(findPageByUrl(path)),
   markdownIt: groupPageHeading,

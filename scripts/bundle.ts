@@ -13,6 +13,7 @@ import {
 } from "../src/data/tables.js";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";
+import {makeImportsRetryable} from "./retry-imports.js";
 import {assertPatternMatches, type RewriteStep, replaceOrThrow} from "./rewrite.js";
 
 /** These patterns match the parts of Framework's output that `bundleSiteModules()` relies on. */
@@ -85,6 +86,7 @@ export async function bundleSiteModules(out: string): Promise<string[]> {
     metafile: true
   });
   for (const file of modules) if (!metafile.outputs[file]) rmSync(file);
+  for (const file of Object.keys(metafile.outputs)) writeFileSync(file, makeImportsRetryable(read(file)));
   for (const file of pages) writeFileSync(file, rewritePreloads(file, metafile));
   assertPatternMatches(steps.packageNames, Object.keys(metafile.inputs));
   return listBundledPackages(metafile);

@@ -35,5 +35,7 @@ addEventListener("message", async ({data}: MessageEvent<WorkerRequest>) => {
 async function fetchJson<Tables>(url: string): Promise<Tables> {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`Could not load ${url}`);
-  return response.json();
+  return response.json().catch((cause: unknown) => {
+    throw new Error(`Could not load ${url}`, {cause});
+  });
 }

@@ -7,7 +7,10 @@ import {memoize} from "../lib/engine/memoize.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {type Currency, getDisplayCurrency} from "../lib/text/currency.js";
+import {reportLoadFailure} from "./load-failure.js";
+import {memoizeAsync} from "./memoize-async.js";
 import {loadCatalogWithPrices} from "./prices.js";
+import type {ScenarioStore} from "./scenario/store.js";
 import {createGeneratorFromScenarioStore, getScenarioStore} from "./scenario.js";
 
 /** A computed plan, with the scenario input, catalog and display currency that a page needs to render it. */
@@ -20,7 +23,7 @@ export interface PlanRenderContext {
 }
 
 /** Loads the scenario's price book and computes its plan. Results are memoized. */
-export const loadPricesAndComputePlan = memoize(
+export const loadPricesAndComputePlan = memoizeAsync(
   async (tables: Catalog, input: ScenarioInput): Promise<PlanRenderContext> => {
     const catalog = await loadCatalogWithPrices(tables, input);
     return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
@@ -38,12 +41,10 @@ export const buildBomInCurrency = memoize(
 );
 
 /** Yields the baseline's plan at once, and again whenever the baseline changes. */
-export function watchBaselinePlan(): AsyncGenerator<Promise<PlanRenderContext>> {
-  return createGeneratorFromScenarioStore((store, notify) => {
-    const update = () => notify(loadPricesAndComputePlan(store.catalog, store.baseline));
-    store.on("baseline", update);
-    update();
-  });
+export function watchBaselinePlan(): AsyncGenerator<PlanRenderContext | Promise<never>> {
+  return createGeneratorFromScenarioStore((store, notify) =>
+    followScenario(store, "baseline", (input) => loadPricesAndComputePlan(store.catalog, input), notify)
+  );
 }
 
 /**
@@ -76,17 +77,40 @@ export function recomputeOnScenarioChange<Value>(
   source: "value" | "baseline" = "value"
 ): AsyncGenerator<BackgroundCalculationResult<Value> | undefined | Promise<never>> {
   return createGeneratorFromScenarioStore((store, notify) => {
-    const update = async () => {
-      const input = store[source];
-      try {
-        const [value, live] = await Promise.all([compute(input), loadPricesAndComputePlan(store.catalog, input)]);
-        if (input === store[source]) notify({...live, value});
-      } catch (error) {
-        if (input === store[source]) notify(Promise.reject(error));
-      }
+    const computeWithPlan = async (input: ScenarioInput) => {
+      const [value, live] = await Promise.all([compute(input), loadPricesAndComputePlan(store.catalog, input)]);
+      return {...live, value};
     };
-    store.on(source === "value" ? "settle" : "baseline", update);
     notify(undefined);
-    update();
+    followScenario(store, source, computeWithPlan, notify);
   });
+}
+
+/**
+ * Passes each current result of `compute` to `notify`. A failed download is reported instead, and retried after the
+ * next change, because Observable stops reading a generator once it rejects.
+ */
+function followScenario<Result>(
+  store: ScenarioStore,
+  source: "value" | "baseline",
+  compute: (input: ScenarioInput) => Promise<Result>,
+  notify: (result: Result | Promise<never>) => void
+): void {
+  let needsRetry = false;
+  const update = async () => {
+    const input = store[source];
+    needsRetry = false;
+    try {
+      const result = await compute(input);
+      if (input === store[source]) notify(result);
+    } catch (error) {
+      if (input !== store[source]) return;
+      needsRetry = reportLoadFailure(error);
+      if (!needsRetry) notify(Promise.reject(error));
+    }
+  };
+
+  store.on("settle", () => (source === "value" || needsRetry) && update());
+  if (source === "baseline") store.on("baseline", update);
+  update();
 }

@@ -2,15 +2,20 @@
 
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {memoize} from "../lib/engine/memoize.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {applyOverrides} from "../lib/scenario/overrides/apply.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
+import {memoizeAsync} from "./memoize-async.js";
 import {builtInPriceBookFiles} from "./price-files.js";
 import {readSavedPriceBook} from "./storage.js";
 
-/** Fetches a built-in price book. Each book is fetched at most once per page load. */
-export const fetchPriceBook = memoize((id: PriceBookId): Promise<PriceBook> => builtInPriceBookFiles[id].json());
+/** Fetches a built-in price book, and keeps it once it has loaded. */
+export const fetchPriceBook = memoizeAsync(
+  (id: PriceBookId): Promise<PriceBook> =>
+    builtInPriceBookFiles[id].json().catch((cause: unknown) => {
+      throw new Error(`Could not load the ${id} price book`, {cause});
+    })
+);
 
 /**
  * Returns the catalog with the scenario's overrides and its built-in or custom price book. Repeated calls return the
@@ -22,7 +27,7 @@ export async function loadCatalogWithPrices(tables: Catalog, input: ScenarioInpu
   return applyOverrides(priced, input);
 }
 
-const loadPricedCatalog = memoize(
+const loadPricedCatalog = memoizeAsync(
   async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
     const book = await fetchPriceBook(id);
     if (!text) return {...tables, prices: book};

@@ -1,6 +1,7 @@
 // Connects a page to its scenario: assembles the inputs, and lets cells read and change what the user has set.
 
 import {Generators} from "observablehq:stdlib";
+import {priceBookLabels} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {listScenarioSettingsForPrintout} from "../lib/compare/assumptions.js";
 import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
@@ -10,7 +11,8 @@ import {completeScenario, resolvePriceBookId} from "../lib/scenario/scenario.js"
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, dimStaleResultElements, el} from "./dom.js";
 import {enableOverrideEditingInFormulaPanel} from "./explain.js";
-import {fetchPriceBook} from "./prices.js";
+import {clearLoadFailure, reportLoadFailure} from "./load-failure.js";
+import {fetchPriceBook, loadCatalogWithPrices} from "./prices.js";
 import {createScenarioInputBar} from "./scenario/bar.js";
 import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
@@ -78,15 +80,28 @@ export function createScenarioInput(
     document.documentElement.classList.toggle("has-link-message", linkProblems.hasChildNodes());
   }
 
-  store.on("change", () => {
+  store.on("change", async () => {
+    const {value} = store;
     dimStaleResultElements();
-    root.dispatchEvent(new Event("input", {bubbles: true}));
+    clearLoadFailure();
+
+    // The cells see a change only once its prices have loaded, so a failed download leaves the last plan on screen.
+    try {
+      await loadCatalogWithPrices(catalog, value);
+    } catch (error) {
+      const subject = `The ${priceBookLabels[resolvePriceBookId(value)]} prices`;
+      if (value === store.value && reportLoadFailure(error, subject)) return;
+    }
+    if (value === store.value) root.dispatchEvent(new Event("input", {bubbles: true}));
   });
   root.addEventListener("input", (event) => event.target !== root && event.stopImmediatePropagation());
   syncStoreWithUrl(store, fallback);
   listenForUndo(store);
   enableOverrideEditingInFormulaPanel(store);
   report(opened);
+  checkSimulationParameters(catalog, opened.input).then((problems) => {
+    if (problems.length) report({...opened, problems: [...opened.problems, ...problems]});
+  });
 
   document.querySelector(".site .tools")?.append(createFileMenu(store, load), createShareButton(store));
   document.querySelector("main")?.classList.add("has-scenario");
@@ -163,6 +178,15 @@ export function createGeneratorFromScenarioStore<Value>(
     pageReady.then(({store}) => subscribe(store, notify));
     return () => {};
   });
+}
+
+/** Lists the problems in the URL's `u.*` parameters. The simulation code loads only if there are such parameters. */
+async function checkSimulationParameters(tables: Catalog, input: ScenarioInput): Promise<string[]> {
+  const query = location.search;
+  if (!/[?&]u\./.test(query)) return [];
+
+  const {listSimulationQueryProblems} = await import("../lib/risk/link.js");
+  return listSimulationQueryProblems(query, input, await loadCatalogWithPrices(tables, input));
 }
 
 function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {

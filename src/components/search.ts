@@ -30,8 +30,15 @@ dialog.addEventListener("keydown", (event) => {
 export async function openSearchDialog(): Promise<void> {
   document.getElementById("observablehq-main")?.append(dialog);
   dialog.showModal();
-  const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();
-  search ??= createSearchFunction(entries, vocabulary);
+  try {
+    if (!search) {
+      const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();
+      search = createSearchFunction(entries, vocabulary);
+    }
+  } catch (error) {
+    dialog.close(); // The dialog would cover the page's error message.
+    throw error;
+  }
   showResults();
 }
 

@@ -2,6 +2,7 @@
 // the focus and reports data that failed to load.
 
 import {insertNonBreakingCharacters} from "../lib/text/unbroken.js";
+import {watchForLoadFailures} from "./load-failure.js";
 import {getReconciliationKey} from "./patch.js";
 
 const FOLLOW_HASH_MS = 10_000;
@@ -82,20 +83,4 @@ new MutationObserver(() => {
   next?.focus({preventScroll: true});
 }).observe(document.body, {childList: true, subtree: true});
 
-// If the data fails to load, show one message, and reload when the user asks or the connection returns.
-const reload = () => location.reload();
-new MutationObserver(() => {
-  const errors = [...document.querySelectorAll(".observablehq--error")];
-  if (document.querySelector(".unloaded") || !errors.some((error) => /load|fetch/i.test(error.textContent ?? "")))
-    return;
-
-  const message = document.createElement("p");
-  message.className = "unloaded notice";
-  message.setAttribute("role", "alert");
-  const button = document.createElement("button");
-  button.append("Try again");
-  button.addEventListener("click", reload);
-  message.append("The data for this page could not be loaded. Your settings are preserved in the URL. ", button);
-  document.getElementById("observablehq-main")?.prepend(message);
-  addEventListener("online", reload);
-}).observe(document.body, {childList: true, subtree: true});
+watchForLoadFailures();

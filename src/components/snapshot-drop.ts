@@ -17,11 +17,18 @@ export function createHealthCheckFileDropArea(catalog: Catalog): HTMLElement {
     event.preventDefault();
     removeEventListener("drop", onDrop); // The snapshot input handles later drops.
 
-    const tables = FileAttachment("../data/verify.json").json();
-    const {createHealthCheckFileInput: ownCluster} = await import("./snapshot-input.js");
-    const box = ownCluster(await tables, catalog);
-    root.append(box);
-    box.read(files);
+    try {
+      const [tables, {createHealthCheckFileInput}] = await Promise.all([
+        FileAttachment("../data/verify.json").json(),
+        import("./snapshot-input.js")
+      ]);
+      const box = createHealthCheckFileInput(tables, catalog);
+      root.append(box);
+      box.read(files);
+    } catch (error) {
+      addEventListener("drop", onDrop); // The next drop retries.
+      throw error;
+    }
   }
 
   addEventListener("dragover", (event) => event.preventDefault());

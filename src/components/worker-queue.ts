@@ -89,10 +89,7 @@ export class WebWorkerRequestQueue {
   #startWorker(): Worker {
     const worker = this.#start();
     worker.onmessage = ({data}: MessageEvent<WebWorkerResponse>) => this.#finish(data);
-    worker.onerror = () => {
-      this.#worker = undefined;
-      this.#finish({problem: "The calculation could not be loaded"});
-    };
+    worker.onerror = () => this.#finish({problem: "The calculation could not be loaded"});
     return worker;
   }
 
@@ -106,13 +103,20 @@ export class WebWorkerRequestQueue {
       if (this.#answers.size >= MAX_CACHED_ANSWERS) this.#answers.delete(oldest);
       this.#answers.set(job.key, reply.answer);
       job.resolve(reply.answer);
-    } else if ("problem" in reply) job?.reject(new Error(reply.problem));
+    } else if ("problem" in reply) {
+      this.#stopWorker(); // A worker remembers its failed downloads, so the next request needs a new one.
+      job?.reject(new Error(reply.problem));
+    }
     queueMicrotask(() => this.#runNext()); // The caller may follow up with a more urgent request.
   }
 
-  #restart(): void {
+  #stopWorker(): void {
     this.#worker?.terminate();
     this.#worker = undefined;
+  }
+
+  #restart(): void {
+    this.#stopWorker();
     this.#running = undefined;
     this.#runNext();
   }

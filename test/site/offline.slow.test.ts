@@ -1,5 +1,6 @@
-import {describe, expect, test} from "vitest";
-import {readHeadline, visit} from "./browser.js";
+import {pathToFileURL} from "node:url";
+import {describe, expect, inject, test} from "vitest";
+import {downloadText, enter, openDrawer, readHeadline, visit} from "./browser.js";
 
 describe("page loading", () => {
   test("reports a price book that fails to load, and loads it on retry", async () => {
@@ -57,5 +58,75 @@ describe("page loading", () => {
     expect(await page.locator("main").getAttribute("aria-busy")).toBe("false");
     expect(await page.locator(".chart svg > desc").first().textContent()).toMatch(/\d%/);
     await expect.poll(() => page.locator(".table[tabindex]").count()).toBe(0);
+  });
+});
+
+describe("recovery without a reload", () => {
+  test("keeps the last plan while prices cannot load, and retries on the next change", async () => {
+    const {page} = await visit("?clusters=300");
+    const before = await readHeadline(page);
+    await openDrawer(page);
+    await page.context().route(/prices\/aws/, (route) => route.abort());
+    await page.locator(".drawer .common select:has(option[value=aws])").first().selectOption("aws");
+    await page.getByRole("alert").filter({hasText: "The AWS prices could not be loaded"}).waitFor();
+    await page.waitForURL(/provider=aws/);
+    expect(await readHeadline(page)).toBe(before);
+    expect(await page.locator(".observablehq--error").count()).toBe(0);
+
+    await page.context().unroute(/prices\/aws/);
+    await enter(page, "Workload clusters", "310");
+    await expect.poll(() => page.locator("main").textContent()).toContain("Cloud charges");
+    await expect.poll(() => page.locator(".unloaded, .observablehq--error, .savings[aria-busy=true]").count()).toBe(0);
+  });
+
+  test.each([/draws-worker/, /\/service[.-]/, /overview-details/])(
+    "restarts a worker that could not load %s",
+    async (file) => {
+      const {page} = await visit("?clusters=15&provider=hetzner");
+      await page.context().route(file, (route) => route.abort());
+      await page.reload();
+      await page.locator(".unloaded").waitFor();
+
+      await page.context().unroute(file);
+      await enter(page, "Workload clusters", "14");
+      await expect.poll(() => page.locator(".savings").textContent()).toContain("Compact");
+      expect(await page.locator(".unloaded, .observablehq--error").count()).toBe(0);
+    }
+  );
+
+  test("reports code that could not load, and requests it again on the next click", async () => {
+    const {page} = await visit("?clusters=300");
+    await page.context().route(/\.js$/, (route) => route.abort());
+    await page.getByRole("button", {name: "Download SVG: architecture"}).click();
+    await page.locator(".unloaded").waitFor();
+    await page.getByRole("button", {name: "Settings", exact: true}).click();
+    await page.getByText("The settings could not be loaded").waitFor();
+
+    await page.context().unroute(/\.js$/);
+    expect(await downloadText(page, "Download SVG: architecture")).toContain("<svg");
+    await openDrawer(page);
+    expect(await page.locator(".unloaded").count()).toBe(0);
+  });
+});
+
+describe("an address that cannot work", () => {
+  test.each(["index.html", "pages/cost.html"])("asks for a web server if %s is opened from disk", async (file) => {
+    const {page} = await visit("?clusters=10");
+    await page.goto(pathToFileURL(`${inject("dist")}/${file}`).href);
+    expect(await page.getByText("headroom serve").isVisible()).toBe(true);
+    expect(await readHeadline(page)).toBe("Headroom needs a web server");
+  });
+
+  test("names each invalid simulation parameter, and no valid one", async () => {
+    const {page} = await visit(
+      "?clusters=300&u.draws=many&u.seed=7&u.nothing=1~2~3&u.input/clusters=1~300~9999999&u.input/machines=5000~6000~7000"
+    );
+    await expect
+      .poll(() => page.locator(".link-message p").allTextContents())
+      .toEqual([
+        expect.stringMatching(/^u\.draws must be/),
+        expect.stringMatching(/^u\.nothing is not a parameter/),
+        expect.stringMatching(/^u\.input\/clusters must be from 1 to 50000/)
+      ]);
   });
 });

@@ -5,11 +5,12 @@ import {shortlistLayoutScenarios} from "../../lib/compare/compare.js";
 import {comparedScenarioLetters} from "../../lib/compare/comparison.js";
 import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/compare/memo.js";
 import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/compare/options.js";
-import {memoize} from "../../lib/engine/memoize.js";
 import {withExplicitStartDate} from "../../lib/growth/fleet.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {type BackgroundCalculationResult, loadPricesAndComputePlan} from "../live-plan.js";
+import {reportLoadFailure} from "../load-failure.js";
+import {memoizeAsync} from "../memoize-async.js";
 import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import type {ScenarioStore} from "../scenario/store.js";
 import {changeScenario, createGeneratorFromScenarioStore} from "../scenario.js";
@@ -52,7 +53,7 @@ export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefi
         const state = await buildState(store);
         if (run === latestRun) notify(state);
       } catch (error) {
-        notify(Promise.reject(error));
+        if (run === latestRun && !reportLoadFailure(error)) notify(Promise.reject(error));
       }
     };
 
@@ -101,7 +102,7 @@ function afterNextPaint(): Promise<void> {
  * Computes an alternative scenario's plan. The cache is keyed by the scenario's JSON, because each memo rebuild parses
  * new scenario objects from the URL.
  */
-const planAlternative = memoize(
+const planAlternative = memoizeAsync(
   (tables: Catalog, input: ScenarioInput) => loadPricesAndComputePlan(tables, input),
   (tables, input) => [tables, JSON.stringify(input)],
   MAX_CACHED_PLANS

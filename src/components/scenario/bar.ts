@@ -11,6 +11,7 @@ import {findScaleTier} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {formatCount, formatToAboutThreeDigits} from "../../lib/text/format.js";
 import {createButton, createSegmentedControl, el, setText} from "../dom.js";
+import {reportLoadFailure} from "../load-failure.js";
 import {requestManagementClusterCountRanges} from "../worker-queries.js";
 import {createFleetSizeSlider, type FleetSizeSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
@@ -154,8 +155,11 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
       const zones = input.classes?.length ? [] : await requestManagementClusterCountRanges(input, kind, range);
       if (input === store.value && range === slider.range()) slider.showZones(zones);
     };
-    update(clusters, isLinked ? "linked-clusters" : "clusters");
-    update(machines, "machines");
+    Promise.all([update(clusters, isLinked ? "linked-clusters" : "clusters"), update(machines, "machines")]).catch(
+      (error: unknown) => {
+        if (!reportLoadFailure(error)) throw error;
+      }
+    );
   }
 
   function recenter(): void {

@@ -44,7 +44,8 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
     loading ??= loadPanel();
     const panel = await loading.catch(() => undefined);
     if (!panel) {
-      store.notify("The settings could not be loaded. Check your connection and reload the page.");
+      loading = undefined;
+      store.notify("The settings could not be loaded. Check your connection, and then try again or reload the page.");
       return;
     }
 

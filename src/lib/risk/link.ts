@@ -1,9 +1,12 @@
 // Parses the simulation settings in a URL query: the number of simulations, the seed and the user's parameter ranges.
 
+import type {Catalog} from "../catalog/tables.js";
+import {plan} from "../plan/plan.js";
+import type {ScenarioInput} from "../scenario/fields.js";
 import {type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
 import type {ParameterDistribution} from "./distributions.js";
-import {parseDistribution} from "./overrides.js";
-import {defaultSimulationSettings, type SimulationSettings} from "./parameters.js";
+import {findDistributionOverrideProblem, parseDistribution} from "./overrides.js";
+import {defaultSimulationSettings, listUncertainModelParameters, type SimulationSettings} from "./parameters.js";
 
 const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 
@@ -37,6 +40,17 @@ export function parseSimulationUrlQuery(query: string): ParsedSimulationSettings
   }
 
   return {uncertainty: {marks: overrides, ...numbers}, problems};
+}
+
+/** Explains each `u.*` parameter that a scenario's simulation ignores because it is malformed, unknown or out of range. */
+export function listSimulationQueryProblems(query: string, input: ScenarioInput, catalog: Catalog): string[] {
+  const {uncertainty, problems} = parseSimulationUrlQuery(query);
+  const parameters = listUncertainModelParameters(plan(input, catalog), catalog, {});
+  const rejected = Object.entries(uncertainty.marks).flatMap(([id, distribution]) => {
+    const problem = findDistributionOverrideProblem(id, distribution, parameters);
+    return problem ? `u.${id} ${problem}. It was ignored` : [];
+  });
+  return [...problems, ...rejected];
 }
 
 /** Parses the number of simulations or the seed, and checks that it is in range. */
