@@ -1,6 +1,7 @@
 // Uses the model to predict the memory, duration and tuned flags of a lab run before it starts.
 
 import {sum} from "d3";
+import {type LabFleet, labFleetToScenario} from "../src/data/evidence/lab-fleet.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
 import type {ConfigSettingWithRationale} from "../src/lib/operations/config/config-file.js";
@@ -11,7 +12,6 @@ import {resolveTargetComponentVersions} from "../src/lib/operations/config/versi
 import {plan} from "../src/lib/plan/plan.js";
 import {getLoadCoefficientRow} from "../src/lib/sizing/base/context.js";
 import {initialReconcileSecondsFormula} from "../src/lib/sizing/placement/recovery-time.js";
-import {type LabFleet, labFleetToScenario} from "./capi-tables.js";
 
 const library = await loadCatalog(readDataFile);
 const {catalog} = library;

@@ -3,6 +3,7 @@
 import {existsSync, writeFileSync} from "node:fs";
 import {cpus} from "node:os";
 import {sum} from "d3";
+import type {CapiMeasurementRow} from "../src/data/evidence/lab-schemas.js";
 import type {LabManagementCluster} from "./cluster-api.js";
 import type {EtcdKeyValue} from "./etcd.js";
 import type {ServerProcess} from "./processes.js";
@@ -14,7 +15,6 @@ import {
   type ScrapedMetricSample,
   sumMetric
 } from "./readings.js";
-import type {CapiMeasurementRow} from "./schemas.js";
 
 /** A measurement is one quantity of one component, such as the CPU time of etcd. */
 export type LabMeasurement = Pick<CapiMeasurementRow, "of" | "quantity" | "value" | "unit">;

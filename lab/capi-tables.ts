@@ -4,10 +4,7 @@ import {existsSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {csvFormat, csvParse, sum} from "d3";
 import type {z} from "zod";
-import {parseDataTable} from "../src/lib/catalog/read-table.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {formatAlignedTable, formatPercent} from "../src/lib/text/format.js";
-import type {LabMeasurement, StoredKindStats} from "./capi-metrics.js";
+import type {LabFleet} from "../src/data/evidence/lab-fleet.js";
 import {
   type CapiMeasurementRow,
   type CapiObjectsRow,
@@ -15,33 +12,10 @@ import {
   capiMeasurementRowSchema,
   capiObjectsRowSchema,
   capiRunRowSchema
-} from "./schemas.js";
-
-/** A lab fleet is described by its object counts and by the number of API versions that its CRDs serve. */
-export type LabFleet = Pick<
-  CapiRunRow,
-  "clusters" | "machines" | "controlPlaneMachines" | "machineDeployments" | "servedVersions"
->;
-
-/** Converts a lab fleet to a scenario. A fleet that serves one API version is modeled as Cluster API v1.10. */
-export function labFleetToScenario({
-  clusters,
-  machines,
-  controlPlaneMachines,
-  machineDeployments,
-  servedVersions
-}: LabFleet): ScenarioInput & {readonly clusters: number; readonly machines: number} {
-  return {
-    clusters,
-    machines,
-    controlPlaneMachines: controlPlaneMachines / clusters,
-    machineDeployments: machineDeployments / clusters,
-    provider: "in-memory",
-    platform: "cluster-api",
-    layout: "single",
-    capiVersion: servedVersions === 1 ? "v1.10" : "v1.14"
-  };
-}
+} from "../src/data/evidence/lab-schemas.js";
+import {parseDataTable} from "../src/lib/catalog/read-table.js";
+import {formatAlignedTable, formatPercent} from "../src/lib/text/format.js";
+import type {LabMeasurement, StoredKindStats} from "./capi-metrics.js";
 
 /** A measured run holds the results of one run before they are written to the tables. */
 export interface MeasuredCapiRun extends LabFleet {

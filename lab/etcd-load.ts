@@ -3,12 +3,12 @@
 import {setTimeout as sleep} from "node:timers/promises";
 import {quantile, sum} from "d3";
 import type {z} from "zod";
+import type {etcdLoadRowSchema} from "../src/data/evidence/lab-schemas.js";
 import {loadBuiltInTables} from "../src/data/tables.js";
 import {listProviderObjectKinds} from "../src/lib/sizing/base/context.js";
 import {type EtcdClient, startEtcd} from "./etcd.js";
 import {forEachConcurrently, type LabWorkspace} from "./processes.js";
 import {fetchMetrics, histogramQuantile, readProcessMemory} from "./readings.js";
-import type {etcdLoadRowSchema} from "./schemas.js";
 import {
   countClustersForTarget,
   createRandomTextGenerator,

@@ -1,6 +1,7 @@
 // Renders the text that only the pages show, for comparison with a committed baseline.
 
 import {stringify} from "yaml";
+import {compare} from "../src/data/evidence/compare.js";
 import {selectOperationsPageTables} from "../src/lib/catalog/load.js";
 import type {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {shortlistLayoutScenarios} from "../src/lib/compare/compare.js";
@@ -28,7 +29,6 @@ import {
   summarizeWorkloadCluster
 } from "../src/lib/workload/workload.js";
 import {catalog, library, operations, reference} from "./library.js";
-import {compare} from "./measurements/compare.js";
 import {plainText} from "./plain-text.js";
 import {catalogs} from "./priced.js";
 

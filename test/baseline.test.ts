@@ -12,8 +12,7 @@ import {renderPageAnswers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
 import {applyShellFilter} from "./filters.js";
 import {commandHelp} from "./help.js";
-import {catalog, reference} from "./library.js";
-import {compare} from "./measurements/compare.js";
+import {catalog} from "./library.js";
 import {scenarioPresets} from "./presets.js";
 import {onprem as priced} from "./priced.js";
 
@@ -29,13 +28,6 @@ describe("output snapshots", () => {
 
   test("the page text for three sample fleets matches its snapshot", async () => {
     await expect(renderPageAnswers()).toMatchFileSnapshot("baseline/answers.yaml");
-  });
-
-  test("evidence.json matches the model's current benchmark predictions", async () => {
-    const rows = compare(catalog, reference).map(({fitted: _, rows: __, ...row}) =>
-      JSON.stringify(row, (_, value) => (typeof value === "number" ? Number(value.toPrecision(6)) : value))
-    );
-    await expect(`[\n${rows.join(",\n")}\n]\n`).toMatchFileSnapshot("../src/data/evidence.json");
   });
 
   /**

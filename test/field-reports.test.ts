@@ -1,4 +1,6 @@
 import {describe, expect, test} from "vitest";
+import {compare} from "../src/data/evidence/compare.js";
+import {constant, predict} from "../src/data/evidence/measured.js";
 import {variadicProductFormula} from "../src/lib/engine/common-formulas.js";
 import {buildLowLikelyHigh, type LowLikelyHigh, type LowPlanHigh} from "../src/lib/engine/estimates.js";
 import {analyzeZoneClusterAndRegionOutages} from "../src/lib/failure/failure.js";
@@ -8,8 +10,6 @@ import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {apiServerCacheHeapMBFormula} from "../src/lib/sizing/demand/demand.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalog, reference} from "./library.js";
-import {compare} from "./measurements/compare.js";
-import {constant, predict} from "./measurements/measured.js";
 
 /** Asserts that a publicly reported value is within the model's range for the same load. */
 function expectInRange(what: string, reported: number, {low, high}: LowLikelyHigh): void {

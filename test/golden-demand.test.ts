@@ -1,4 +1,5 @@
 import {describe, expect, test} from "vitest";
+import {observabilityMemoryGB} from "../src/data/evidence/systems.js";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {metricSeriesMemoryGBFormula, prometheusDiskGBFormula} from "../src/lib/sizing/demand/demand.js";
@@ -7,7 +8,6 @@ import {findEtcdHardwareClass} from "../src/lib/sizing/nodes/node-sizes.js";
 import golden from "./golden/demand.json" with {type: "json"};
 import peers from "./golden/peers.json" with {type: "json"};
 import {catalog, reference} from "./library.js";
-import {observabilityMemoryGB} from "./measurements/systems.js";
 
 type Values = Readonly<Record<string, number>>;
 interface Case {

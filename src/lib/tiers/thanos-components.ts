@@ -1,4 +1,4 @@
-// Sizes the Thanos queriers, store gateways and compactors. test/measurements/thanos.ts compares the exported formulas
+// Sizes the Thanos queriers, store gateways and compactors. src/data/evidence/thanos.ts compares the exported formulas
 // with the results of `npm run measure -- thanos`.
 
 import {nodeCountForReplicasFormula} from "../engine/common-formulas.js";

@@ -1,15 +1,15 @@
-import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import type {MeasuredVsPredictedValue} from "../../../src/lib/compare/evidence.js";
+import {buildEvidence} from "../../../src/data/evidence/compare.js";
 import {compareWithScalingGuide, type ScalingGuideComparison} from "../../../src/lib/compare/guide-comparison.js";
 import {sizingMethods} from "../../../src/lib/compare/guide-designs.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
+import {catalog, reference} from "../../library.js";
 import {aws, onprem} from "../../priced.js";
 
-const evidence: MeasuredVsPredictedValue[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
+const evidence = buildEvidence(catalog, reference);
 const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 const compare = (input: ScenarioInput) => compareWithScalingGuide(input, onprem, evidence);
 const findRow = ({rows}: ScalingGuideComparison, tier: string) => rows.find((row) => row.tier === tier);

@@ -1,11 +1,11 @@
 import {pairs} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {compare} from "../../../src/data/evidence/compare.js";
+import {requireDefined} from "../../../src/data/evidence/measured.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {type ScenarioInput, scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {catalog, reference} from "../../library.js";
-import {compare} from "../../measurements/compare.js";
-import {requireDefined} from "../../measurements/measured.js";
 import {catalogs} from "../../priced.js";
 
 const planMetrics = (input: ScenarioInput) =>

@@ -2,7 +2,7 @@ import {execFileSync} from "node:child_process";
 import {chmodSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {labFleetToScenario} from "../../../../lab/capi-tables.js";
+import {labFleetToScenario} from "../../../../src/data/evidence/lab-fleet.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {

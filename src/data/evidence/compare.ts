@@ -1,8 +1,8 @@
 // Compares the model's predictions with every benchmark and field report.
 
-import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {MeasuredVsPredictedValue} from "../../src/lib/compare/evidence.js";
-import {renderMessage} from "../../src/lib/text/message-template.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import type {MeasuredVsPredictedValue} from "../../lib/compare/evidence.js";
+import {renderMessage} from "../../lib/text/message-template.js";
 import {capiBenchmarks} from "./cluster-api.js";
 import {type Measured, requireDefined} from "./measured.js";
 import {
@@ -75,4 +75,17 @@ export function compare(
         return {...evidence, rows, fitted};
       }
     );
+}
+
+/** Returns the comparisons that the Sources page shows, rounded to six significant digits to keep the file small. */
+export function buildEvidence(catalog: Catalog, reference: Reference): MeasuredVsPredictedValue[] {
+  const round = (value: number) => Number(value.toPrecision(6));
+  return compare(catalog, reference).map(({rows: _rows, fitted: _fitted, ...row}) => ({
+    ...row,
+    measured: round(row.measured),
+    low: round(row.low),
+    likely: round(row.likely),
+    high: round(row.high),
+    errorPercent: round(row.errorPercent)
+  }));
 }

@@ -1,28 +1,33 @@
 // Compares the Thanos sizing formulas with the results of `npm run measure -- thanos`.
 
-import type {Catalog} from "../../src/lib/catalog/tables.js";
-import {sumFormula, variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
-import type {LowLikelyHigh} from "../../src/lib/engine/estimates.js";
-import {getModelParameterRow} from "../../src/lib/model/catalog-lookup.js";
-import type {Plan} from "../../src/lib/plan/plan.js";
-import {metricSeriesMemoryGBFormula} from "../../src/lib/sizing/demand/demand.js";
-import {formatCount, formatNumber} from "../../src/lib/text/format.js";
+import {costAssumptionRowSchema} from "../../lib/catalog/price-schemas.js";
+import {parseDataTable} from "../../lib/catalog/read-table.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import {sumFormula, variadicProductFormula} from "../../lib/engine/common-formulas.js";
+import type {LowLikelyHigh} from "../../lib/engine/estimates.js";
+import {getModelParameterRow, getRowById} from "../../lib/model/catalog-lookup.js";
+import type {Plan} from "../../lib/plan/plan.js";
+import {metricSeriesMemoryGBFormula} from "../../lib/sizing/demand/demand.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {
   compactorScratchDiskGBFormula,
   downsampledToRawSizeRatioFormula,
   rawBlockGBFormula,
   seriesChurnFactorFormula
-} from "../../src/lib/tiers/thanos-blocks.js";
+} from "../../lib/tiers/thanos-blocks.js";
 import {
   compactionMemoryMBFormula,
   indexHeaderMemoryMBFormula,
   queryCpuSecondsFormula,
   queryMemoryMBFormula,
   totalIndexHeaderSizeMBFormula
-} from "../../src/lib/tiers/thanos-components.js";
-import {readRange} from "../recompute/tables.js";
+} from "../../lib/tiers/thanos-components.js";
+import {readDataFile} from "../read-data.js";
 import {constant, isListedAsUnpredicted, type Measured, predict, requireDefined} from "./measured.js";
 import type {Reference} from "./tables.js";
+
+const TRAFFIC_FILE = "prices/traffic.csv";
+const traffic = parseDataTable(TRAFFIC_FILE, readDataFile(TRAFFIC_FILE), costAssumptionRowSchema);
 
 type Row = Reference["thanosLoad"][number];
 
@@ -87,7 +92,7 @@ function predictRun(
       predict(downsampledToRawSizeRatioFormula, parameter("downsampled-aggregates"), intervalSeconds, seconds)
     );
   const reads = (component: string) => {
-    const {low, plan: likely, high} = readRange("prices/traffic.csv", `traffic/${component}-reads`);
+    const {low, likely, high} = getRowById(traffic, `traffic/${component}-reads`, TRAFFIC_FILE);
     return multiply(blocks, {low, likely, high});
   };
 

@@ -1,21 +1,21 @@
 // Pairs measurements of etcd, Prometheus, ACM, Metal3 and other systems with the model's predictions.
 
 import {extent, sum} from "d3-array";
-import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {AuxiliaryControllerId, CapiControllerManagerId} from "../../src/lib/catalog/vocabulary.js";
-import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
-import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../src/lib/engine/estimates.js";
-import {plan} from "../../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
-import {parseScenarioQuery} from "../../src/lib/scenario/link.js";
-import {getCapacityLimitRow} from "../../src/lib/sizing/base/context.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
+import type {AuxiliaryControllerId, CapiControllerManagerId} from "../../lib/catalog/vocabulary.js";
+import {variadicProductFormula} from "../../lib/engine/common-formulas.js";
+import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/engine/estimates.js";
+import {plan} from "../../lib/plan/plan.js";
+import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import {parseScenarioQuery} from "../../lib/scenario/link.js";
+import {getCapacityLimitRow} from "../../lib/sizing/base/context.js";
 import {
   etcdMemoryFormula,
   type ManagementClusterDemand,
   metricSeriesMemoryGBFormula,
   prometheusDiskGBFormula
-} from "../../src/lib/sizing/demand/demand.js";
-import {formatCount, formatNumber} from "../../src/lib/text/format.js";
+} from "../../lib/sizing/demand/demand.js";
+import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {constant, demandIn, findController, type Measured, predict, requireDefined} from "./measured.js";
 import type {FieldReport, Reference} from "./tables.js";
 import {predictMetricsStackGiB, predictUnshardedStoreGB} from "./thanos.js";

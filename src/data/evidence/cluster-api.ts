@@ -1,22 +1,22 @@
 // Pairs each measurement from this project's Cluster API benchmark with the model's prediction.
 
 import {max, mean, min} from "d3-array";
-import {labFleetToScenario} from "../../lab/capi-tables.js";
-import type {CapiMeasurementRow, CapiRunRow} from "../../lab/schemas.js";
-import type {Catalog} from "../../src/lib/catalog/tables.js";
+import type {Catalog} from "../../lib/catalog/tables.js";
 import {
   maxFormula,
   sumFormula,
   sumOfProductsFormula,
   variadicProductFormula
-} from "../../src/lib/engine/common-formulas.js";
-import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../src/lib/engine/estimates.js";
-import {plan} from "../../src/lib/plan/plan.js";
-import {cpuBoundCreationMinutesFormula, workersOverContentionThresholdFormula} from "../../src/lib/rollout/creation.js";
-import {controllerRestartApiCallsFormula} from "../../src/lib/sizing/demand/controllers.js";
-import {etcdMemoryFormula, type ManagementClusterDemand} from "../../src/lib/sizing/demand/demand.js";
-import {initialReconcileSecondsFormula} from "../../src/lib/sizing/placement/recovery-time.js";
-import {formatCount} from "../../src/lib/text/format.js";
+} from "../../lib/engine/common-formulas.js";
+import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/engine/estimates.js";
+import {plan} from "../../lib/plan/plan.js";
+import {cpuBoundCreationMinutesFormula, workersOverContentionThresholdFormula} from "../../lib/rollout/creation.js";
+import {controllerRestartApiCallsFormula} from "../../lib/sizing/demand/controllers.js";
+import {etcdMemoryFormula, type ManagementClusterDemand} from "../../lib/sizing/demand/demand.js";
+import {initialReconcileSecondsFormula} from "../../lib/sizing/placement/recovery-time.js";
+import {formatCount} from "../../lib/text/format.js";
+import {labFleetToScenario} from "./lab-fleet.js";
+import type {CapiMeasurementRow, CapiRunRow} from "./lab-schemas.js";
 import {
   constant,
   demandIn,

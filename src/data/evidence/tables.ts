@@ -2,15 +2,6 @@
 
 import {z} from "zod";
 import {
-  capiMeasurementRowSchema,
-  capiObjectsRowSchema,
-  capiRunRowSchema,
-  etcdLoadRowSchema,
-  prometheusLoadRowSchema,
-  thanosLoadRowSchema
-} from "../../lab/schemas.js";
-import {readDataFile} from "../../src/data/read-data.js";
-import {
   createRowSchemaWithCitation,
   createRowSchemaWithCitationAndNote,
   enumCellSchema,
@@ -22,8 +13,17 @@ import {
   signedNumberCellSchema,
   textCellSchema,
   yesNoCellSchema
-} from "../../src/lib/catalog/read-table.js";
-import {referenceTableDefinitions, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";
+} from "../../lib/catalog/read-table.js";
+import {referenceTableDefinitions, type ReferenceTables as Shown} from "../../lib/catalog/tables.js";
+import {readDataFile} from "../read-data.js";
+import {
+  capiMeasurementRowSchema,
+  capiObjectsRowSchema,
+  capiRunRowSchema,
+  etcdLoadRowSchema,
+  prometheusLoadRowSchema,
+  thanosLoadRowSchema
+} from "./lab-schemas.js";
 
 /** One component of a Loki installation, sized for an ingest range that excludes its upper bound. */
 const lokiSizeRow = createRowSchemaWithCitationAndNote({
