@@ -444,6 +444,10 @@
         level: warning
         code: provider-left-out
         message: "These files omit everything that is specific to your provider: its controller (flags, memory and metrics), credentials, cluster templates and add-ons. After ./up.sh, run clusterctl init --infrastructure NAME, and follow the provider's documentation to create clusters."
+    - ((if omittedTiers)):
+        level: warning
+        code: installer-omits-tiers
+        message: "The NKP installer does not build these BOM tiers: ((omittedTiers)). up.sh creates no VMs for them. Turn them off in the plan, or build them separately."
     - ((each syncLimits)):
         level: warning
         code: sync-period

@@ -24,7 +24,7 @@
 
 # Its Prometheus finds rules and monitors by these labels. It reads no scheduler, and its kube-state-metrics no Clusters and
 # Machines: what asks for these would be silent for ever. Source: kommander-applications v2.17.1, kube-prometheus-stack 82.13.6;
-# docs.d2iq.com, nkp create cluster nutanix.
+# docs.d2iq.com, nkp create cluster nutanix and nkp create nodepool nutanix.
 - id: nkp
   asks: &nkp-variables [CSI_STORAGE_CONTAINER, MANAGEMENT_CLUSTER_NAME, MANAGEMENT_ENDPOINT_IP, MANAGEMENT_LOAD_BALANCER_RANGE, NKP_IMAGE, NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_SUBNET_NAME, NUTANIX_USER, SSH_PUBLIC_KEY_FILE, WORKSPACE_NAMESPACE]
   installer: &nkp
@@ -39,5 +39,7 @@
         --control-plane-prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --control-plane-subnets "$NUTANIX_SUBNET_NAME" --control-plane-vm-image "$NKP_IMAGE"
         --worker-prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --worker-subnets "$NUTANIX_SUBNET_NAME" --worker-vm-image "$NKP_IMAGE"
       )
-      management=(--control-plane-replicas ((controlCount)) --control-plane-vcpus ((controlVcpu)) --control-plane-memory ((controlGiB))((if workerCount:  --worker-replicas ((workerCount)) --worker-vcpus ((workerVcpu)) --worker-memory ((workerGiB)))))
+      management=((sizeFlags))
+      # The management cluster's other node pools, one per BOM line
+      node_pools=((addedPools))
 - {id: nkp-starter, asks: *nkp-variables, installer: *nkp}

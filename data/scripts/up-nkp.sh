@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Creates the management cluster with the NKP installer, using the planned node sizes. Also adds the plan's alerts to
-# NKP's Prometheus. Run the script again to update the alerts; it does not recreate an existing cluster. If the
-# installer fails, follow its instructions to finish the installation, then run this script again.
+# Creates the management cluster with the NKP installer, with one node pool per BOM line. Also adds the plan's alerts to
+# NKP's Prometheus. Run the script again to update the alerts and add missing pools; it does not resize existing pools.
+# If the installer fails, follow its instructions to finish the installation, then run this script again.
 #
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -47,6 +47,34 @@ if [[ ! -s $kubeconfig ]]; then
 fi
 chmod 600 "$kubeconfig"
 export KUBECONFIG=$kubeconfig
+
+# add_pool NAME SIZE_FLAG...: creates a node pool unless it exists, and labels its nodes.
+add_pool() {
+  local namespace pool find_pool
+  # The management cluster's namespace depends on the NKP version.
+  namespace=$("$kubectl" get clusters.cluster.x-k8s.io --all-namespaces \
+    --field-selector "metadata.name=$MANAGEMENT_CLUSTER_NAME" -o jsonpath='{.items[*].metadata.namespace}')
+  if [[ -z $namespace || $namespace == *" "* ]]; then
+    echo "Expected one Cluster named $MANAGEMENT_CLUSTER_NAME in $kubeconfig. Did the NKP installer finish?" >&2
+    exit 1
+  fi
+  find_pool=("$kubectl" -n "$namespace" get machinedeployments.cluster.x-k8s.io -o name
+    --selector "cluster.x-k8s.io/cluster-name=$MANAGEMENT_CLUSTER_NAME,topology.cluster.x-k8s.io/deployment-name=$1")
+  pool=$("${find_pool[@]}")
+  if [[ -z $pool ]]; then
+    "$nkp" create nodepool nutanix "$@" --cluster-name "$MANAGEMENT_CLUSTER_NAME" --namespace "$namespace" \
+      --prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --subnets "$NUTANIX_SUBNET_NAME" \
+      --vm-image "$NKP_IMAGE" --wait
+    pool=$("${find_pool[@]}")
+  fi
+  "$kubectl" -n "$namespace" patch "$pool" --type merge \
+    -p '{"spec": {"template": {"metadata": {"labels": {"node-role.kubernetes.io/'"$1"'": ""}}}}}'
+}
+for entry in ${node_pools[@]+"${node_pools[@]}"}; do
+  read -ra arguments <<<"$entry"
+  add_pool "${arguments[@]}"
+done
+
 "${apply[@]}" -f management/objects.yaml # the namespace comes first
 "${apply[@]}" -f management
 ((if hasPlatformCharts)) ./platform.sh

@@ -11,6 +11,7 @@ import {
 } from "../../lib/bom/architecture.js";
 import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/bom/bom.js";
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/bom/groups.js";
+import {isOmittedByNkpInstaller} from "../../lib/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/bom/switches.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
@@ -141,7 +142,8 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
       `card${lines.length ? "" : " off"}`,
       title,
       lines.length > 0 && contents(lines),
-      renderPriceNote(tier, diagram)
+      renderPriceNote(tier, diagram),
+      renderInstallerNote(tier, diagram)
     );
   };
   const vms = (lines: readonly BomLine[]) => {
@@ -269,7 +271,14 @@ function renderPoolLegend(tier: BomTierId, diagram: Diagram): HTMLElement | unde
   );
   const sizes = [...new Set(lines.flatMap((line) => describeBomLineSizes([line])))];
   const size = sizes.length > 1 ? `${sizes[0]} and others` : sizes[0];
-  return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
+  return el(
+    "div",
+    first ? "" : "off",
+    title,
+    size && el("small", "", size),
+    renderPriceNote(tier, diagram),
+    renderInstallerNote(tier, diagram)
+  );
 }
 
 const isOptional = (tier: BomTierId) => switchableBomTierIds.includes(tier);
@@ -304,6 +313,10 @@ function renderPriceNote(tier: BomTierId, {live, bom, details}: Diagram): HTMLEl
   const label = clusterTiers.includes(tier) ? poolLabel : "Optional";
   const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);
   return dimElementWhenStale(note, details?.input === live.input);
+}
+
+function renderInstallerNote(tier: BomTierId, {live}: Diagram): ElementChild {
+  return isOmittedByNkpInstaller(tier, live.plan.scenario) && el("small", "", "Not built by the NKP installer");
 }
 
 function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {

@@ -1,7 +1,7 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {analyzeZoneClusterAndRegionOutages} from "../../../src/lib/failure/failure.js";
-import {computeManagementNodeCountsAndSizes} from "../../../src/lib/operations/config/bootstrap.js";
+import {countManagementNodes} from "../../../src/lib/operations/config/bootstrap.js";
 import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
 import {listConfigNotices} from "../../../src/lib/operations/config/notices.js";
 import {explain} from "../../../src/lib/plan/explain.js";
@@ -149,7 +149,7 @@ describe("a single-node management cluster", () => {
 
   test("is bootstrapped with one untainted control plane node", () => {
     const context = fleetContextFor(singleNode);
-    expect(computeManagementNodeCountsAndSizes(context)).toMatchObject({controlCount: 1, workerCount: 0});
+    expect(countManagementNodes(context)).toMatchObject({controlCount: 1, workerCount: 0});
     const files = generateConfigFiles(context, ["bootstrap"]).filter(({path}) => path.includes("management"));
     expect(files.map(({text}) => text).join("\n")).toContain("taints: []");
   });
@@ -158,7 +158,7 @@ describe("a single-node management cluster", () => {
 describe("generated configuration for a compact (workerless) management cluster", () => {
   test("bootstraps three untainted control plane nodes and no workers", () => {
     const context = fleetContextFor({...startup, ...compact});
-    expect(computeManagementNodeCountsAndSizes(context)).toMatchObject({controlCount: 3, workerCount: 0});
+    expect(countManagementNodes(context)).toMatchObject({controlCount: 3, workerCount: 0});
     const files = generateConfigFiles(context, ["bootstrap"]).filter(({path}) => path.includes("management"));
     expect(files.map(({text}) => text).join("\n")).toContain("taints: []");
   });

@@ -7,6 +7,7 @@ import {listRequiredAddons} from "./clusters/addons.js";
 import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBashArray} from "./config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,
+  deploysExternalEtcd,
   formatShardControllerNamespace,
   hasStackedEtcd,
   isFleetTooSmallToNeedTuning,
@@ -92,7 +93,7 @@ function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeCo
     compares: includeComparison,
     hasHosts: context.versions.bmo,
     own: !context.plan.scenario.managedControlPlane,
-    stacked: hasStackedEtcd(context),
+    stacked: !deploysExternalEtcd(context),
     program: restoreProgram(context),
     namespaces: listWorkloadClusterNamespaces(context).join(", "),
     words: listWorkloadClusterNamespaces(context).join(" ")

@@ -1,6 +1,6 @@
 // Generates the files that create the first management cluster with Cluster API, starting from a kind cluster.
 
-import {max, sum} from "d3-array";
+import {sum} from "d3-array";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
@@ -31,27 +31,12 @@ import {doesPriceBookMatchProvider, isWorkerPool, listNodePools, type NodePool} 
 import {needsClusterTemplates} from "./providers.js";
 import {renderScriptFile} from "./template-renderer.js";
 
-/** The node count, vCPU per node and GiB of memory per node of a management cluster's control plane and workers. */
-type ManagementMachineParams = Record<`${"control" | "worker"}${"Count" | "Vcpu" | "GiB"}`, number>;
-
-/**
- * Returns the node counts and node sizes of the largest management cluster as template parameters, for a control plane
- * and a single worker group. If the BOM has several node sizes for a group, the largest is used.
- */
-export function computeManagementNodeCountsAndSizes(context: ConfigGenerationInputs): ManagementMachineParams {
-  const allLines = listLargestManagementClusterBomLines(context);
-  const control = allLines.filter(({role}) => role === "control-plane");
-  const workers = allLines.filter((line) => !control.includes(line));
-  const largest = (lines: typeof allLines, resource: "vcpu" | "memoryGiB") =>
-    max(lines.length ? lines : allLines, (line) => line[resource].plan) ?? 0;
-
+/** Counts the control plane nodes and the workers of the largest management cluster. */
+export function countManagementNodes(context: ConfigGenerationInputs): {controlCount: number; workerCount: number} {
+  const lines = listLargestManagementClusterBomLines(context);
   return {
-    controlCount: sum(control, ({nodes}) => nodes.plan),
-    controlVcpu: largest(control, "vcpu"),
-    controlGiB: largest(control, "memoryGiB"),
-    workerCount: sum(workers, ({nodes}) => nodes.plan),
-    workerVcpu: largest(workers, "vcpu"),
-    workerGiB: largest(workers, "memoryGiB")
+    controlCount: sum(lines, ({role, nodes}) => (role === "control-plane" ? nodes.plan : 0)),
+    workerCount: sum(lines.filter(isWorkerPool), ({nodes}) => nodes.plan)
   };
 }
 
@@ -61,7 +46,7 @@ export function computeManagementNodeCountsAndSizes(context: ConfigGenerationInp
  * move` does not support) or external etcd (which provider templates do not support).
  */
 export function findManagementClusterReplicaCounts(context: ConfigGenerationInputs): ClusterReplicaCounts | undefined {
-  const {controlCount: controlPlaneMachines, workerCount} = computeManagementNodeCountsAndSizes(context);
+  const {controlCount: controlPlaneMachines, workerCount} = countManagementNodes(context);
   const size = {
     id: MANAGEMENT_CLUSTER_TEMPLATE_ID,
     title: "a management cluster",

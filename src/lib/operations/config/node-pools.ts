@@ -5,7 +5,7 @@ import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/bill.js";
 import {formatCount, formatNumber} from "../../text/format.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {getSystemDiskSizeParameter, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
-import {type ConfigGenerationInputs, listLargestManagementClusterBomLines} from "./context.js";
+import {type ConfigGenerationInputs, findPlatformInstaller, listLargestManagementClusterBomLines} from "./context.js";
 import {renderObjectsIfTemplateExists} from "./template-renderer.js";
 
 interface NodeDisk {
@@ -66,13 +66,15 @@ function buildNodePool(line: PlanBomLine, isTainted: boolean, context: ConfigGen
   const {bought, cost} = context.plan;
   const provisioned = bought?.lines.find(({lineId}) => lineId === line.id);
   const key = `node-role.kubernetes.io/${line.role}`;
+  // NKP's applications claim persistent volumes on any worker.
+  const isInstallerWorker = isWorkerPool(line) && findPlatformInstaller(context) !== undefined;
   return {
     role: line.role,
     count: (provisioned?.count ?? getNodeOrInstanceCount(line)).plan,
     vcpu: Math.ceil((provisioned ?? line).vcpu.plan),
     memoryGiB: Math.ceil((provisioned ?? line).memoryGiB.plan),
     instanceType: cost?.fits.find(({lineId}) => lineId === line.id)?.chosen.plan.instance,
-    ...chooseDisks(line, isTainted || line.nodes.plan === 0, context),
+    ...chooseDisks(line, isTainted || isInstallerWorker || line.nodes.plan === 0, context),
     requiredIops: line.iops ?? undefined,
     labels: {[key]: ""},
     taints: isTainted ? [{key, effect: "NoSchedule"}] : undefined
@@ -97,8 +99,10 @@ function chooseDisks(
   if (system)
     return {rootDisk: {sizeGiB: system.sizeGiB, type: system.volume}, dataDisk: whole.sizeGiB ? whole : undefined};
 
+  // The parameter is in GB, and an on-premises BOM converts it to GiB.
+  const systemGB = getSystemDiskSizeParameter(context.catalog).value;
   const minGiB = Math.max(
-    getSystemDiskSizeParameter(context.catalog).value,
+    provisioned && !disk ? Math.ceil((systemGB * 1e9) / 2 ** 30) : systemGB,
     resolveInfrastructureProviderTemplates(context)?.minDiskGB ?? 0
   );
   const isIncludedInInstance = disk?.usdPerMonth === 0;
@@ -151,10 +155,10 @@ export function buildPoolMachineTemplateFields(
 }
 
 /** Formats the node pools as the lines of a Markdown table. */
-export function formatNodePoolTable(context: ConfigGenerationInputs): string[] {
+export function formatNodePoolTable(pools: readonly NodePool[]): string[] {
   const formatDisk = (disk?: NodeDisk) =>
     disk ? `${formatNumber(disk.sizeGiB)} GiB ${disk.type ?? ""}`.trim() : "None";
-  const rows = listNodePools(context).map((pool) => [
+  const rows = pools.map((pool) => [
     pool.role === "etcd" ? "etcd (outside the cluster)" : pool.role,
     `${formatCount(pool.count, "nodes")} (${pool.vcpu} vCPU and ${pool.memoryGiB} GiB per node)`,
     pool.instanceType ?? "Any",

@@ -15,6 +15,7 @@ import {
   type TargetComponentVersions
 } from "./context.js";
 import {findExceededSyncPeriodLimit} from "./controllers/settings.js";
+import {listTiersOmittedByInstaller} from "./installer-pools.js";
 import {
   detectWorkloadControlPlaneTypes,
   findHostedControlPlaneProvider,
@@ -48,6 +49,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
     single: managers.flatMap(({row}) => (row.shardable ? [] : row)),
     shards: management.shards > 1 && formatNumber(management.shards),
     isUnknown,
+    omittedTiers: listTiersOmittedByInstaller(context).join(", "),
     uncovered: !isUnknown && !managers.some(({manager}) => manager === "infrastructure") && name,
     syncLimits: managers.flatMap((controller) =>
       [findExceededSyncPeriodLimit(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
@@ -63,7 +65,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
 
 /** Matches the codes of notices about cluster templates and setup scripts. */
 const FULL_STACK_NOTICE =
-  /^(?:no-pool-templates|control-planes-elsewhere|provider-left-out|(?:compact|single-node)-topology)/;
+  /^(?:installer-omits-tiers|no-pool-templates|control-planes-elsewhere|provider-left-out|(?:compact|single-node)-topology)/;
 
 /** Returns the warnings and notes for `config --only sizing`, which generates no cluster templates or setup scripts. */
 export const listSizingOnlyConfigNotices = (context: ConfigGenerationInputs): ConfigNotice[] =>

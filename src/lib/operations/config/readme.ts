@@ -23,7 +23,8 @@ import {
 } from "./context.js";
 import {findProviderCredentialRequirements, resolveControllerRelease} from "./controllers/installed.js";
 import {CONTROLLER_ADMISSION_POLICY_PATH} from "./controllers/settings-policy.js";
-import {formatNodePoolTable, hasWorkerNodes} from "./node-pools.js";
+import {listInstallerNodePools} from "./installer-pools.js";
+import {formatNodePoolTable, hasWorkerNodes, listNodePools} from "./node-pools.js";
 import {listConfigNotices} from "./notices.js";
 import {OPTIONAL_FILE_GROUPS} from "./optional-files.js";
 import {formatPlatformComponentTable} from "./platform/readme-table.js";
@@ -106,7 +107,7 @@ function buildPrerequisiteParams(
       (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
     isSmall: isFleetTooSmallToNeedTuning(context),
     smallFleet: getDeploymentConfigParameterValue(context, "small-fleet"),
-    nodePools: formatNodePoolTable(context),
+    nodePools: formatNodePoolTable(isInstaller ? listInstallerNodePools(context) : listNodePools(context)),
     hasWorkers: isInstaller || hasWorkerNodes(context),
     hasSettingsPolicy: paths.has(CONTROLLER_ADMISSION_POLICY_PATH),
     usesFlux: paths.has("flux.yaml"),

@@ -3,7 +3,7 @@
 import {getBundledScriptOrManifest} from "../../catalog/flags.js";
 import type {DeploymentConfigTables} from "../../catalog/tables.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
-import {computeManagementNodeCountsAndSizes, listManagementClusterSizes} from "./bootstrap.js";
+import {listManagementClusterSizes} from "./bootstrap.js";
 import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {formatInstanceTypeSizeHint} from "./clusters/machine-sizes.js";
 import {buildOverlayToRemoveUnsetFields, findManagedControlPlaneOverlay} from "./clusters/manifest-overlays.js";
@@ -36,6 +36,7 @@ import {
 } from "./controllers/installed.js";
 import {generateClusterctlMetadataOverride} from "./controllers/metadata-override.js";
 import {listControllersWithPlannedSettings} from "./controllers/settings.js";
+import {formatInstallerNodePools} from "./installer-pools.js";
 import {HEADROOM_MANAGED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
 import {hasWorkerNodes} from "./node-pools.js";
 import type {OptionalFileGroupName} from "./optional-files.js";
@@ -204,7 +205,7 @@ function variablesFile(
       formatShellExport(name, defaultValue)
     ]),
     gates: installer ? "" : listFeatureGates(groups, context).join(" "),
-    ofInstaller: renderParsedYamlTemplate(installer?.variables, computeManagementNodeCountsAndSizes(context)),
+    ofInstaller: installer && renderParsedYamlTemplate(installer.variables, formatInstallerNodePools(context)),
     provider: plan.scenario.provider,
     providerVersion: providerController ? resolveControllerRelease(providerController, catalog) : "",
     providers: formatBashArray(plan.management.shards > 1 ? [] : providers),

@@ -49,7 +49,7 @@ function generateReadme(files: readonly ConfigFile[], context: ConfigAndAlertGen
   const text = renderTextTemplate(getBundledScriptOrManifest(tables.scripts, "readme/sizing.md"), {
     name: escapeMarkdown(plan.scenario.name || "Management cluster"),
     introduction: prependInfeasibilityReason(plan, introduction, catalog),
-    nodePools: formatNodePoolTable(context),
+    nodePools: formatNodePoolTable(listNodePools(context)),
     shards: plan.management.shards > 1 && plan.management.shards,
     hasKubeadm: has("kubeadm/"),
     hasEtcd: has("values/etcd"),

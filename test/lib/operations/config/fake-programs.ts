@@ -54,6 +54,8 @@ const programs = {
   *"--ignore-not-found -o name"|*"get issuer metrics-writers"|*" label --overwrite "*) ;;
   *"get cluster.cluster.x-k8s.io/"*) show clusters | grep -qx "$2 \${4#*/}" ;;
   *"get clusterresourceset"*) exit 1 ;;
+  *"get machinedeployments.cluster"*) show "pool-\${8##*=}" ;;
+  *"patch machinedeployment/"*) ;;
   *"get machines.cluster"*) show clusters ;;
   *"get baremetalhosts"*) show "hosts-$2" ;;
   *"get secret etcd-snapshot") exit 1 ;;
@@ -98,8 +100,13 @@ esac`,
   *) refuse "unknown: $*" ;;
 esac`,
   ...Object.fromEntries(["az", "curl"].map((name) => [name, `exec ${resolve("test/cluster/outside", name)} "$@"`])),
-  nkp: `[[ $* == "create cluster nutanix "* ]] || refuse "unknown: $*"
-if [[ $* == *--self-managed ]]; then echo "$5" >"$5.conf"; fi`,
+  nkp: `case "$*" in
+  "create cluster nutanix "*--self-managed) echo "$5" >"$5.conf"; mkdir -p "$STATE/$5"; echo "kommander $5" >"$STATE/$5/clusters" ;;
+  "create cluster nutanix "*) ;;
+  "create nodepool nutanix "*" --namespace kommander "*) [[ ! -e $state/pool-$4 ]] || refuse "$4 exists"
+    echo "machinedeployment/$4" >"$state/pool-$4" ;;
+  *) refuse "unknown: $*" ;;
+esac`,
   ...Object.fromEntries(["aws", "govc", "openstack"].map((name) => [name, FINDS_IMAGE])),
   gcloud: `case "$*" in
   "compute images list"*) ${FINDS_IMAGE} ;;
@@ -137,12 +144,17 @@ export interface FleetFolder {
 }
 
 /** Generates a fleet's files under `parent`, installs the fake programs, and sets the required variables. */
-export function createFleetFolder(parent: string, input: ScenarioInput, wanted: readonly string[] = []): FleetFolder {
+export function createFleetFolder(
+  parent: string,
+  input: ScenarioInput,
+  wanted: readonly string[] = [],
+  buildContext = fleetContextFor
+): FleetFolder {
   const root = mkdtempSync(join(parent, "fleet-"));
   const folder = join(root, "fleet");
   const state = join(root, "state");
   const bin = join(root, "bin");
-  const files = generateConfigFiles(fleetContextFor(input), wanted);
+  const files = generateConfigFiles(buildContext(input), wanted);
   writeFilesToDirectory(folder, files);
 
   for (const directory of [state, bin]) mkdirSync(directory);

@@ -192,7 +192,7 @@ describe("cluster.sh", () => {
     expect(fleet.calls(/nkp create/)).toEqual([
       // The plan uses the sizes that Nutanix recommends for NKP Pro and Ultimate.
       expect.stringContaining(
-        "--control-plane-replicas 3 --control-plane-vcpus 4 --control-plane-memory 16 --worker-replicas 4 --worker-vcpus 8 --worker-memory 32"
+        "--control-plane-replicas 3 --control-plane-vcpus 4 --control-plane-memory 16 --control-plane-disk-size 100 --worker-replicas 4 --worker-vcpus 8 --worker-memory 32"
       ),
       expect.stringContaining("--control-plane-replicas 1 --worker-replicas 2 "),
       expect.stringContaining("--control-plane-replicas 3 --worker-replicas 30 ")

@@ -5,8 +5,8 @@ import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,
+  deploysExternalEtcd,
   findPlatformInstaller,
-  hasExternalEtcd,
   isFleetTooSmallToNeedTuning,
   listManagementClusterLocations
 } from "../context.js";
@@ -66,7 +66,7 @@ export function generateCommonManagementClusterManifests(context: ConfigAndAlert
     ...(installer && {labels: installer.labels})
   };
   const {text: dashboard, values} = generateGrafanaDashboard(context, isServed);
-  const params = {...context.versions, isExternal: hasExternalEtcd(context) && !installer};
+  const params = {...context.versions, isExternal: deploysExternalEtcd(context)};
 
   const files = [
     ...forAnyPrometheus(alertContext, isServed),
