@@ -31,6 +31,7 @@
     namespace: kommander-default-workspace
     labels: {release: kube-prometheus-stack, prometheus.kommander.d2iq.io/select: "true"}
     unread: '\b(?:scheduler|capi_(?:cluster|machine)(?!_cache)[a-z]*)_'
+    rootDiskGiB: 80
     addresses: CONTROL_PLANE_ENDPOINT_HOST=10.0.0.10 LOAD_BALANCER_RANGE=10.0.0.20-10.0.0.29
     variables: |-
       nutanix=(

@@ -400,6 +400,8 @@ export const platformInstallInstructionsSchema = z.strictObject({
       namespace: textCellSchema,
       labels: stringMapSchema,
       unread: textCellSchema,
+      /** The installer's default root disk, which is the smallest that its nodes get. */
+      rootDiskGiB: z.number().positive(),
       addresses: textCellSchema,
       variables: textCellSchema
     })

@@ -99,10 +99,9 @@ function chooseDisks(
   if (system)
     return {rootDisk: {sizeGiB: system.sizeGiB, type: system.volume}, dataDisk: whole.sizeGiB ? whole : undefined};
 
-  // The parameter is in GB, and an on-premises BOM converts it to GiB.
-  const systemGB = getSystemDiskSizeParameter(context.catalog).value;
   const minGiB = Math.max(
-    provisioned && !disk ? Math.ceil((systemGB * 1e9) / 2 ** 30) : systemGB,
+    getSystemDiskSizeParameter(context.catalog).value,
+    (line.managementCluster && line.role !== "etcd" && findPlatformInstaller(context)?.rootDiskGiB) || 0,
     resolveInfrastructureProviderTemplates(context)?.minDiskGB ?? 0
   );
   const isIncludedInInstance = disk?.usdPerMonth === 0;

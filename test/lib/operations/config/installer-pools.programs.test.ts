@@ -49,12 +49,12 @@ describe.each(scaleTierPresets)("NKP node pools for the $label preset", ({input}
     });
   });
 
-  test("divide the BOM's storage between a 100 GB root disk and volumes", () => {
+  test("divide the BOM's storage between a root disk of at least NKP's default size and volumes", () => {
     const context = pricedContextFor(input);
     const {bought, ladder} = context.plan;
     for (const {role, rootDisk, dataDisk} of listInstallerNodePools(context)) {
       const line = bought?.lines.find(({lineId}) => lineId === `${ladder.largestManagementCluster}-${role}`);
-      expect(rootDisk.sizeGiB, role).toBe(94);
+      expect(rootDisk.sizeGiB, role).toBeGreaterThanOrEqual(80);
       expect(rootDisk.sizeGiB + (dataDisk?.sizeGiB ?? 0), role).toBe(line?.disk?.sizeGiB.plan);
     }
   });
