@@ -15,6 +15,7 @@ const programs: readonly (readonly [program: string, packageName: string])[] = [
   ["prometheus", "prometheus"],
   ["prometheus-alertmanager", "prometheus-alertmanager"],
   ["promtool", "prometheus"],
+  ["rclone", "rclone"],
   ["shellcheck", "shellcheck"]
 ];
 

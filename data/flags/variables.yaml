@@ -4,7 +4,7 @@
 - {id: ALERTS_CHAT_URL, about: Webhook URL for warning alerts, optional: true, secret: true}
 - {id: ALERTS_HEARTBEAT_URL, about: "Webhook URL of a dead man's switch, which receives a heartbeat every five minutes and notifies you if the heartbeat stops", optional: true, secret: true}
 - {id: ALERTS_ON_CALL_URL, about: Webhook URL for critical alerts, optional: true, secret: true}
-- {id: ETCD_SNAPSHOT_TARGET, about: "rclone destination for the daily etcd snapshot (use a separate directory per management cluster)", example: ":s3,provider=AWS,env_auth=true,region=eu-west-1:BUCKET/mc1", optional: true, secret: true}
+- {id: ETCD_SNAPSHOT_TARGET, about: "rclone destination for the daily etcd snapshot (see backup/README.md). Workload clusters must have no access to it", optional: true, secret: true}
 - {id: KUBERNETES_VERSION, about: "Kubernetes version of the workload clusters (((workloadFrom)) to ((workloadTo)), matching the machine image)", example: "((workloadTo)).1"}
 - {id: KUBE_VIP_IMAGE, about: "Container image for kube-vip (provides each cluster's API server address)", example: "ghcr.io/kube-vip/kube-vip:v0.8.10"}
 - {id: SKIP_COMPONENTS, about: "Platform components that platform.sh must not install (separated by spaces)", example: dex loki, optional: true}

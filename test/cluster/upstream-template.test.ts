@@ -32,6 +32,8 @@ const presetVariables = {
   CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10",
   AZURE_CLIENT_ID: "made-before",
   AZURE_NODE_IDENTITY_NAME: "made-before",
+  MANAGEMENT_AZURE_IDENTITY_NAME: "management-only",
+  MANAGEMENT_GCP_PROJECT: "management-only",
   NODE_IP_RANGE: "10.0.1.1-10.0.1.254"
 };
 
@@ -200,6 +202,20 @@ describe.skipIf(inject("leftOut"))("clusters built from upstream templates", () 
       expect(controlPlane).toMatch(KEPT_SETTINGS[provider] ?? /cloud-provider/);
       expect(specs(objects, "VSphereMachineTemplate").join()).not.toContain("storagePolicyName");
     });
+
+  test.each([
+    ["aws", /iamInstanceProfile":"[^"]+/g],
+    ["azure", /userAssignedIdentities\/[^"]+/g],
+    ["gcp", /"project":"[^"]+/g]
+  ] as const)("the %s management cluster shares no identity with a workload cluster", async (provider, pattern) => {
+    const listIdentities = async (size: string): Promise<string[]> =>
+      JSON.stringify(await createCluster(provider, size)).match(pattern) ?? [];
+    const management = await listIdentities("management-cluster");
+    const workload = await listIdentities("cluster");
+
+    expect(Math.min(management.length, workload.length)).toBeGreaterThan(0);
+    expect(management.filter((identity) => workload.includes(identity))).toEqual([]);
+  });
 
   for (const provider of ["vsphere", "proxmox", "nutanix", "oci"] as const)
     test(`a ${provider} workload cluster has the scenario's machine sizes`, async () => {

@@ -51,7 +51,15 @@ spec:
             - name: upload
               image: rclone/rclone:1.68.2
               command: [sh, -c, 'rclone copyto /snapshot/etcd.db "$TARGET/etcd-`date -u +%Y%m%dT%H%M%SZ`.db"']
-              env: [{name: TARGET, valueFrom: {secretKeyRef: {name: etcd-snapshot, key: target}}}]
+              env:
+                - {name: TARGET, valueFrom: {secretKeyRef: {name: etcd-snapshot, key: target}}}
+                # These settings turn off the requests that a write-only grant denies.
+                - {name: RCLONE_NO_CHECK_DEST, value: "true"}
+                - {name: RCLONE_MULTI_THREAD_STREAMS, value: "0"}
+                - {name: RCLONE_S3_NO_CHECK_BUCKET, value: "true"}
+                - {name: RCLONE_S3_NO_HEAD, value: "true"}
+                - {name: RCLONE_GCS_NO_CHECK_BUCKET, value: "true"}
+                - {name: RCLONE_AZUREBLOB_NO_CHECK_CONTAINER, value: "true"}
               resources: {requests: {cpu: 100m, memory: 128Mi}}
               volumeMounts: [{name: snapshot, mountPath: /snapshot, readOnly: true}]
           volumes:

@@ -2,11 +2,15 @@
   objects:
     - instanceType: ((instanceType))
       rootVolume: {size: ((rootGiB)), type: ((rootType)), iops: ((rootIops))}
+- id: management-identity/aws # clusters/aws-iam.sh creates these profiles
+  objects:
+    - iamInstanceProfile: "((if isWorker: nodes))((if !isWorker: control-plane)).management.cluster-api-provider-aws.sigs.k8s.io"
 - id: bootstrap/aws # the default security groups block Prometheus from the control plane metrics
   objects:
     - kind: AWSCluster
       fields:
         spec:
+          additionalTags: {headroom-role: management} # workload cluster roles are denied access to resources with this tag
           network:
             additionalControlPlaneIngressRules:
               - ((each metricsPorts)):

@@ -47,11 +47,12 @@
   findsImage: |-
     aws ec2 describe-images --region "$AWS_REGION" --owners "$AWS_IMAGE_ACCOUNT" --filters "Name=name,Values=capa-ami-*${KUBERNETES_VERSION#v}-*" --query 'Images[].ImageId' --output text
   storage: {driver: ebs.csi.aws.com, comesWithCluster: true}
-  note: "clusterawsadm creates the instance profiles. AWS_IMAGE_ACCOUNT is the account that owns your AMI for each Kubernetes version, built with image-builder and named capa-ami-*. CAPA's public AMIs are for testing only, and old versions are deleted."
+  scripts: [clusters/aws-iam.sh]
+  note: "clusters/aws-iam.sh creates the instance profiles. AWS_IMAGE_ACCOUNT is the account that owns your AMI for each Kubernetes version, built with image-builder and named capa-ami-*. CAPA's public AMIs are for testing only, and old versions are deleted."
   isRouted: true # CAPA's security groups allow BGP and IP-in-IP, but not VXLAN
   needs:
     - Your own AMI for your Kubernetes version, built with https://image-builder.sigs.k8s.io and named `capa-ami-*`. CAPA's public AMIs are for testing only, and old versions are deleted.
-    - "An IAM role for CAPA, so that it needs no access keys. If CAPA created the management cluster, it uses the role of the control plane nodes. On EKS, set `AWS_CONTROLLER_IAM_ROLE` (https://cluster-api-aws.sigs.k8s.io/topics/specify-management-iam-role). Avoid SSO credentials: they expire within hours, and CAPA then stops repairing clusters."
+    - "An IAM role for CAPA, so that it needs no access keys. On EC2, it uses the instance profile of the control plane nodes, which must be `control-plane.management.cluster-api-provider-aws.sigs.k8s.io`. Run `clusters/aws-iam.sh` to create that profile before you create the management cluster. On EKS, set `AWS_CONTROLLER_IAM_ROLE` (https://cluster-api-aws.sigs.k8s.io/topics/specify-management-iam-role). Avoid SSO credentials: they expire within hours, and CAPA then stops repairing clusters."
     - "A vCPU quota for ((machines)) machines. The default quota of a new account is too low for even one cluster. To check your quota, run `aws service-quotas get-service-quota --service-code ec2 --quota-code L-1216C47A`."
   asks: [AWS_CONTROLLER_IAM_ROLE]
   checks: |-
@@ -63,8 +64,6 @@
     variables: [AWS_B64ENCODED_CREDENTIALS]
     tools: [clusterawsadm]
     commands:
-      - |-
-        printf '%s\n' 'apiVersion: bootstrap.aws.infrastructure.cluster.x-k8s.io/v1beta1' 'kind: AWSIAMConfiguration' 'spec: {controlPlane: {enableCSIPolicy: true}}' >iam.yaml
-      - "clusterawsadm bootstrap iam create-cloudformation-stack --config iam.yaml   # once per account: creates the IAM roles and instance profiles that the templates use"
+      - "clusters/aws-iam.sh    # once per account: creates separate IAM roles for management and workload clusters"
     keysOfKind: AWS_B64ENCODED_CREDENTIALS=$(clusterawsadm bootstrap credentials encode-as-profile)
     secret: {name: capa-manager-bootstrap-credentials, data: {credentials: "${AWS_B64ENCODED_CREDENTIALS}"}}

@@ -5,6 +5,7 @@
 - {id: AZURE_IDENTITY_RESOURCE_GROUP, about: Existing resource group for the identities, example: fleet-identities, find: az group list}
 - {id: CLUSTER_IDENTITY_NAME, about: Name of the CAPZ identity in Azure and in the management cluster, example: cluster-api}
 - {id: AZURE_CONTROL_PLANE_MACHINE_TYPE, about: Control plane VM size, example: Standard_D2s_v5, find: az vm list-skus --location LOCATION}
+- {id: MANAGEMENT_AZURE_IDENTITY_NAME, about: "Name of a separate identity for the management control plane. management.sh requires it if you set AZURE_NODE_IDENTITY_NAME", find: az identity list, optional: true}
 - {id: AZURE_NODE_MACHINE_TYPE, about: Worker VM size, example: Standard_D4s_v5, find: az vm list-skus --location LOCATION}
 - {id: AZURE_IMAGE_ID, about: Resource ID of the machine image for your Kubernetes version, example: "/subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/images/NAME", find: az image list}
 - {id: AZURE_LOCATION, about: Azure region for the clusters, example: westeurope, find: az account list-locations}

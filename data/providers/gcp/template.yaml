@@ -282,7 +282,22 @@
     - "A Cloud NAT gateway in the network and region. The machines have no public IP addresses and cannot pull images without it. To create it, run `gcloud compute routers create`, then `gcloud compute routers nats create --nat-all-subnet-ip-ranges --auto-allocate-nat-external-ips`."
     - "A vCPU quota for ((machines)) machines. The default quota of a new project is too low for even one cluster. To check your quota, run `gcloud compute regions describe REGION`."
     - "A service account for CAPG. No key is needed: `up.sh` configures Workload Identity Federation so that only the CAPG controller can impersonate the account. Sign in to `gcloud` as a user who can create workload identity pools and grant roles on the account. For GKE clusters, the account needs the Service Account Token Creator role on itself."
-  asks: [GCP_PROJECT, GCP_SERVICE_ACCOUNT]
+    - "A separate project for the management cluster, in `MANAGEMENT_GCP_PROJECT`. Workload cluster machines share the default service account of `GCP_PROJECT`, which often has the Editor role there. Create the CAPG service account in the management project, and give it access to both projects and the image. Both projects need a network named `GCP_NETWORK_NAME` with Cloud NAT."
+  asks: [GCP_PROJECT, GCP_SERVICE_ACCOUNT, MANAGEMENT_GCP_PROJECT]
+  # A second service account in one project would not be enough, because an Editor can act as any account there.
+  beforeManagement: |-
+    if [[ ${MANAGEMENT_GCP_PROJECT:-$GCP_PROJECT} == "$GCP_PROJECT" ]]; then
+      echo "Set MANAGEMENT_GCP_PROJECT to a separate project. All machines in $GCP_PROJECT share one service account." >&2
+      exit 1
+    fi
+    if [[ $GCP_SERVICE_ACCOUNT == *"@$GCP_PROJECT.iam."* ]]; then
+      echo "Set GCP_SERVICE_ACCOUNT to an account in $MANAGEMENT_GCP_PROJECT, where workload clusters cannot use it." >&2
+      exit 1
+    fi
+  beforeCluster: |-
+    case $size in management-cluster | management-cluster-thanos)
+      GCP_PROJECT=${MANAGEMENT_GCP_PROJECT:?"set it to a separate project for the management cluster"} ;;
+    esac
   checks: |-
     [[ $GCP_B64ENCODED_CREDENTIALS$GCP_SERVICE_ACCOUNT != Cg== ]] || lacks "GCP_SERVICE_ACCOUNT, or a key in GCP_B64ENCODED_CREDENTIALS"
     [[ $GCP_B64ENCODED_CREDENTIALS != Cg== ]] || command -v gcloud >/dev/null || lacks "the gcloud command"
@@ -293,7 +308,8 @@
   afterInstall: |-
     if [[ $GCP_B64ENCODED_CREDENTIALS == Cg== ]]; then # without a key, configure Google Cloud to trust this cluster's tokens
       pool=capg-$("$kubectl" get namespace kube-system -o jsonpath='{.metadata.uid}' | cut -c 1-8)
-      pools() { gcloud iam workload-identity-pools "$@" --project "$GCP_PROJECT" --location global; }
+      project=${MANAGEMENT_GCP_PROJECT:-$GCP_PROJECT}
+      pools() { gcloud iam workload-identity-pools "$@" --project "$project" --location global; }
       pools describe "$pool" >/dev/null 2>&1 || pools create "$pool"
       issuer=$("$kubectl" get --raw /.well-known/openid-configuration | sed 's/.*"issuer":"\([^"]*\)".*/\1/')
       trust=(cluster --workload-identity-pool "$pool" --issuer-uri "$issuer" --attribute-mapping google.subject=assertion.sub)
@@ -302,7 +318,7 @@
       pools providers update-oidc "${trust[@]}" <<<"$keys" 2>/dev/null || pools providers create-oidc "${trust[@]}" <<<"$keys"
       pool=//iam.googleapis.com/$(pools describe "$pool" --format 'value(name)')
       for account in "${accounts[@]}"; do
-        gcloud iam service-accounts add-iam-policy-binding "$GCP_SERVICE_ACCOUNT" --project "$GCP_PROJECT" --role roles/iam.workloadIdentityUser --member "principal:$pool/subject/system:serviceaccount:$account" >/dev/null
+        gcloud iam service-accounts add-iam-policy-binding "$GCP_SERVICE_ACCOUNT" --project "$project" --role roles/iam.workloadIdentityUser --member "principal:$pool/subject/system:serviceaccount:$account" >/dev/null
         "$kubectl" -n "${account%:*}" create secret generic capg-identity --dry-run=client -o yaml --from-file credentials.json=/dev/stdin <<END | "${apply[@]}" -f -
     {"type": "external_account", "audience": "$pool/providers/cluster", "client_email": "$GCP_SERVICE_ACCOUNT",
      "credential_source": {"file": "/var/run/google/token"},

@@ -1,9 +1,10 @@
 - {id: GCP_CCM_VERSION, about: Cloud controller manager image tag, optional: true}
 - {id: GCP_B64ENCODED_CREDENTIALS, about: "Base64-encoded service account key for CAPG, as an alternative to GCP_SERVICE_ACCOUNT. Cg== means no key", value: Cg==, find: "base64 -w0 <~/KEY.json", secret: true}
-- {id: GCP_SERVICE_ACCOUNT, about: Service account that CAPG impersonates if it has no key, example: capg@fleet-123456.iam.gserviceaccount.com, find: gcloud iam service-accounts list, optional: true}
+- {id: GCP_SERVICE_ACCOUNT, about: Service account that CAPG impersonates if it has no key, example: capg@management-123456.iam.gserviceaccount.com, find: gcloud iam service-accounts list, optional: true}
 - {id: GCP_CONTROL_PLANE_MACHINE_TYPE, about: Control plane machine type, example: n2-standard-2, find: gcloud compute machine-types list}
 - {id: GCP_NODE_MACHINE_TYPE, about: Worker machine type, example: n2-standard-4, find: gcloud compute machine-types list}
 - {id: GCP_NETWORK_NAME, about: VPC network with Cloud NAT for the clusters, example: default, find: gcloud compute networks list}
 - {id: GCP_PROJECT, about: Project ID, example: fleet-123456, find: gcloud config get project}
+- {id: MANAGEMENT_GCP_PROJECT, about: "ID of a separate project for the management cluster and the CAPG service account. management.sh requires it", example: management-123456, optional: true}
 - {id: GCP_REGION, about: Region for the clusters, example: europe-west4, find: gcloud compute regions list}
 - {id: IMAGE_ID, about: Machine image for your Kubernetes version, example: projects/PROJECT/global/images/NAME, find: gcloud compute images list --no-standard-images}

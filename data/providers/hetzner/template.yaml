@@ -67,11 +67,12 @@
       exit 1
     fi
     export HCLOUD_TOKEN=$MANAGEMENT_HCLOUD_TOKEN
+    clusters/hetzner-firewall.sh --if-missing # the machines have public addresses as soon as they start
   storage: {driver: csi.hetzner.cloud, comesWithCluster: true}
   note: Create the machine snapshot first, with kubeadm and containerd installed. The machines have public IP addresses, so run clusters/hetzner-firewall.sh once per project.
   needs:
     - A machine image for your Kubernetes version, if `values.sh` requires one. Build it as a snapshot with https://image-builder.sigs.k8s.io. The upstream CAPH template instead installs Kubernetes on Ubuntu whenever it starts a machine.
-    - A firewall in each project, because the machines have public IP addresses. Review `clusters/hetzner-firewall.sh` and run it with the project's `HCLOUD_TOKEN`. It requires the `hcloud` command. The API server and etcd ports of control plane machines stay public, and require TLS authentication.
+    - A firewall in each project, because the machines have public IP addresses. Review `clusters/hetzner-firewall.sh` and run it with the project's `HCLOUD_TOKEN`. It requires the `hcloud` command. `management.sh` runs it for the management project. The API server and etcd ports of control plane machines stay public, and require TLS authentication.
     - A separate project for the management cluster. CAPH copies the API token into every workload cluster, whose administrators could otherwise delete the management cluster's servers. `management.sh` reads that project's token from `MANAGEMENT_HCLOUD_TOKEN`.
   later:
     - Each cluster has its own private network. Check Hetzner's limits on servers per network and networks per project before you grow.

@@ -5,6 +5,7 @@ refuse() {
 }
 case ${0##*/} in
 kubectl) changes='apply|patch|wait' step=${*:1:6} ;; # its create only prints here
+clusterawsadm) changes='create[a-z-]*' step="${*:1:3} $(cksum <"${5:-/dev/null}")" ;; # its file has a random name
 *) changes='init|upgrade|move|register|create[a-z-]*|update-oidc|add-iam-policy-binding' step=$* ;;
 esac
 if [[ -n ${STOPS:-} && " $* " =~ \ ($changes)\  ]]; then

@@ -8,6 +8,7 @@ import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBa
 import {
   type ConfigAndAlertGenerationInputs,
   deploysExternalEtcd,
+  findPlatformInstaller,
   formatShardControllerNamespace,
   hasStackedEtcd,
   isFleetTooSmallToNeedTuning,
@@ -50,13 +51,23 @@ const restoreProgram = ({versions}: ConfigAndAlertGenerationInputs) =>
  */
 function generateEtcdBackup(context: ConfigAndAlertGenerationInputs): ConfigFile[] {
   const {value, why, source} = getDeploymentConfigParameterRow(context, "restore-revisions");
+  const cloud = findSnapshotGrantCloud(context);
   return [
+    ...(cloud ? [renderScriptFile(`backup/grant-access-${cloud}.sh`, context, {path: "backup/grant-access.sh"})] : []),
     ...(hasStackedEtcd(context) ? [] : [renderScriptFile("backup/snapshot.sh", context)]),
     renderScriptFile("backup/restore.sh", context, {
       planned: {etcdutl: `\${ETCDUTL:-${restoreProgram(context)}}`, revisions: value},
       values: [createSettingWithoutDefault({name: "--bump-revision", component: "etcd", value, why, source})]
     })
   ];
+}
+
+const SNAPSHOT_GRANT_CLOUDS = ["aws", "azure", "gcp"] as const;
+
+/** Returns the cloud whose machine identity uploads the snapshots, or `undefined` if the upload needs an access key. */
+function findSnapshotGrantCloud(context: ConfigAndAlertGenerationInputs): string | undefined {
+  if (findPlatformInstaller(context)) return undefined;
+  return SNAPSHOT_GRANT_CLOUDS.find((cloud) => cloud === context.plan.scenario.provider);
 }
 
 /** The leader election lease of the Helm add-on provider. Source: cluster-api-addon-provider-helm v0.6.4, main.go. */
@@ -89,7 +100,11 @@ function listLeases(context: ConfigAndAlertGenerationInputs): string[] {
  * API book, contracts.
  */
 function generateBackupReadme(context: ConfigAndAlertGenerationInputs, includeComparison: boolean): ConfigFile {
+  const cloud = findSnapshotGrantCloud(context);
   const params = {
+    ...Object.fromEntries(SNAPSHOT_GRANT_CLOUDS.map((name) => [name, name === cloud])),
+    usesAccessKey: !cloud,
+    oci: context.plan.scenario.provider === "oci",
     compares: includeComparison,
     hasHosts: context.versions.bmo,
     own: !context.plan.scenario.managedControlPlane,

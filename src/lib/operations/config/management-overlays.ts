@@ -64,13 +64,13 @@ export const formatInstanceTypeVariableName = ({role}: NodePool): string =>
 
 function buildMachine(pool: NodePool, context: ConfigGenerationInputs): object {
   const fallback = doesPriceBookMatchProvider(context) && pool.instanceType ? `:=${pool.instanceType}` : "";
-  return (
-    buildPoolMachineTemplateFields(
-      pool,
-      formatEnvsubstPlaceholder(formatInstanceTypeVariableName(pool) + fallback),
-      context
-    ) ?? {}
+  const instanceType = formatEnvsubstPlaceholder(formatInstanceTypeVariableName(pool) + fallback);
+  const [identity] = renderObjectsIfTemplateExists(
+    context.tables,
+    `management-identity/${context.plan.scenario.provider}`,
+    {isWorker: isWorkerPool(pool)}
   );
+  return {...buildPoolMachineTemplateFields(pool, instanceType, context), ...identity};
 }
 
 export function generateManagementClusterOverlays(

@@ -110,12 +110,14 @@ esac`,
   ...Object.fromEntries(["aws", "govc", "openstack"].map((name) => [name, FINDS_IMAGE])),
   gcloud: `case "$*" in
   "compute images list"*) ${FINDS_IMAGE} ;;
+  "projects describe "*) echo "number-of-$3" ;;
+  "storage buckets list "*) echo "bucket-in-$5" ;;
   *"pools create"*) echo "pools/$4" >"$state/pool" ;;
   *"pools describe"*) cat "$state/pool" ;;
   *"providers update-oidc"*|*add-iam-policy-binding*) ;;
   *) refuse "unknown: $*" ;;
 esac`,
-  clusterawsadm: "echo keys",
+  clusterawsadm: 'if [[ $2 == iam ]]; then { echo ---; cat "$5"; } >>"$CLOUD"; else echo keys; fi',
   envsubst: "cat"
 };
 

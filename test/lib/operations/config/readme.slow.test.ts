@@ -37,7 +37,7 @@ describe("generated README.md", () => {
   test("refers only to files that exist", () => {
     const FILE = /(?<![\w/=>.-])(?:\.\/)?((?:[\w-]+\/)*[\w-]+\.(?:sh|yaml|md))\b/g;
     // The README explains how to create these files.
-    const createdByUser = ["values.sh", "management.sh", "operator.yaml", "cluster.yaml", "iam.yaml", "clouds.yaml"];
+    const createdByUser = ["values.sh", "management.sh", "operator.yaml", "cluster.yaml", "clouds.yaml"];
     for (const {name, context} of everyCase()) {
       const files = generateConfigFiles(context);
       const steps = files[0]?.text.replace(/^> .*$/gm, "") ?? "";

@@ -311,6 +311,7 @@ describe("generated monitoring and add-on manifests", () => {
     const omittedPaths = [...(selfManaged?.keys() ?? [])].filter((path) => !managed?.has(path));
     expect(omittedPaths.sort()).toEqual([
       "backup/encryption.yaml",
+      "backup/grant-access.sh",
       "backup/restore.sh",
       "backup/snapshot.sh",
       "clusters/upstream/management-cluster/base/kustomization.yaml",
