@@ -24,13 +24,14 @@
 
 # Its Prometheus finds rules and monitors by these labels. It reads no scheduler, and its kube-state-metrics no Clusters and
 # Machines: what asks for these would be silent for ever. Source: kommander-applications v2.17.1, kube-prometheus-stack 82.13.6;
-# docs.d2iq.com, nkp create cluster nutanix.
+# docs.d2iq.com, nkp create cluster nutanix and nkp create nodepool nutanix.
 - id: nkp
   asks: &nkp-variables [CSI_STORAGE_CONTAINER, MANAGEMENT_CLUSTER_NAME, MANAGEMENT_ENDPOINT_IP, MANAGEMENT_LOAD_BALANCER_RANGE, NKP_IMAGE, NUTANIX_ENDPOINT, NUTANIX_PASSWORD, NUTANIX_PRISM_ELEMENT_CLUSTER_NAME, NUTANIX_SUBNET_NAME, NUTANIX_USER, SSH_PUBLIC_KEY_FILE, WORKSPACE_NAMESPACE]
   installer: &nkp
     namespace: kommander-default-workspace
     labels: {release: kube-prometheus-stack, prometheus.kommander.d2iq.io/select: "true"}
     unread: '\b(?:scheduler|capi_(?:cluster|machine)(?!_cache)[a-z]*)_'
+    rootDiskGiB: 80
     addresses: CONTROL_PLANE_ENDPOINT_HOST=10.0.0.10 LOAD_BALANCER_RANGE=10.0.0.20-10.0.0.29
     variables: |-
       nutanix=(
@@ -39,5 +40,7 @@
         --control-plane-prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --control-plane-subnets "$NUTANIX_SUBNET_NAME" --control-plane-vm-image "$NKP_IMAGE"
         --worker-prism-element-cluster "$NUTANIX_PRISM_ELEMENT_CLUSTER_NAME" --worker-subnets "$NUTANIX_SUBNET_NAME" --worker-vm-image "$NKP_IMAGE"
       )
-      management=(--control-plane-replicas ((controlCount)) --control-plane-vcpus ((controlVcpu)) --control-plane-memory ((controlGiB))((if workerCount:  --worker-replicas ((workerCount)) --worker-vcpus ((workerVcpu)) --worker-memory ((workerGiB)))))
+      management=((sizeFlags))
+      # The management cluster's other node pools, one per BOM line
+      node_pools=((addedPools))
 - {id: nkp-starter, asks: *nkp-variables, installer: *nkp}
