@@ -17,6 +17,7 @@ import {DISK_SIZE_INCREMENT_GIB} from "../lib/cost/disk-size.js";
 import {hasExistingHostInventory} from "../lib/cost/existing-hosts.js";
 import {formatBomAsCsv} from "../lib/export/bom.js";
 import {describeServersToOrder} from "../lib/plan/headline.js";
+import {describeNkpClusterGuidance} from "../lib/plan/nkp-guidance.js";
 import type {OverviewPageGrowthForecast} from "../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../lib/scenario/parse.js";
 import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
@@ -35,6 +36,7 @@ import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderCon
 import {patchChildren} from "./patch.js";
 import {renderOnPremisesHardwareInputs} from "./server-controls.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
+import {renderVmManagerControls} from "./vm-managers.js";
 import {requestGrowthForecastForExport} from "./worker-queries.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
@@ -336,7 +338,8 @@ export function renderBomFootnote(
 ): HTMLElement {
   const {bought, cost} = plan;
   const servers = bought && cost && describeServersToOrder(bought, cost, catalog);
-  return el(
+  const guidance = describeNkpClusterGuidance(plan, catalog);
+  const footnote = el(
     "p",
     "footnote",
     servers && includeServers && [el("b", "", servers), " "],
@@ -354,4 +357,5 @@ export function renderBomFootnote(
     "The amortized monthly cost includes hardware depreciation and prepaid commitments. ",
     COST_ROUNDING_NOTE
   );
+  return el("div", "", guidance && el("p", "", el("small", "", guidance)), renderVmManagerControls(plan), footnote);
 }

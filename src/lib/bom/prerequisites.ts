@@ -4,8 +4,10 @@ import {getProviderMetadata} from "../catalog/vocabulary.js";
 import type {PlanBomLine} from "../model/bill.js";
 import {isProvidedByManagedService, type Plan} from "../plan/plan.js";
 import {usesBareMetalNodes} from "../scenario/scenario.js";
+import {pricesVmManagers} from "../scenario/vm-managers.js";
 import {findNumericPerformanceTarget} from "../sizing/demand/targets.js";
 import {formatNumber} from "../text/format.js";
+import {describeVmManagers} from "./vm-managers.js";
 
 /** Something that a management cluster requires but the BOM does not price, such as a backup location. */
 export interface ManagementClusterPrerequisite {
@@ -24,18 +26,19 @@ export function listPrerequisites({scenario, bill, demand}: Plan): ManagementClu
   ];
   const common = names.flatMap((name) => (name ? {name, managementClusters: all} : []));
 
-  // The VM limit is checked per management cluster. The canary manages so few VMs that it can share an instance.
+  // The canary manages so few VMs that it can share an instance.
   const {maker} = getProviderMetadata(scenario.provider);
   const managementClusters = all.filter((id) => id !== demand.canary?.id);
-  return maker ? [{name: maker.name, managementClusters}, ...common] : common;
+  const hasOwnInstance = maker && scenario.vmManagerScope === "management-cluster" && !pricesVmManagers(scenario);
+  return hasOwnInstance ? [{name: maker.name, managementClusters}, ...common] : common;
 }
 
-/** Summarizes a plan's prerequisites in one sentence. */
+/** Summarizes a plan's prerequisites, including its Prism Central or vCenter instances. */
 export function describePrerequisites(plan: Plan): string {
   const items = listPrerequisites(plan).map(
     ({name, managementClusters}) => `${name} (${formatNumber(managementClusters.length)})`
   );
-  return `Prerequisites, one per management cluster and not priced: ${items.join("; ")}.`;
+  return `Prerequisites, one per management cluster and not priced: ${items.join("; ")}. ${describeVmManagers(plan)}`.trim();
 }
 
 /** The minimum sequential write rate and throughput of an etcd disk. */

@@ -119,6 +119,18 @@ export const modelParameterSchema = createRowSchemaWithCitation({
   why: textCellSchema
 });
 
+/** Validates a deployment size of Prism Central or vCenter. CPU, memory and disk are per node. */
+export const vmManagerSizeSchema = createRowSchemaWithCitation({
+  id: textCellSchema,
+  label: textCellSchema,
+  managedVms: integerCellSchema,
+  nodes: integerCellSchema,
+  vcpu: integerCellSchema,
+  memoryGiB: integerCellSchema,
+  storageGB: integerCellSchema,
+  provider: providerCellSchema
+});
+
 export const nkpEditionSchema = createRowSchemaWithCitation({
   id: enumCellSchema(["starter", "pro", "ultimate"]),
   label: textCellSchema,

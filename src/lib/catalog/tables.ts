@@ -61,6 +61,7 @@ export const sizingTableDefinitions = {
   constants: defineTable("demand/constants.csv", demand.uncertainParameterRowSchema),
   limits: defineTable("limits.csv", demand.managementClusterLimitRowSchema, "none"),
   providerLimits: defineTable("providers/*/quotas.csv", operations.providerQuotaOrLimitRowSchema, "all"),
+  vmManagerSizes: defineTable("providers/*/vm-manager-sizes.csv", guide.vmManagerSizeSchema, "none"),
   spreads: defineTable("risk/spreads.csv", demand.uncertainParameterRowSchema),
   reconcilers: defineTable("capi/reconcilers.csv", demand.capiReconcilerConcurrencyFlagSchema),
   acmObservability: defineTable("upstream/acm-observability.csv", reference.acmObservabilitySizingFactorSchema),

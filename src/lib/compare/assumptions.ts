@@ -8,6 +8,7 @@ import {isFieldSpecificToGrowthMode} from "../scenario/growth-fields.js";
 import {formatFieldForDisplay, getOptionLabel} from "../scenario/link.js";
 import {describeOverrides} from "../scenario/overrides/describe.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";
+import {canPriceVmManagers, hasVmManager} from "../scenario/vm-managers.js";
 import {resolvePlatformId} from "../sizing/demand/platform.js";
 import {formatCount, formatNumber, formatPercent, formatToAboutThreeDigits, upperFirst} from "../text/format.js";
 
@@ -48,6 +49,9 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   fiveMinuteRetentionDays: hasThanos,
   concurrentQueries: hasThanos,
   remoteWritePath: (scenario) => isInCloud(scenario) && hasThanos(scenario),
+  matchRegionCount: ({layout, regions}) => layout === "multi" && regions.length > 1,
+  vmManagerScope: hasVmManager,
+  includeVmManagers: canPriceVmManagers,
   hosts: isOnPremises,
   bareMetal: (scenario) => isOnPremises(scenario) && scenario.hosts === "new",
   purchaseMonths: isOnPremises,

@@ -83,12 +83,15 @@ export function computeFailoverHardwareShortfall(
   after: TraceablePlan,
   lostRegion: string | undefined
 ): HardwareShortfall {
-  const surviving = before.bill.filter((line) => !isGone(line));
+  // Workload VMs stay with their Prism Central or vCenter unless their region is lost.
+  const isAffected = ({role}: TraceableBomLine) => role !== "vm-manager" || lostRegion !== undefined;
+  const required = after.bill.filter(isAffected);
+  const surviving = before.bill.filter((line) => isAffected(line) && !isGone(line));
   const isPriced = before.cost !== undefined && after.cost !== undefined;
   const fitsOnRemainingServers = areRemainingServersEnough(before, after, lostRegion);
 
   const byRole = Array.from(
-    group(after.bill, ({role}) => role),
+    group(required, ({role}) => role),
     ([role, needed]): NodeRoleHardwareShortfall => {
       const remaining = surviving.filter((line) => line.role === role);
       const shortfall = (amount: Amount, unit: string) => {
@@ -109,7 +112,7 @@ export function computeFailoverHardwareShortfall(
         ? toInstanceChanges(line, plan, sign * toNumberBranchingOnSamples(getLineAmount("nodes", line, plan)))
         : []
     );
-  return sumHardwareShortfalls(byRole, [...changes(after.bill, after, 1), ...changes(surviving, before, -1)], isPriced);
+  return sumHardwareShortfalls(byRole, [...changes(required, after, 1), ...changes(surviving, before, -1)], isPriced);
 }
 
 /** Returns whether a shortfall includes any nodes, vCPU or memory, as opposed to cost alone. */
@@ -201,7 +204,7 @@ export interface LimitExceededAfterFailover {
 
 /** Lists the hard and soft limits that the post-failover plan exceeds. */
 export function listLimitsExceededAfterFailover(
-  after: TraceablePlan,
+  after: Pick<TraceablePlan, "limits">,
   before: TraceablePlan
 ): LimitExceededAfterFailover[] {
   const exceededBefore = new Set(before.limits.filter(({status}) => status === "over").map(({id}) => id));

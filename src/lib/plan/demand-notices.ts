@@ -439,9 +439,12 @@ function checkIgnoredShards({scenario: {shards}, management: {layout}}: PlanWith
 
 /**
  * Reports that each management cluster needs its own vCenter or Prism Central, if the fleet has too many machines for a
- * shared instance. The plan's capacity checks already assume one instance per management cluster.
+ * shared instance. It applies only if the scenario asks for one instance per management cluster.
  */
-function checkSharedProviderLimit({scenario: {provider, machines}, management}: PlanWithoutNotices, catalog: Catalog) {
+function checkSharedProviderLimit({scenario, management}: PlanWithoutNotices, catalog: Catalog) {
+  const {provider, machines, vmManagerScope} = scenario;
+  if (vmManagerScope === "region") return undefined;
+
   const infrastructureManager = getProviderMetadata(provider).maker;
   if (!infrastructureManager || toNumberBranchingOnSamples(management.clusters) < 2) return undefined;
   const {value: maxMachines, source} = getCapacityLimitRow(infrastructureManager.limit, catalog);

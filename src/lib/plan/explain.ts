@@ -1,7 +1,9 @@
 // Resolves a path into a plan and explains the number at that path as a tree of formulas.
 
+import {maxIndex} from "d3-array";
 import type {ScalingGuideBomRow, ScalingGuideHardwareTotalRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
+import {getProviderMetadata} from "../catalog/vocabulary.js";
 import {findIdenticalCostLines} from "../cost/cost.js";
 import {sumProvisionedHardware} from "../cost/purchase-summary.js";
 import {exactCostSumFormula, productFormula, sumValues} from "../engine/common-formulas.js";
@@ -44,6 +46,10 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 
   if (keys[0] === "costInterval")
     throw new Error(`${path}: comes from simulations, not from a formula; run headroom risk to see what drives it`);
+  // The VM limit is in `limits` only if it constrains management clusters, but its path works in either case.
+  const isVmLimit = keys[0] === "limits" && keys[1] === getProviderMetadata(scenario.provider).maker?.limit;
+  if (isVmLimit && planned.vmManagers && scenario.vmManagerScope === "region")
+    return explain(planned, catalog, [getBusiestVmManagerPath(planned), ...keys.slice(2)].join("."));
   if (keys[0] === "stated") return explainScalingGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
   if (keys[0]?.startsWith("with:")) return explainWithChangedField(scenario, catalog, keys, path);
@@ -266,4 +272,9 @@ const indexByName = memoize((list: readonly Named[]): Map<string, unknown> => {
 
 export function isExplanation(value: unknown): value is Explanation {
   return typeof value === "object" && value !== null && "label" in value && "value" in value && "unit" in value;
+}
+
+/** Returns the path of the Prism Central or vCenter instances that manage the most VMs each. */
+export function getBusiestVmManagerPath({vmManagers = []}: Plan): string {
+  return `vmManagers.${maxIndex(vmManagers, ({demand}) => demand)}`;
 }

@@ -49,8 +49,9 @@ export function buildQuotaActionRequiredNotice(plan: Quotas, catalog: Catalog, s
   const [first] = [...over, ...unknown];
   if (!first) return undefined;
 
-  const needed = over.map((quota) => ({
+  const needed = over.map(({accounts, ...quota}) => ({
     ...quota,
+    ...(accounts !== undefined && {accounts: toNumberBranchingOnSamples(accounts)}),
     capacity: toNumberBranchingOnSamples(quota.capacity),
     demand: toNumberBranchingOnSamples(quota.demand)
   }));

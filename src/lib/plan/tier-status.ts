@@ -42,6 +42,7 @@ export interface BomTierStatus {
  */
 export function explainBomTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): BomTierStatus {
   if (tier.scope === "global") return explainGlobalTier(tier, planned, catalog);
+  if (tier.scope === "region") return createStatus("included", null, catalog);
 
   switch (tier.switch.kind) {
     case "none":

@@ -1,6 +1,7 @@
 // Keeps old links and files producing the same plan by applying the defaults of the version that wrote them.
 
-import type {ScenarioInput} from "./fields.js";
+import {getProviderMetadata} from "../catalog/vocabulary.js";
+import {type ScenarioInput, scenarioFields} from "./fields.js";
 import {
   findConflictBetweenScenarioFields,
   getDefaultControlPlaneMachines,
@@ -34,7 +35,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {purchaseMonths: 3}, // 4, from 23 December 2026
   {}, // 5: see getVersion5CapiDefault()
   {startsOnDelivery: false}, // 6, from 25 December 2026
-  {controlPlaneMachines: 3} // 7, also for hosted control planes
+  {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
+  {vmManagerScope: "management-cluster"} // 8, release 0.3.0
 ];
 
 /**
@@ -86,6 +88,14 @@ export function getLegacyDefaults(version: number): ScenarioInput {
   return Object.assign({}, ...LEGACY_DEFAULTS.slice(version - 1).reverse());
 }
 
+/**
+ * Returns whether a scenario is a multi-region Centralized plan from before version 8. Plan files record no version,
+ * but they list every field, and version 8 added `managementTopology`.
+ */
+function reliesOnRegionCount({layout, regions = [], managementTopology}: ScenarioInput): boolean {
+  return layout === "multi" && regions.length > 1 && managementTopology === undefined;
+}
+
 /** Fills in omitted fields with an earlier version's defaults, where those defaults affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
   const retired = getLegacyDefaults(version);
@@ -95,6 +105,8 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     purchaseMonths,
     startsOnDelivery,
     controlPlaneMachines,
+    matchRegionCount,
+    vmManagerScope,
     ...defaults
   } = retired;
 
@@ -107,7 +119,21 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const start = startsOnDelivery === false && usesNewOnPremServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && getVersion5CapiDefault(input);
   const controlPlane = controlPlaneMachines && getDefaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
-  const merged = {...defaults, ...series, ...purchases, ...start, ...controlPlane, ...input, ...prices, ...capi};
+  const count = matchRegionCount && reliesOnRegionCount(input) && {matchRegionCount};
+  const {maker} = getProviderMetadata(input.provider ?? scenarioFields.provider.default);
+  const scope = vmManagerScope && maker && {vmManagerScope};
+  const merged = {
+    ...defaults,
+    ...series,
+    ...purchases,
+    ...start,
+    ...controlPlane,
+    ...count,
+    ...scope,
+    ...input,
+    ...prices,
+    ...capi
+  };
 
   // Version 1 accepted any combination of provider and Cluster API versions, including some that are now invalid.
   return findConflictBetweenScenarioFields(merged) ? {...merged, capiVersion: input.capiVersion ?? "auto"} : merged;

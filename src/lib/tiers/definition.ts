@@ -10,6 +10,7 @@ import type {ModelValue, Operand} from "../engine/value.js";
  */
 export type BomTierDefinition<Role extends string = string, Setting extends string = string> =
   | NodePoolTierDefinition<Role, Setting>
+  | RegionalTierDefinition<Role>
   | GlobalVmTierDefinition<Role, Setting>
   | ObjectStorageTierDefinition<Role, Setting>;
 
@@ -48,6 +49,13 @@ export interface NodePoolTierDefinition<Role extends string = string, Setting ex
   readonly scope: "cluster";
   readonly storage: "block";
   readonly switch: {readonly kind: "none"} | DedicatedNodesSettingDefinition<Setting>;
+}
+
+/** A BOM tier of appliance VMs that run in each region, outside Kubernetes. It has no switch in the diagram. */
+export interface RegionalTierDefinition<Role extends string = string> extends TierIdentity<Role> {
+  readonly scope: "region";
+  readonly storage: "block";
+  readonly switch: {readonly kind: "none"};
 }
 
 interface GlobalTierIdentity<Role extends string> extends TierIdentity<Role> {

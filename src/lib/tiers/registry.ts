@@ -11,6 +11,7 @@ import {metricsStorageBomTier} from "./metrics-storage.js";
 import {observabilityBomTier} from "./observability.js";
 import {platformBomTier} from "./platform.js";
 import {thanosBomTier} from "./thanos.js";
+import {vmManagersBomTier} from "./vm-managers.js";
 
 const definitions = [
   controlPlaneBomTier,
@@ -19,6 +20,7 @@ const definitions = [
   controllersBomTier,
   platformBomTier,
   hostedControlPlanesBomTier,
+  vmManagersBomTier,
   fleetControllerBomTier,
   thanosBomTier,
   metricsStorageBomTier

@@ -8,6 +8,7 @@ import type {NkpEditionRow} from "../../catalog/schemas.js";
 import type {Catalog, OperationsPageTables} from "../../catalog/tables.js";
 import {getProviderMetadata} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
+import {getBusiestVmManagerPath} from "../../plan/explain.js";
 import type {Plan} from "../../plan/plan.js";
 import {classifyUtilization, getNearLimitUtilizationThreshold} from "../../sizing/base/limits.js";
 import {formatQuantity} from "../../text/format.js";
@@ -65,7 +66,8 @@ export function checkProviderLimits(
 function checkLimit(row: ProviderQuotaOrLimitRow, plan: Plan, evaluate: LimitEvaluator): ProviderLimitCheck {
   const {id, limit, against, unit, advice} = row;
   const {ipAddresses} = plan.scenario;
-  const limitValue = against === "addresses" ? (typeof ipAddresses === "number" ? ipAddresses : null) : row.value;
+  const value = (against === "vms" && plan.vmManagers?.[0]?.capacity) || row.value;
+  const limitValue = against === "addresses" ? (typeof ipAddresses === "number" ? ipAddresses : null) : value;
   const capacity = limitValue === null ? "not specified" : formatQuantity(limitValue, unit);
   return {
     id,
@@ -97,7 +99,7 @@ function checkPrismSize(
   evaluate: LimitEvaluator,
   catalog: Catalog
 ): ProviderLimitCheck {
-  const {demand} = evaluate(`${largestClusterPath(plan)}.prismVms.likely`, null);
+  const {demand} = evaluate(`${getBusiestVmManagerPath(plan)}.demand`, null);
   const row = sizes.find(({vmsTo}) => vmsTo === null || (demand?.value ?? 0) <= vmsTo);
   return {
     id: "prism-central/size",
@@ -138,7 +140,7 @@ function findDemandPath(
     "nodes-per-cluster":
       managed === "clusters" ? "rollout.managedService.nodes" : "limits.nodes-per-workload-cluster.demand",
     database: `${largest}.etcdDbMB.likely`,
-    vms: `${largest}.prismVms.likely`,
+    vms: plan.vmManagers ? `${getBusiestVmManagerPath(plan)}.demand` : `${largest}.prismVms.likely`,
     addresses: "rollout.provisioning.addresses",
     "prism-concurrency": "rollout.provisioning.atOnce"
   };

@@ -1,6 +1,7 @@
 // Finds the settings that have no effect on a plan, so that the site can hide them or say why.
 
 import type {FieldKey, Scenario} from "../fields.js";
+import {canPriceVmManagers, hasVmManager} from "../vm-managers.js";
 import {providerHasQuotas} from "./amount-forms.js";
 import type {ScenarioFormContext} from "./form.js";
 import {type GrowthModel, getGrowthModel, growthModelLabels} from "./growth-model.js";
@@ -39,6 +40,17 @@ const rules: readonly RelevanceRule[] = [
     reason: "Applies only on-premises."
   },
   {keys: ["bareMetal", "serverSize"], applies: ({hosts}) => hosts === "new", reason: "Applies only to new servers."},
+  {
+    keys: ["matchRegionCount"],
+    applies: ({layout, regions}) => layout === "multi" && regions.length > 1,
+    reason: "Applies only to the Centralized layout with several regions."
+  },
+  {keys: ["vmManagerScope"], applies: hasVmManager, reason: "Applies only to Nutanix and vSphere."},
+  {
+    keys: ["includeVmManagers"],
+    applies: canPriceVmManagers,
+    reason: "Applies only to management nodes on Nutanix or vSphere VMs."
+  },
   {keys: ["free"], applies: ({hosts}) => hosts === "existing", reason: "Applies only to existing hosts."},
   {
     keys: ["concurrentQueries", "remoteWritePath"],

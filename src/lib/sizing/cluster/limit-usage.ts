@@ -374,9 +374,10 @@ function checkEtcdWrites({demand, context}: CapacityLimitCheckInput): CapacityLi
   );
 }
 
-/** Creates a check of the machine limit of vCenter or Prism Central, assuming one instance per management cluster. */
+/** Creates a check of the machine limit of vCenter or Prism Central, if each management cluster has only one. */
 function createProviderMachineCheck(id: string): CountLimitCheckFunction {
   return ({demand, context}) =>
+    context.scenario.vmManagerScope === "management-cluster" &&
     getProviderMetadata(context.scenario.provider).maker?.limit === id
       ? createCapacityLimitUsage(id, createExactLowLikelyHigh(demand.machines), context.limit(id), "machines", context)
       : undefined;

@@ -62,6 +62,11 @@ interface RegionalQuotaUsage {
    * The smallest workload cluster count that exceeds the quota. If no count does, it is above the maximum fleet size.
    */
   readonly endsAt: ModelValue;
+  /**
+   * The number of accounts that would hold the clusters without an increase. It is present only if the quota is
+   * exceeded many times over and one cluster fits in an account.
+   */
+  readonly accounts?: ModelValue;
 }
 
 /**
@@ -390,12 +395,48 @@ function compareWithQuota(
         scenarioFields.clusters.max + 1
       );
 
+  const accounts = countAccounts(row, need, capacity);
   const remaining = toNumberFromOneSample(capacity) - toNumberFromOneSample(otherUsage);
   return {
-    place: {id, demand, capacity, isEntered, utilisation: utilization, status, endsAt},
+    place: {
+      id,
+      demand,
+      capacity,
+      isEntered,
+      utilisation: utilization,
+      status,
+      endsAt,
+      ...(accounts !== undefined && {accounts})
+    },
     /** The workload clusters' usage, as a fraction of the quota that is left after all other usage. */
     filled: remaining > 0 ? toNumberFromOneSample(workloadUsage) / remaining : Number.MAX_VALUE
   };
+}
+
+/** The multiple of a quota from which more accounts are suggested as an alternative to an increase. */
+const MANY_TIMES_OVER = 5;
+
+/** Counts the accounts that hold a quota's demand, given that a cluster cannot span accounts. */
+function countAccounts(
+  row: ProviderQuotaOrLimitRow,
+  {demand, workloadUsage, clusters}: QuotaDemand,
+  capacity: ModelValue
+): ModelValue | undefined {
+  const isFarOver = branchOnModelValues((used, quota) => used >= MANY_TIMES_OVER * quota, workloadUsage, capacity);
+  if (row.remedy !== "ask" || !isFarOver) return undefined;
+
+  const taken =
+    row.taken === null
+      ? createValueCitingScenarioField("provider", "No usage in a new account", row.unit, 0)
+      : createValueCitingTableCell(QUOTAS_FILE, row, "taken");
+  const each = figure("Usage per cluster", row.unit)`{usage}${workloadUsage} / {clusters}${clusters}`;
+  const usable = figure("Usable quota per account", row.unit)`
+    floor(({quota}${capacity} − {default usage}${taken}) / {usage per cluster}${each}) × {usage per cluster}`;
+  if (!branchOnModelValues(isPositive, usable)) return undefined;
+  return figure(
+    "Accounts required",
+    ""
+  )`ceil(({required}${demand} − {default usage}${taken}) / {usable quota}${usable})`;
 }
 
 /**
@@ -414,7 +455,7 @@ export const selectExceededQuotas = <Q extends {readonly status: UtilizationStat
 
 /** A provider quota that needs the user's attention: the fleet exceeds it, or the user must look up its size. */
 export interface QuotaShortfall
-  extends Pick<ProviderQuotaUsage, "noun" | "capacity" | "isEntered" | "region" | "demand"> {
+  extends Pick<ProviderQuotaUsage, "noun" | "capacity" | "isEntered" | "region" | "demand" | "accounts"> {
   readonly remedy: ProviderQuotaUsage["remedy"] | "look";
 }
 
@@ -440,7 +481,13 @@ export function formatQuotaShortfalls(
       const needed = formatList(
         shortfalls.map((quota) => formatMessage(catalog, "quota/needed", buildMessageParams(quota, scenario)))
       );
-      return formatMessage(catalog, `quota/${first.remedy}`, {...buildMessageParams(first, scenario), needed});
+      const widest = greatest(shortfalls, ({accounts = 0}) => accounts) ?? first;
+      const spread = {spreadAccounts: widest.accounts, spreadCapacity: widest.capacity, spreadNoun: widest.noun};
+      return formatMessage(catalog, `quota/${first.remedy}`, {
+        ...buildMessageParams(first, scenario),
+        needed,
+        ...spread
+      });
     }
   );
   return requests.join(". ");

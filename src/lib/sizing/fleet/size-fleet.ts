@@ -17,6 +17,7 @@ import {
 } from "../../engine/value.js";
 import type {BomLineHardware, TraceableBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
+import {hasVmManager, pricesVmManagers} from "../../scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type FleetScaleTierClassification} from "../base/guide.js";
@@ -41,6 +42,7 @@ import {selectPerformanceTargets, type TraceablePerformanceTarget} from "../dema
 import type {SizedManagementClusterPlacement} from "../placement/placement.js";
 import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
 import {type AllSizedManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
+import {buildVmManagerBomLine, sizeVmManagers, type VmManagerGroup} from "./vm-managers.js";
 
 /** The sizing results of a plan, before prices, quotas and warnings are added. */
 export interface TraceableUnpricedPlan {
@@ -76,6 +78,8 @@ export interface TraceableUnpricedPlan {
   readonly binding: string;
   /** The number of management clusters needed to satisfy each class of capacity limits: hard, soft and policy. */
   readonly needed: Readonly<Record<LimitSeverity, RequiredManagementClusterCount>>;
+  /** The Prism Central or vCenter instances that the fleet requires. It is absent for other providers. */
+  readonly vmManagers?: readonly VmManagerGroup[];
   readonly room: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly TraceablePerformanceTarget[];
@@ -136,6 +140,7 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): UnpricedPlanWit
     ...(getSizingMethodTraits(scenario).hasPlatform && {
       platform: () => buildPlatformResourceBreakdown(sized.concat(managed.canary ?? []), context)
     }),
+    ...(hasVmManager(scenario) && {vmManagers: () => sizeVmManagers(managed)}),
     totals: () => sumBill(bill()),
     bases: () => defineLazyProperties({}, {guide: () => sumBill(bills.guide()), demand: () => sumBill(bills.demand())}),
     demand: () => demand,
@@ -166,10 +171,11 @@ function collectDemand({sized, canary}: AllSizedManagementClusters): TraceableUn
 }
 
 function buildBill(
-  {management, parts: fleetShares, sized, context, canary}: AllSizedManagementClusters,
+  managed: AllSizedManagementClusters,
   demand: TraceableUnpricedPlan["demand"],
   getRows: (cluster: SizedManagementCluster) => readonly (BomLineHardware & DiskWriteRequirements)[]
 ): TraceableBomLine[] {
+  const {management, parts: fleetShares, sized, context, canary} = managed;
   const clusterLines: TraceableBomLine[] = [];
   for (const cluster of sized.concat(canary ?? [])) {
     const {id, region} = cluster.fleetShare;
@@ -181,7 +187,12 @@ function buildBill(
     {management, parts: fleetShares, demand: () => demand.fleet},
     context
   );
-  return [...clusterLines, ...globalLines.map((line) => withEtcdTargets(line, management.clusters, context))];
+  const vmManagerLines = pricesVmManagers(context.scenario) ? sizeVmManagers(managed).map(buildVmManagerBomLine) : [];
+  return [
+    ...clusterLines,
+    ...vmManagerLines,
+    ...globalLines.map((line) => withEtcdTargets(line, management.clusters, context))
+  ];
 }
 
 /**

@@ -240,7 +240,8 @@ function computeMinimumCount(
   const {scenario} = context;
   const regions = scenario.regions.length;
   const isRegional = scenario.layout !== "auto" || needsClusterPerRegion(scenario);
-  if (regions > 1 && (followsGuide || (layout !== "multi" && isRegional)))
+  const matchesRegions = layout === "multi" ? scenario.matchRegionCount : isRegional;
+  if (regions > 1 && (followsGuide || matchesRegions))
     return createValueCitingScenarioField("regions", "Number of regions", "regions", regions);
 
   const required = layout === "multi" ? 0 : listRegionsRequiredByResidency(scenario).length;

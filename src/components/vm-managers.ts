@@ -1,0 +1,30 @@
+// Renders the VM limit of Prism Central or vCenter, and the switch that adds the instances to the cost.
+
+import type {Plan} from "../lib/plan/plan.js";
+import {canPriceVmManagers} from "../lib/scenario/vm-managers.js";
+import {formatNumber} from "../lib/text/format.js";
+import {createSegmentedControl, el} from "./dom.js";
+import {changeScenario} from "./scenario.js";
+import {renderExplainableNumber} from "./table.js";
+
+const labels = {excluded: "Not priced", included: "Add to cost"} as const;
+
+/** Renders the controls below the BOM. Returns `undefined` if the provider has no VM manager. */
+export function renderVmManagerControls({scenario, vmManagers}: Plan): HTMLElement | undefined {
+  const [first] = vmManagers ?? [];
+  if (!first) return undefined;
+
+  const limit = renderExplainableNumber(first.capacity, "vmManagers.0.capacity", formatNumber);
+  const control = createSegmentedControl(
+    `${first.name} cost`,
+    labels,
+    scenario.includeVmManagers ? "included" : "excluded",
+    (choice) => changeScenario({includeVmManagers: choice === "included" || undefined})
+  );
+  return el(
+    "div",
+    "actions",
+    el("small", "", `${first.name} (up to `, limit, " VMs each)"),
+    canPriceVmManagers(scenario) && control
+  );
+}
