@@ -6,6 +6,7 @@ import {capacityLimitSeverities, type LimitSeverity} from "../catalog/vocabulary
 import {type Plan, plan} from "../plan/plan.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
+import {findOverrideProblem} from "../scenario/overrides/validate.js";
 import {
   completeScenario,
   findConflictBetweenScenarioFields,
@@ -44,7 +45,7 @@ function* generateRows({grid, shard, catalog, books}: SweepRunInputs): Generator
 
   for (let index = from; index < to; index++) {
     const input = getSweepScenario(grid, index);
-    const problem = findConflictBetweenScenarioFields(input);
+    const problem = findConflictBetweenScenarioFields(input) ?? findOverrideProblem(input, catalog);
     const priceBook = resolvePriceBookId(input);
     const result = problem ? undefined : planScenario(input);
     const scenario = result?.scenario ?? {...input, priceBook};

@@ -41,7 +41,7 @@ export interface TraceableDesign {
   readonly subfleets: readonly SubfleetDesign[];
   /** The management cluster that is upgraded first. It manages none of the fleet. */
   readonly canary?: ManagementClusterDesign;
-  /** The services that all management clusters share, such as Thanos and its bucket. */
+  /** The services that all management clusters share, such as Thanos, its bucket and any priced vCenters. */
   readonly globalTier: readonly (TraceableBomLine & NodePool)[];
   /** The list is empty in a cloud, on existing hosts and without a price book. */
   readonly servers: readonly RegionServers[];

@@ -5,6 +5,7 @@ import type {Catalog} from "../../catalog/tables.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy, type ModelValue} from "../../engine/value.js";
 import type {TraceableBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
+import {pricesVmManagers} from "../../scenario/vm-managers.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
 import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {estimateEtcdDiskWrites} from "../cluster/disk-writes.js";
@@ -17,6 +18,7 @@ import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
 import {carryOverBucket} from "./carry-over.js";
 import type {NamedSubfleet} from "./cluster-count.js";
 import {type AllSizedManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
+import {buildVmManagerBomLine, sizeVmManagers} from "./vm-managers.js";
 
 export interface DesignWithDemand {
   readonly design: TraceableDesign;
@@ -50,11 +52,12 @@ export function resolveDesign(
   const fleetLoad = lazy(() =>
     aggregateFleetDemand(sized.map(({fleetShare, sharedDemand}) => ({id: fleetShare.id, demand: sharedDemand()})))
   );
-  const globalTier = lazy(() =>
-    getSizingMethodImplementation(context)
+  const globalTier = lazy(() => [
+    ...(pricesVmManagers(scenario) ? sizeVmManagers(managed).map(buildVmManagerBomLine) : []),
+    ...getSizingMethodImplementation(context)
       .globalTierLines({management, parts, demand: fleetLoad}, context)
       .map((line) => withEtcdTargets(carryOverBucket(line, constraints.bucket), management.clusters, context))
-  );
+  ]);
   return {...separateDesignFromDemand(subfleets, context, globalTier, canary), managed, fleetLoad};
 }
 

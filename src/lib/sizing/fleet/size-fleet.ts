@@ -16,6 +16,7 @@ import {
 } from "../../engine/value.js";
 import {type BomLineHardware, countNodesAndInstances, type TraceableBomLine} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
+import {hasVmManager} from "../../scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type FleetScaleTierClassification} from "../base/guide.js";
@@ -40,6 +41,7 @@ import type {SizedManagementClusterPlacement} from "../placement/placement.js";
 import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
 import {type ResolvedDesign, resolveDesign} from "./resolve-design.js";
 import type {AllSizedManagementClusters} from "./subfleets.js";
+import {sizeVmManagers, type VmManagerGroup} from "./vm-managers.js";
 
 /** The sizing results of a plan, before prices, quotas and warnings are added. */
 export interface TraceableUnpricedPlan {
@@ -75,6 +77,8 @@ export interface TraceableUnpricedPlan {
   readonly binding: string;
   /** The number of management clusters needed to satisfy each class of capacity limits: hard, soft and policy. */
   readonly needed: Readonly<Record<LimitSeverity, RequiredManagementClusterCount>>;
+  /** The Prism Central or vCenter instances that the fleet requires. It is absent for other providers. */
+  readonly vmManagers?: readonly VmManagerGroup[];
   readonly room: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly TraceablePerformanceTarget[];
@@ -133,6 +137,7 @@ export function summarizeDesign(
     ...(getSizingMethodTraits(scenario).hasPlatform && {
       platform: () => buildPlatformResourceBreakdown(sized.concat(managed.canary ?? []), context)
     }),
+    ...(hasVmManager(scenario) && {vmManagers: () => sizeVmManagers(managed)}),
     totals: () => sumBill(bill()),
     bases: () => defineLazyProperties({}, {guide: () => sumBill(bills.guide()), demand: () => sumBill(bills.demand())}),
     demand: () => collectDemand(resolved),

@@ -293,7 +293,7 @@ export const requiredNodeMemoryGiBFormula = defineVariadicFormula(
 );
 
 /** Computes the load per node with one node down (N+1), plus the overhead that every node has. */
-const perNodeLoadFormula = formula("ceil({total} / ({nodes} − 1)[ + {per-node overhead}]), sized for N+1");
+const perNodeLoadFormula = formula("ceil({total} / max(1, {nodes} − 1)[ + {per-node overhead}]), sized for N+1");
 
 /**
  * Computes the vCPU per control plane node with stacked etcd and one node down (N+1). It rounds to the nearest vCPU
