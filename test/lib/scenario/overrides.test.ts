@@ -235,8 +235,7 @@ describe("a node without allocatable capacity", () => {
     ["--set rule/hosted-node-memory=2 --hosted-control-planes kamaji", /hosted-node-memory must be at least 3 GiB/],
     ["--set component/kubelet/memoryGiB=40", /kubelet\/memoryGiB = 40 .*worker-memory from 32 to at least 41 GiB/],
     ["--set component/log-shipper/cores=8", /log-shipper\/cores = 8 .*worker-vcpu from 8 to at least 9 vCPU/],
-    ["--components kubelet:20", /^--components kubelet = 20 .* at least 45 GiB/],
-    ["--set rule/controller-nodes=1", /controller-nodes must be a whole number from 2/]
+    ["--components kubelet:20", /^--components kubelet = 20 .* at least 45 GiB/]
   ])("is rejected with the smallest usable size: %s", async (flags, message) => {
     await expect(commandLine(`plan --format bom ${flags}`)).rejects.toThrow(message);
   });
@@ -273,4 +272,12 @@ describe("a node without allocatable capacity", () => {
     const rows = lines.join("").trim().split("\n");
     expect(rows.map((row) => row.includes("at least 9 vCPU"))).toEqual([false, true]);
   });
+});
+
+test("one controller node is sized for the whole load, like the survivor of two", () => {
+  const sizeOf = (nodes: number) => {
+    const {bill} = plan({clusters: 300, controllerNodes: "own", overrides: {"rule/controller-nodes": nodes}}, catalog);
+    return bill.find(({role}) => role === "controllers")?.memoryGiB.plan ?? expect.fail("No controller nodes");
+  };
+  expect(sizeOf(1)).toBe(sizeOf(2));
 });
