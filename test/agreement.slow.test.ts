@@ -146,7 +146,7 @@ describe("consistency between outputs", () => {
       expect(unwrapped).toContain(`${usd}/month`);
       expect(unwrapped).toContain(formatPlanHeadline(planned, catalog));
       expect(formatPlanHeadline(planned, catalog)).toContain(
-        formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN)
+        formatNumber(planned.provisioned?.orders[0]?.count.plan ?? Number.NaN)
       );
       const {unmanaged} = analyzeZoneClusterAndRegionOutages(planned, catalog).rows[1] ?? {};
       expect(decisionMemo.options[0]?.losses["management-cluster"]).toContain(

@@ -336,8 +336,8 @@ export function renderBomFootnote(
   {live: {plan, catalog}}: CurrentAndBaselinePlans,
   includeServers = true
 ): HTMLElement {
-  const {bought, cost} = plan;
-  const servers = bought && cost && describeServersToOrder(bought, cost, catalog);
+  const {provisioned, cost} = plan;
+  const servers = provisioned && cost && describeServersToOrder(provisioned, cost, catalog);
   const guidance = describeNkpClusterGuidance(plan, catalog);
   const footnote = el(
     "p",

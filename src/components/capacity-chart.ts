@@ -86,21 +86,21 @@ function buildPlotOptions(
 
   const fleets = [...months, ...baseline].map(({clusters}) => clusters);
   const largest = max(fleets) ?? 1;
-  const capacity = max(months, ({room}) => room ?? Number.POSITIVE_INFINITY) ?? 0;
+  const capacity = max(months, ({capacity}) => capacity ?? Number.POSITIVE_INFINITY) ?? 0;
   const top = Math.max(1.05 * largest, Math.min(MAX_CAPACITY_RATIO * largest, 1.03 * capacity));
   const lowest = min([...fleets, enough ?? top]) ?? 0;
   const bottom = Math.max(0, lowest - 0.15 * (top - lowest));
 
   // A month in which capacity steps up has two points.
-  const points = months.flatMap(({date, clusters, room}, index) => {
-    const before = index ? (shortages.find((shortage) => shortage.date === date)?.clusters ?? room) : enough;
-    return [before, room].map((level) => ({date, clusters, room: Math.min(top, level ?? top)}));
+  const points = months.flatMap(({date, clusters, capacity}, index) => {
+    const before = index ? (shortages.find((shortage) => shortage.date === date)?.clusters ?? capacity) : enough;
+    return [before, capacity].map((level) => ({date, clusters, capacity: Math.min(top, level ?? top)}));
   });
 
   const x = ({date}: {readonly date: string}) => parseUtcDate(date < first.date ? first.date : date);
   const span = width - margins.marginLeft - margins.marginRight;
   const toPixel = (item: {readonly date: string}) => (span * (+x(item) - +x(first))) / (+x(last) - +x(first) || 1);
-  const levels = months.filter(({room}, index) => room !== months[index - 1]?.room);
+  const levels = months.filter(({capacity}, index) => capacity !== months[index - 1]?.capacity);
   const labeledLevels = clusterByDistance(levels, toPixel, LABEL_WIDTH_PX).flatMap(([level]) => level ?? []);
 
   const numberedActions = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
@@ -137,18 +137,24 @@ function buildPlotOptions(
     },
     r: {type: "identity"},
     marks: [
-      Plot.areaY(points, {x, y1: "clusters", y2: ({clusters, room}) => Math.max(clusters, room), fill: "var(--room)"}),
+      Plot.areaY(points, {
+        x,
+        y1: "clusters",
+        y2: ({clusters, capacity}) => Math.max(clusters, capacity),
+        fill: "var(--room)"
+      }),
       Plot.ruleX(shortages, {x, y1: bottom, y2: "clusters", stroke: "var(--warm)", strokeOpacity: 0.45}),
       Plot.lineY(baseline, {x, y: "clusters", stroke: "var(--edge)", strokeDasharray: "4 3"}),
-      Plot.lineY(points, {x, y: ({room}) => (room < top ? room : undefined)}),
+      Plot.lineY(points, {x, y: ({capacity}) => (capacity < top ? capacity : undefined)}),
       Plot.lineY(points, {x, y: "clusters", stroke: "var(--accent)", strokeWidth: 2.5}),
       Plot.dot(shortages, {x, y: "clusters", r: 3.5, stroke: "var(--warm)", fill: "var(--bg)"}),
       Plot.text(labeledLevels, {
         ...label,
-        y: ({room}) => Math.min(top, room ?? top),
+        y: ({capacity}) => Math.min(top, capacity ?? top),
         dx: 4,
         dy: -8,
-        text: ({room}) => (room === null ? "No capacity limit" : `${formatNumber(room)}${room > top ? " ↑" : ""}`)
+        text: ({capacity}) =>
+          capacity === null ? "No capacity limit" : `${formatNumber(capacity)}${capacity > top ? " ↑" : ""}`
       }),
       Plot.text([last], {
         ...label,

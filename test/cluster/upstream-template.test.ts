@@ -168,7 +168,7 @@ describe.skipIf(inject("leftOut"))("clusters built from upstream templates", () 
       const objects = await createCluster(provider, `management-cluster${provider === "aws" ? "-thanos" : ""}`);
       const pools = readPools(objects);
       const lines =
-        buildContext(provider).plan.bought?.lines.filter(
+        buildContext(provider).plan.provisioned?.lines.filter(
           (line) => line.managementCluster === "mc1" || line.role.startsWith("thanos-")
         ) ?? [];
       expect(pools).toHaveLength(lines.length);

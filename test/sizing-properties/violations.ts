@@ -52,8 +52,8 @@ export function findUnorderedRanges(fleet: Fleet): string[] {
     return Object.entries(value).flatMap(([key, child]) => search(child, `${path}.${key}`));
   };
 
-  const {bill, totals, cost, bought} = planFleet(fleet);
-  return search({bill, totals, cost, bought}, "plan");
+  const {bill, totals, cost, provisioned} = planFleet(fleet);
+  return search({bill, totals, cost, bought: provisioned}, "plan");
 }
 
 /** Lists the node pools whose likely load, with one node down, exceeds the nodes that the plan buys. */
@@ -104,7 +104,7 @@ export function findWrongCapacities(fleet: Fleet): string[] {
   if (planned.design.servers.length) return [];
 
   const reported = [
-    findMaxSupportedWorkloadClusters(planned, catalog).bought,
+    findMaxSupportedWorkloadClusters(planned, catalog).onHardware,
     computeCurrentRemainingCapacity(planned.scenario, catalog).enough ?? 0
   ];
   return reported.flatMap((clusters) => {

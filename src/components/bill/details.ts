@@ -27,13 +27,15 @@ export function renderComponentResourceUsage(plan: Plan): HTMLElement {
   return dimElementWhenStale(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
 }
 
-function vcpuChart({platform, bought}: Plan): HTMLElement {
+function vcpuChart({platform, provisioned}: Plan): HTMLElement {
   const parts = platform?.parts ?? [];
   const used = Object.entries(categoryNames).map(([id, name]) => ({
     name,
     vcpu: sum(parts, (part) => (part.group === id ? part.vcpu.plan : 0))
   }));
-  const available = sum(bought?.lines ?? [], (line) => (line.managementCluster ? line.count.plan * line.vcpu.plan : 0));
+  const available = sum(provisioned?.lines ?? [], (line) =>
+    line.managementCluster ? line.count.plan * line.vcpu.plan : 0
+  );
   const categories = [...used, {name: UNUSED, vcpu: Math.max(0, available - sum(used, ({vcpu}) => vcpu))}];
 
   const names = categories.map(({name}) => name);

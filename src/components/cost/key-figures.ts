@@ -61,10 +61,10 @@ function keyFigure(name: string, value: ElementChild, ...notes: ElementChild[]):
 }
 
 function describeUpfront(
-  {plan: {cost, bought, scenario}}: PlanRenderContext,
+  {plan: {cost, provisioned, scenario}}: PlanRenderContext,
   addedPurchase: string | undefined
 ): string {
-  const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
+  const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
   const oneTime = cost ? sumOneTimeCosts(cost) : 0;
   const isCloud = scenario.priceBook !== "onprem";
   const items = [

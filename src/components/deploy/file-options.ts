@@ -43,7 +43,7 @@ export function createConfigGenerationForm(
   const kubernetes = versionSelect("kubernetes", "Kubernetes");
   const etcd = versionSelect("etcd", "etcd");
   const ids = listManagementClusterDemands(plan).map(({id}) => id);
-  const sizedFor = syncInputWithUrl("c.for", labeledSelect("Sized for", ids, plan.ladder.largestManagementCluster));
+  const sizedFor = syncInputWithUrl("c.for", labeledSelect("Sized for", ids, plan.selectedClusterId));
 
   const root = el("div", "row file-target", output, kubernetes, etcd, ids.length > 1 && sizedFor);
   const get = (): ConfigGenerationFormValues => ({

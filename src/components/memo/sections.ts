@@ -29,8 +29,8 @@ export function renderMemoArchitectureDiagram(live: PlanRenderContext): HTMLElem
  * separate comparison table.
  */
 export function renderMemoBomTable(live: PlanRenderContext, state?: DecisionMemoState): HTMLElement {
-  const {bought, cost} = live.plan;
-  const servers = bought && cost && describeServersToOrder(bought, cost, live.catalog);
+  const {provisioned, cost} = live.plan;
+  const servers = provisioned && cost && describeServersToOrder(provisioned, cost, live.catalog);
   return el(
     "div",
     "",

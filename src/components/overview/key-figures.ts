@@ -122,8 +122,8 @@ function describePlacement({management: {regions, canary}}: Plan): string {
   return (used.length > 1 ? inSeveral : inOneRegion) + (canary === undefined ? "" : ", plus a canary");
 }
 
-function describeUpfront({cost, scenario, bought}: Plan, addedPurchase: string | undefined): string {
-  const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
+function describeUpfront({cost, scenario, provisioned}: Plan, addedPurchase: string | undefined): string {
+  const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
   if (servers) return formatCount(servers, "new servers") + (addedPurchase ? `, plus ${addedPurchase}` : "");
   if (addedPurchase) return addedPurchase;
   if (scenario.priceBook === "onprem") return cost?.upfront.plan ? "One-time costs" : "Runs on existing hosts";

@@ -70,7 +70,7 @@ export function renderNkpGuideTotalMismatchTable(totals: readonly GuideTotalComp
 
 /** Shows what the Cluster API scaling document recommends for the plan's largest management cluster. */
 export function renderClusterApiRecommendedSizingTable({plan, catalog}: PlanRenderContext): HTMLElement {
-  const {etcd, apiServer, source} = plan.ladder.largest;
+  const {etcd, apiServer, source} = plan.publishedSizes.largest;
   const row = (name: string, value: number, path: string) => ({
     Resource: name,
     Recommended: renderExplainableNumber(value, `ladder.largest.${path}`)

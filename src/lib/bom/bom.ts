@@ -90,7 +90,7 @@ export const PREPURCHASED_HARDWARE_BOM_LINE_ID = "added-purchase";
 /** Builds a plan's BOM: its hardware lines, followed by non-hardware costs such as data transfer and licenses. */
 export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
   const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
-  const bought = new Map(plan.bought?.lines.map((line) => [line.lineId, line]));
+  const bought = new Map(plan.provisioned?.lines.map((line) => [line.lineId, line]));
   const costs = new Map(plan.cost?.byLine.map((line) => [line.id, line]));
   const prerequisites = listPrerequisites(plan);
   const listPrerequisiteNames = ({role, managementCluster}: PlanBomLine) =>
@@ -167,10 +167,10 @@ function describeLine(
 }
 
 /** Describes the servers of a region, such as "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
-function describeServers(region: string, {bought, cost, scenario}: Plan): string {
+function describeServers(region: string, {provisioned, cost, scenario}: Plan): string {
   // The global tier runs in the first region.
   const site = region === GLOBAL_REGION ? scenario.regions[0]?.name : region;
-  const [order] = bought?.orders ?? [];
+  const [order] = provisioned?.orders ?? [];
   if (order?.id !== "host") return site === region ? "Existing hosts" : `Existing hosts in ${site}`;
 
   const pool = cost?.hosts.find((candidate) => candidate.region === site);

@@ -43,8 +43,8 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
  * Returns the unrounded size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
  * BOM line has neither.
  */
-export function getRequiredDiskGiB({bought}: Plan, lineId: string): number {
-  const vm = bought?.lines.find((line) => line.lineId === lineId);
+export function getRequiredDiskGiB({provisioned}: Plan, lineId: string): number {
+  const vm = provisioned?.lines.find((line) => line.lineId === lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }
 

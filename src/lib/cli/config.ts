@@ -74,7 +74,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
 
   const files = command.only ? generateSizingOnlyConfigFiles(context) : generateConfigFiles(context, optionalParts);
   const notices = listNotices(command, context);
-  const managementCluster = clusterPlan.ladder.largestManagementCluster;
+  const managementCluster = clusterPlan.selectedClusterId;
   const {scenario} = clusterPlan;
   return {
     output: formatJsonOutput({schema: "headroom.config/1", versions, scenario, managementCluster, notices, files})

@@ -76,10 +76,10 @@ type FigureReaders<Source> = {
 
 const totalFigures: FigureReaders<Plan> = {
   managementClusters: ({management}) => management.clusters,
-  hosts: ({bought}) => getPurchasedServerCount(bought),
-  virtualMachines: ({bought}) => bought?.totals.instances,
-  virtualVcpu: ({bought}) => bought?.totals.vcpu,
-  virtualMemory: ({bought}) => bought?.totals.memoryGiB,
+  hosts: ({provisioned}) => getPurchasedServerCount(provisioned),
+  virtualMachines: ({provisioned}) => provisioned?.totals.instances,
+  virtualVcpu: ({provisioned}) => provisioned?.totals.vcpu,
+  virtualMemory: ({provisioned}) => provisioned?.totals.memoryGiB,
   ...amountFigures(({totals}: Plan) => totals),
   usdPerMonth: ({cost}) => cost?.month,
   usdAtStart: ({cost}) => cost?.upfront,

@@ -104,7 +104,7 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
       values: options.map(({plan}) => plan.management.clusters),
       path: "management.clusters"
     },
-    {name: "New servers", values: options.map(({plan}) => getPurchasedServerCount(plan.bought)?.plan ?? 0)},
+    {name: "New servers", values: options.map(({plan}) => getPurchasedServerCount(plan.provisioned)?.plan ?? 0)},
     total("VMs", "vms", "bought.totals.instances.plan"),
     total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
     total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),

@@ -76,7 +76,7 @@ export interface ExistingHostCapacityCheck {
   readonly usd: number;
 }
 
-type HostedPlan = PlanForObjectStorageSizing & {readonly bought?: ProvisionedHardware};
+type HostedPlan = PlanForObjectStorageSizing & {readonly provisioned?: ProvisionedHardware};
 
 /** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
 export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
@@ -173,7 +173,7 @@ export function computeRegionVmRequirements(
   pricing: PricingContext
 ): RegionVmRequirements {
   const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL_REGION] : [region];
-  const lines = plan.bought?.lines.filter((line) => places.includes(line.region)) ?? [];
+  const lines = plan.provisioned?.lines.filter((line) => places.includes(line.region)) ?? [];
   const overcommit = evaluateAsNumbers(() => getCpuOvercommitRatios(pricing));
   const vms = lines.map(
     (line): IdenticalVmGroup => ({

@@ -102,12 +102,13 @@ function describeComponent({role, managementCluster, kind}: CostLineItem, count 
 /** Describes what a line item pays for, such as "3 × m6a.2xlarge", "gp3, capacity", a traffic flow or a custom cost. */
 function describeItem(
   {id, kind, item, lineId}: CostLineItem,
-  {cost, bought, scenario}: Plan,
+  {cost, provisioned, scenario}: Plan,
   catalog: Catalog
 ): string {
   const name = getCostItemLabel(item).replace("/", ", ");
   if (kind === "own") return cost?.notIncluded.find(({id}) => id === item)?.item ?? item;
-  if (kind === "compute") return `${bought?.lines.find((line) => line.lineId === lineId)?.count.plan ?? 0} × ${item}`;
+  if (kind === "compute")
+    return `${provisioned?.lines.find((line) => line.lineId === lineId)?.count.plan ?? 0} × ${item}`;
   if (kind !== "transfer") return name;
 
   // A traffic line's ID consists of the region's position and the flow, such as region3/sync.

@@ -32,7 +32,7 @@ const requiredTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
 
 /** Creates a column that shows the total vCPU or memory that is provisioned for a row. */
 const purchasedTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
-  defineColumn<DetailedBomRow>({title, path: totalPath(key, "bought")}, ({sum}) => sum.bought?.[key]);
+  defineColumn<DetailedBomRow>({title, path: totalPath(key, "bought")}, ({sum}) => sum.provisioned?.[key]);
 
 /**
  * Returns a function that locates a row's total in the plan, so that a click can show its formula.

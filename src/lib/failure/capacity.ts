@@ -179,7 +179,7 @@ function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePl
     );
   if (isProvidedByManagedService(line, plan))
     return createValueCitingScenarioField("managedControlPlane", "Managed by the cloud provider", unit, 0);
-  const bought = plan.bought?.lines.find(({lineId}) => lineId === line.id);
+  const bought = plan.provisioned?.lines.find(({lineId}) => lineId === line.id);
   if (amount === "nodes") return (bought?.count ?? countNodesAndInstances(line)).plan;
   return bought
     ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, bought.count.plan, bought[amount].plan)
@@ -191,7 +191,7 @@ function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePl
  * if the line has no instance type: on premises, on a managed service, or without prices.
  */
 function toInstanceChanges(line: TraceableBomLine, plan: TraceablePlan, added: number): InstanceCountChange[] {
-  const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);
+  const machines = plan.provisioned?.lines.find(({lineId}) => lineId === line.id);
   return !machines || machines.hosts || isProvidedByManagedService(line, plan) ? [] : [{item: machines.item, added}];
 }
 

@@ -284,9 +284,9 @@ const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
  * or the forecast already schedules a purchase for that month.
  */
 function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
-  if (!now?.plan.bought || purchases[0]?.month === 0) return [];
+  if (!now?.plan.provisioned || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
-  const params = {what: formatItemsToOrder(now.plan.bought), clusters};
+  const params = {what: formatItemsToOrder(now.plan.provisioned), clusters};
   return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
 }
 
@@ -508,7 +508,7 @@ function contractEndTasks({growth, months}: GrowthForecast, catalog: Catalog): T
 export interface ExportedGrowthForecast {
   readonly outlook: HardwareAndCostForecast;
   readonly actions: readonly ActionPlanStep[];
-  readonly room: RemainingCapacityForecast;
+  readonly capacity: RemainingCapacityForecast;
 }
 
 /**
@@ -527,7 +527,7 @@ export function buildExportedGrowthForecast(
     {
       outlook: () => buildHardwareAndCostForecast(forecast, catalog),
       actions: () => buildActionPlan(forecast, catalog),
-      room: () => forecastRemainingCapacity(forecast)
+      capacity: () => forecastRemainingCapacity(forecast)
     }
   );
 }

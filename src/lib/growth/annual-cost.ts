@@ -49,7 +49,7 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
       name: payment.months === MONTHS_PER_YEAR ? getYear(payment.from) : describePaymentPeriod(payment),
       clusters: inYear.at(-1)?.fleet.clusters ?? 0,
       upfront: index === 0 ? money.atStart : 0,
-      later: payment.bought + payment.renewed,
+      later: payment.purchased + payment.renewed,
       recurring: payment.byMonth,
       depreciation: sum(inYear, ({plan}) => computeExistingHostDepreciation(plan, catalog))
     };

@@ -238,19 +238,19 @@ function buildMonths(
 }
 
 /**
- * Splits a month's cash payments in USD into new purchases (`bought`), renewals (`renewed`) and recurring charges
+ * Splits a month's cash payments in USD into new purchases (`purchased`), renewals (`renewed`) and recurring charges
  * (`byMonth`). Depreciation of existing hosts is excluded, because it is not a payment.
  */
 function computePayments(
   planned: PlanCostBreakdown,
   cost: number,
-  {bought, renewed, share}: MonthlyServerAndCommitmentCost,
+  {purchased, renewed, share}: MonthlyServerAndCommitmentCost,
   isStart: boolean
 ) {
   const oneTimeCosts = sumOneTimeCosts(planned);
   const depreciation = planned.upfront.plan > oneTimeCosts ? 0 : planned.month.plan - planned.eachMonth.plan;
   return {
-    bought: addUsd(bought, isStart ? oneTimeCosts : 0),
+    purchased: addUsd(purchased, isStart ? oneTimeCosts : 0),
     renewed,
     byMonth: exactCostSumFormula.apply(cost, -share, -depreciation)
   };

@@ -142,7 +142,7 @@ export function addIdleCostToPercentiles(
   bands: ForecastPercentileBands,
   months: readonly GrowthForecastMonth[]
 ): ForecastPercentileBands {
-  const idle = months.map(({idle}) => idle);
+  const idle = months.map(({idle, unbilledStorage}) => idle - unbilledStorage);
   const cumulativeIdle = idle.map((_, month) => sum(idle.slice(0, month)));
   const shift = (series: readonly MonthlyForecastPercentiles[] | undefined, offsets: readonly number[]) =>
     series?.map(({month, p10, p50, p90}) => {

@@ -93,7 +93,7 @@ export function summarizeForecastCosts(
     amortizedMonthly: first.plan.cost.month.plan,
     ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
     allMonths: sumUsd(years, ({byMonth}) => byMonth),
-    later: sumUsd(years, ({bought, renewed}) => bought + renewed),
+    later: sumUsd(years, ({purchased, renewed}) => purchased + renewed),
     total,
     depreciation,
     tco: roundToNearestCent(total + depreciation),
@@ -216,7 +216,7 @@ export function buildYearlyPaymentRows(payments: readonly PaymentTotalsForPeriod
 
   const oneTimeAmounts = [
     Math.round(start.total),
-    ...roundPreservingTotal(years.map(({bought, renewed}) => bought + renewed))
+    ...roundPreservingTotal(years.map(({purchased, renewed}) => purchased + renewed))
   ];
   const monthly = years.map(({byMonth}) => byMonth);
   const byMonth = [0, ...roundPreservingTotal(monthly, Math.round(totalRow.total) - sum(oneTimeAmounts))];

@@ -5,6 +5,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {lazy} from "../engine/value.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {plan} from "../plan/plan.js";
+import {toPlanV2} from "../plan/released-plan.js";
 import {estimateCreationAndUpgradeTimes} from "../rollout/rollout.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {applyOverrides} from "../scenario/overrides/apply.js";
@@ -41,7 +42,7 @@ export function findIneffectiveOverrides(input: ScenarioInput, catalog: Catalog,
 function summarizePlan(input: ScenarioInput, catalog: Catalog): string {
   const planned = plan(input, catalog);
   return serializeResults([
-    {...planned, notices: planned.notices.filter(({level}) => level === "warning")},
+    {...toPlanV2(planned, catalog), notices: planned.warnings},
     analyzeZoneClusterAndRegionOutages(planned, catalog),
     estimateCreationAndUpgradeTimes(planned, catalog)
   ]);

@@ -31,11 +31,11 @@ export function describeHardwareToReserveNow({
   const [first] = purchases;
   const plan = months[0]?.plan;
   const lastCovered = first && months[first.lastsTo];
-  if (first?.month !== 0 || !lastCovered || !plan?.bought || listExistingNodeGroups(plan.scenario).length > 0)
+  if (first?.month !== 0 || !lastCovered || !plan?.provisioned || listExistingNodeGroups(plan.scenario).length > 0)
     return undefined;
 
   const {vcpu = 0, memoryGiB = 0} = first.reserved?.after ?? {};
-  const today = plan.bought.totals;
+  const today = plan.provisioned.totals;
   const servers = money?.forGrowth ? money.servers : 0;
   if (!servers && vcpu <= today.vcpu.plan && memoryGiB <= today.memoryGiB.plan) return undefined;
 
@@ -56,7 +56,7 @@ export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan
 
   // Among plans of the same size, the latest has the most disk and object storage.
   const covered = forecast.months.slice(0, (forecast.purchases[0]?.lastsTo ?? 0) + 1).reverse();
-  const size = ({bought}: Plan, key: "vcpu" | "memoryGiB") => bought?.totals[key].plan ?? 0;
+  const size = ({provisioned}: Plan, key: "vcpu" | "memoryGiB") => provisioned?.totals[key].plan ?? 0;
   return greatest(
     covered.map(({plan}) => plan),
     (a, b) => size(a, "vcpu") - size(b, "vcpu") || size(a, "memoryGiB") - size(b, "memoryGiB")

@@ -47,12 +47,12 @@ function reservesHostCapacity({purchases: [first], growth: {scenario}}: GrowthFo
   return Boolean(first?.reserved) && !hasExistingHostInventory(scenario) && !listExistingNodeGroups(scenario).length;
 }
 
-function sumRequiredInRegion(resource: HostResource, name: string, {bill, bought, scenario}: Plan): number {
+function sumRequiredInRegion(resource: HostResource, name: string, {bill, provisioned, scenario}: Plan): number {
   const isInRegion = ({region}: {readonly region: string}) =>
     (region === GLOBAL_REGION ? scenario.regions[0]?.name : region) === name;
   if (resource === "objectTB") return sum(bill.filter(isInRegion), ({objectTB}) => objectTB?.plan);
 
-  const lines = bought?.lines.filter(isInRegion) ?? [];
+  const lines = provisioned?.lines.filter(isInRegion) ?? [];
   if (resource === "diskGiB") return computeTotalDiskGiB(lines);
   return sum(lines, (line) => line.count.plan * line[resource].plan);
 }

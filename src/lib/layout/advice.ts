@@ -260,7 +260,7 @@ function haveSameManagementClusters(a: Plan, b: Plan): boolean {
 }
 
 /** Returns text that explains how the number of management clusters was chosen. */
-function describeCountRule({scenario, management, room}: Plan, catalog: Catalog): string {
+function describeCountRule({scenario, management, capacity}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;
   return formatMessage(catalog, `layout-rule/${getSizingMethodTraits(scenario).usesScaleTiers ? "guide" : "demand"}`, {
     percent: 100 - scenario.headroomPercent,
@@ -268,7 +268,7 @@ function describeCountRule({scenario, management, room}: Plan, catalog: Catalog)
     isSplit: environments.length > 1,
     raised: raised && clusters,
     clusters,
-    room: room.clusters >= scenario.clusters && room.clusters
+    room: capacity.clusters >= scenario.clusters && capacity.clusters
   });
 }
 

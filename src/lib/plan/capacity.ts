@@ -41,7 +41,7 @@ export function getPlanOutgrownLabel(
  * largest fleet that Headroom accepts.
  */
 export function findSmallestFleetOverCapacity({
-  room: headroom,
+  capacity: headroom,
   scenario,
   management,
   limits
@@ -63,7 +63,7 @@ export function findSmallestFleetOverCapacity({
 /** The number of workload clusters that a plan supports on its planned hardware, and with more or larger nodes. */
 export interface MaxSupportedWorkloadClusters {
   /** The largest number of workload clusters that the planned hardware supports as it is. */
-  readonly bought: number;
+  readonly onHardware: number;
   /**
    * The largest number of workload clusters that the planned management clusters support if their nodes are scaled up.
    */
@@ -77,7 +77,7 @@ export interface MaxSupportedWorkloadClusters {
  * larger nodes but no additional management cluster.
  */
 export function findMaxSupportedWorkloadClusters(currentPlan: Plan, catalog: Catalog): MaxSupportedWorkloadClusters {
-  const {scenario, design, room: headroom} = currentPlan;
+  const {scenario, design, capacity: headroom} = currentPlan;
   const current = getPlanHardwareTotals(currentPlan);
   const planAt = (clusters: number) =>
     plan(scaleScenarioToClusterCount(scenario, clusters), catalog, {deployed: design});
@@ -99,7 +99,7 @@ export function findMaxSupportedWorkloadClusters(currentPlan: Plan, catalog: Cat
 
   const additional = (key: "nodes" | "vcpu" | "memoryGiB") => Math.max(0, atCapacity[key].plan - current[key].plan);
   return {
-    bought: hardwareCapacity,
+    onHardware: hardwareCapacity,
     layout: headroom.clusters,
     more: {nodes: additional("nodes"), vcpu: additional("vcpu"), memoryGiB: additional("memoryGiB")}
   };

@@ -3,7 +3,6 @@
 import {maxIndex} from "d3-array";
 import type {ScalingGuideBomRow, ScalingGuideHardwareTotalRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {getProviderMetadata} from "../catalog/vocabulary.js";
 import {findIdenticalCostLines} from "../cost/cost.js";
 import {sumProvisionedHardware} from "../cost/purchase-summary.js";
 import {exactCostSumFormula, productFormula, sumValues} from "../engine/common-formulas.js";
@@ -22,6 +21,7 @@ import {traceCreationAndUpgradeTimes} from "../rollout/rollout.js";
 import {type FieldKey, type Scenario, scenarioFields} from "../scenario/fields.js";
 import {unescapeDottedPathSegment} from "../text/format.js";
 import {buildTraceablePlan, type Plan, plan, type TraceablePlan} from "./plan.js";
+import {toPlanV2} from "./released-plan.js";
 
 /**
  * Explains a number in a plan as a tree of formulas whose leaves are scenario inputs and rows of the data tables.
@@ -46,10 +46,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 
   if (keys[0] === "costInterval")
     throw new Error(`${path}: comes from simulations, not from a formula; run headroom risk to see what drives it`);
-  // The VM limit is in `limits` only if it constrains management clusters, but its path works in either case.
-  const isVmLimit = keys[0] === "limits" && keys[1] === getProviderMetadata(scenario.provider).maker?.limit;
-  if (isVmLimit && planned.vmManagers && scenario.vmManagerScope === "region")
-    return explain(planned, catalog, [getBusiestVmManagerPath(planned), ...keys.slice(2)].join("."));
+
   if (keys[0] === "stated") return explainScalingGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
   if (keys[0]?.startsWith("with:")) return explainWithChangedField(scenario, catalog, keys, path);
@@ -85,9 +82,10 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
   if (list === "bill" && secondKey.includes("=")) return sumMatching(secondKey, keys.slice(2), explained.bill);
   if (list === "cost" && secondKey === "byLine" && thirdKey.includes("="))
     return sumMatching(thirdKey, keys.slice(3), explained.cost?.byLine);
-  if (list !== "bought" || !secondKey.includes("=")) return explainAt(explained);
+  if (list !== "bought" || !secondKey.includes("="))
+    return explainAt(evaluateWithExplanations(() => toPlanV2(explained, catalog)));
   const totals = evaluateWithExplanations(() =>
-    sumProvisionedHardware(filterLines(explained.bought?.lines, ({lineId}) => lineId, secondKey))
+    sumProvisionedHardware(filterLines(explained.provisioned?.lines, ({lineId}) => lineId, secondKey))
   );
   return explainAt(totals, keys.slice(2));
 }

@@ -33,18 +33,18 @@ const resources = [
   {key: "memoryGiB", name: "memory", unit: "GiB"}
 ] as const;
 
-type PlanWithNodes = Pick<TraceablePlan, "nodeLoads" | "bill" | "bought" | "scenario">;
+type PlanWithNodes = Pick<TraceablePlan, "nodeLoads" | "bill" | "provisioned" | "scenario">;
 
 /** Lists the CPU and memory usage of each node pool that the largest management cluster runs itself. */
 export function listNodeUtilization(plan: PlanWithNodes, catalog: Catalog): NodeUtilization[] {
-  const {nodeLoads, bill, bought, scenario} = plan;
+  const {nodeLoads, bill, provisioned, scenario} = plan;
   const server = findBareMetalServerSize(plan, catalog);
   const isManaged = scenario.managedControlPlane && scenario.priceBook !== "onprem";
 
   return nodeLoads.flatMap((load) => {
     if (isManaged && isReplaceableByManagedControlPlane(load)) return [];
-    const purchasedIndex = bought?.lines.findIndex(({lineId}) => lineId === load.id) ?? -1;
-    const node = bought?.lines[purchasedIndex] ?? bill.find(({id}) => id === load.id);
+    const purchasedIndex = provisioned?.lines.findIndex(({lineId}) => lineId === load.id) ?? -1;
+    const node = provisioned?.lines[purchasedIndex] ?? bill.find(({id}) => id === load.id);
     if (!node) return [];
 
     const nodePath = purchasedIndex < 0 ? `bill.${load.id}` : `bought.lines.${purchasedIndex}`;
@@ -86,10 +86,10 @@ export function buildNodeOverflowNotices(plan: PlanWithNodes, catalog: Catalog):
 
 /** Returns the size of the server that each bare-metal node occupies, or `undefined` if the nodes are VMs. */
 function findBareMetalServerSize(
-  {bought, scenario}: PlanWithNodes,
+  {provisioned, scenario}: PlanWithNodes,
   {prices}: Catalog
 ): Record<CpuOrMemoryKey, number> | undefined {
-  const [server] = bought?.orders ?? [];
+  const [server] = provisioned?.orders ?? [];
   if (!server || !usesBareMetalNodes(scenario)) return undefined;
 
   const id = "onprem/threads-per-core";

@@ -213,8 +213,8 @@ function checkSharedPlatformNodes({plan: {bill}, catalog}: NoticeInput) {
  * Reports the surge machines that a fleet upgrade needs on existing hosts, and warns if the upgrade takes longer than
  * the upgrade window.
  */
-function checkUpgrades({plan: {scenario, ladder, management}, parts, catalog}: NoticeInput): Notice[] {
-  const largest = parts.find(({id}) => id === ladder.largestManagementCluster);
+function checkUpgrades({plan: {scenario, selectedClusterId, management}, parts, catalog}: NoticeInput): Notice[] {
+  const largest = parts.find(({id}) => id === selectedClusterId);
   if (!largest) return [];
 
   const upgrade = evaluateAsNumbers(() =>

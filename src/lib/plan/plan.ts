@@ -67,9 +67,10 @@ export function buildTraceablePlan(
     )
   );
   const planned: TraceablePlan = defineLazyProperties(Object.assign(figures, {constraints, evaluation}), {
-    design: () => provisionDesign(resolved.design, planned.bought, planned.cost?.hosts),
+    design: () => provisionDesign(resolved.design, planned.provisioned, planned.cost?.hosts),
     scaleOutLimitId: () => findLimitForcingMoreManagementClusters(sizing)?.id,
-    ladder: () => buildLadder(findLargestManagementCluster(sizing.sized)?.fleetShare, sizing.context),
+    selectedClusterId: () => findLargestManagementCluster(sizing.sized)?.fleetShare.id ?? "",
+    publishedSizes: () => findPublishedSizes(findLargestManagementCluster(sizing.sized)?.fleetShare, sizing.context),
     quotas: () => quotaReport().quotas,
     uncheckedQuotas: () => quotaReport().unchecked,
     notices: () =>
@@ -81,7 +82,10 @@ export function buildTraceablePlan(
 
 function addCost(figures: TraceableUnpricedPlan, pricing: PricingContext): TraceableUnpricedPlan {
   const cost = lazy(() => computeCost(figures, pricing));
-  return defineLazyProperties(figures, {cost, bought: () => summarizeProvisionedHardware(figures, cost(), pricing)});
+  return defineLazyProperties(figures, {
+    cost,
+    provisioned: () => summarizeProvisionedHardware(figures, cost(), pricing)
+  });
 }
 
 /** Adds the notices that depend on what the plan buys, and puts the warnings first. */
@@ -121,15 +125,14 @@ function addBenchmarkLimitNotices(notices: readonly Notice[], current: Traceable
   });
 }
 
-function buildLadder(
+function findPublishedSizes(
   largest: ManagementClusterFleetShare | undefined,
   {input, catalog}: SizingContext
-): TraceablePlan["ladder"] {
+): TraceablePlan["publishedSizes"] {
   const fleet = interpolatePublishedControlPlaneSizes(input("clusters"), input("machines"), catalog);
   return {
     fleet,
-    largest: largest ? interpolatePublishedControlPlaneSizes(largest.clusters, largest.machines, catalog) : fleet,
-    largestManagementCluster: largest?.id ?? ""
+    largest: largest ? interpolatePublishedControlPlaneSizes(largest.clusters, largest.machines, catalog) : fleet
   };
 }
 
@@ -145,20 +148,20 @@ export interface PlanHardwareTotals extends Readonly<Record<NodeGroupSizeField, 
  * Returns the total hardware that a plan buys or, if it has no prices, the total that it requires. The purchased total
  * can exceed the required total, because instances come in fixed sizes and pod-based components need VMs to run on.
  */
-export function getPlanHardwareTotals(plan: Pick<Plan, "bought" | "totals">): PlanHardwareTotals {
-  const {bought} = plan;
-  if (!bought) return {...plan.totals, paths: buildTotalPaths("totals", "nodes")};
-  const hosts = getPurchasedServerCount(bought);
+export function getPlanHardwareTotals(plan: Pick<Plan, "provisioned" | "totals">): PlanHardwareTotals {
+  const {provisioned} = plan;
+  if (!provisioned) return {...plan.totals, paths: buildTotalPaths("totals", "nodes")};
+  const hosts = getPurchasedServerCount(provisioned);
   const machines = {
-    ...bought.totals,
-    nodes: bought.totals.instances,
+    ...provisioned.totals,
+    nodes: provisioned.totals.instances,
     paths: buildTotalPaths("bought.totals", "instances")
   };
   return hosts ? {...machines, hosts} : machines;
 }
 
 /** Returns the number of physical servers that a plan buys, or `undefined` if it buys none. */
-export function getPurchasedServerCount(bought: Plan["bought"]): LowPlanHigh | undefined {
+export function getPurchasedServerCount(bought: Plan["provisioned"]): LowPlanHigh | undefined {
   return bought?.orders.find(({id}) => id === "host")?.count;
 }
 
@@ -183,9 +186,9 @@ export function isProvidedByManagedService(
  * Returns the estimated load on the management cluster that configuration files are sized for, by default the largest.
  */
 export function findLargestManagementClusterDemand(
-  plan: Pick<Plan, "demand" | "ladder">
+  plan: Pick<Plan, "demand" | "selectedClusterId">
 ): ManagementClusterDemand | undefined {
-  return listManagementClusterDemands(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
+  return listManagementClusterDemands(plan).find(({id}) => id === plan.selectedClusterId);
 }
 
 /** Returns the estimated load on each management cluster, with the canary management cluster last. */
@@ -197,7 +200,7 @@ export const listManagementClusterDemands = ({demand}: Pick<Plan, "demand">): Ma
  */
 export const targetConfigFilesAtManagementCluster = (plan: Plan, id: string): Plan => ({
   ...plan,
-  ladder: {...plan.ladder, largestManagementCluster: id}
+  selectedClusterId: id
 });
 
 /**

@@ -50,7 +50,7 @@ function priceOption(
   catalog: Catalog
 ): ServerPurchaseAlternative | undefined {
   const changed = plan({...planned.scenario, ...input}, catalog);
-  const [order] = changed.bought?.orders ?? [];
+  const [order] = changed.provisioned?.orders ?? [];
   if (!order || changed.cost?.unpriced.length) return undefined;
   if (input.serverSize && input.serverSize !== `${order.cores}-cores`) return undefined;
 

@@ -25,13 +25,13 @@ export function describeHardwareChange({nodes, vcpu, memoryGiB, objectTB}: Hardw
  */
 export function describeTierCostIfFreeOrCheaper(
   month: number | undefined,
-  {bought}: Plan,
+  {provisioned}: Plan,
   catalog: Catalog
 ): string | undefined {
   if (month === undefined || Math.round(month) > 0) return undefined;
   if (Math.round(month) < 0) return formatMessage(catalog, "added-saving", {usd: -Math.round(month)});
 
-  const servers = getPurchasedServerCount(bought)?.plan;
+  const servers = getPurchasedServerCount(provisioned)?.plan;
   return formatMessage(catalog, servers ? "added-fits" : "added-same-cost", {servers});
 }
 

@@ -98,7 +98,7 @@ function explainDedicatedNodes(
   const scale = min(checks, (current, index) => findScaleAtThreshold(current, doubled[index] ?? current));
 
   // A threshold beyond the management cluster's capacity is never reached, because another cluster is added first.
-  const scaleWhenFull = Math.max(1, planned.room.clusters / planned.scenario.clusters);
+  const scaleWhenFull = Math.max(1, planned.capacity.clusters / planned.scenario.clusters);
   const isNeverRequired = !isOn && !decideAtScale(scaleWhenFull, tier, planned, catalog).isOn;
   const thresholdClusters = scale === undefined || isNeverRequired ? null : clusters * Math.min(scale, scaleWhenFull);
 

@@ -11,18 +11,17 @@ import type {QuotaWithUnknownLimitOrUsage, TraceableProviderQuotaUsage} from "..
 import type {TraceableUnpricedPlan} from "../sizing/fleet/size-fleet.js";
 
 /**
- * A complete plan: sizing, quotas, cost, warnings and informational messages. Its JSON follows the schema
- * headroom.plan/2.
+ * A complete plan: sizing, quotas, cost, warnings and informational messages. `toPlanV2()` converts it to
+ * the released format.
  */
 export interface TraceablePlan extends TraceableUnpricedPlan, PlanInternals {
   /**
    * Control plane sizes from the tables of the article "Cluster API Scaling: Known Solutions", for the whole fleet and
    * for the largest management cluster. They are for comparison only and do not affect the BOM.
    */
-  readonly ladder: {
+  readonly publishedSizes: {
     readonly fleet: PublishedControlPlaneSizes;
     readonly largest: PublishedControlPlaneSizes;
-    readonly largestManagementCluster: string;
   };
   /** The fleet's usage of its provider's quotas. The quota that a growing fleet would exhaust first is listed first. */
   readonly quotas: readonly TraceableProviderQuotaUsage[];
@@ -31,7 +30,7 @@ export interface TraceablePlan extends TraceableUnpricedPlan, PlanInternals {
   /** The cost of the plan. It is absent if the scenario's price book is not loaded. */
   readonly cost?: TraceablePlanCost;
   /** The instances, servers and disks that the plan buys. It is absent if the scenario's price book is not loaded. */
-  readonly bought?: TraceableProvisionedHardware;
+  readonly provisioned?: TraceableProvisionedHardware;
   readonly notices: readonly Notice[];
 }
 
@@ -43,6 +42,8 @@ export interface PlanInternals {
   /** The constraints that the plan was made with. Together with `scenario`, they reproduce it. */
   readonly constraints: DesignConstraints;
   readonly design: Design;
+  /** The ID of the management cluster that configuration and health checks are for. By default, it is the largest. */
+  readonly selectedClusterId: string;
   /** The evaluation of the design at its specified node sizes, which needs no prices. */
   readonly evaluation: TraceableEvaluation;
   /** The warnings in `notices`. They are much faster to compute, because some other notices require a second plan. */

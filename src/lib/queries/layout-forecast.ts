@@ -276,8 +276,8 @@ function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalo
   const [purchaseKind, usageKind] =
     plan.cost && isOnExistingHosts(plan.cost) ? ["hosts", "room"] : ["servers", "machines"];
   const kind = isBuying ? purchaseKind : usageKind;
-  const quantityFor = ({bought, totals}: Plan) =>
-    (kind === "room" ? bought?.totals.vcpu : bought?.totals.instances) ?? totals.nodes;
+  const quantityFor = ({provisioned, totals}: Plan) =>
+    (kind === "room" ? provisioned?.totals.vcpu : provisioned?.totals.instances) ?? totals.nodes;
   const [now, atHorizon] = isBuying
     ? [forecast.money?.servers ?? 0, servers(fleet.month)]
     : [quantityFor(plan).plan, quantityFor(last).plan];

@@ -77,7 +77,7 @@ export interface TraceableCreationAndUpgradeTimes {
 export type ClusterCreationAndUpgradeTimes = ModelValuesAsNumbers<TraceableCreationAndUpgradeTimes>;
 
 type RolloutInput = Pick<TraceableUnpricedPlan, "scenario" | "management" | "bill"> & {
-  readonly ladder: {readonly largestManagementCluster: string};
+  readonly selectedClusterId: string;
 };
 
 export function estimateCreationAndUpgradeTimes(
@@ -93,14 +93,13 @@ export function estimateCreationAndUpgradeTimes(
  */
 export function traceCreationAndUpgradeTimes(plan: RolloutInput, tables: Catalog): TraceableCreationAndUpgradeTimes {
   const catalog = applyOverrides(tables, plan.scenario);
-  const {scenario, management, bill, ladder} = plan;
+  const {scenario, management, bill, selectedClusterId} = plan;
   const fleetContext = createSizingContext(scenario, catalog);
-  const context = findManagementClusterContext(ladder.largestManagementCluster, management, fleetContext);
+  const context = findManagementClusterContext(selectedClusterId, management, fleetContext);
   const fleetShares = splitFleetAmongManagementClusters(management);
   const canary = {id: "canary", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
   // The reference cluster is the canary when configuration files are generated for it.
-  const largest: ManagementClusterFleetShare =
-    fleetShares.find(({id}) => id === ladder.largestManagementCluster) ?? canary;
+  const largest: ManagementClusterFleetShare = fleetShares.find(({id}) => id === selectedClusterId) ?? canary;
 
   const curve = fitClusterCreationTimeToBenchmark(largest.clusters, catalog);
   const creation = estimateRateLimitedCreationTime(largest, context);

@@ -37,11 +37,11 @@ export function comparePriceBooks(
   return books.flatMap((book) => {
     const catalog = catalogs[book.id];
     const repricedInput = switchScenarioPriceBook(input, book, books);
-    const {cost, bought, scenario} = (catalog && plan(repricedInput, catalog)) ?? {};
-    if (!catalog || !cost || !bought || !scenario) return [];
+    const {cost, provisioned, scenario} = (catalog && plan(repricedInput, catalog)) ?? {};
+    if (!catalog || !cost || !provisioned || !scenario) return [];
 
-    const threads = countHardwareThreads(bought, {book, scenario, catalog});
-    const order = bought.orders.find(({id}) => id === "host");
+    const threads = countHardwareThreads(provisioned, {book, scenario, catalog});
+    const order = provisioned.orders.find(({id}) => id === "host");
     const userEnteredUsd = cost.byRole.find(({id}) => id === "own")?.month.plan ?? 0;
     return {
       book: book.id,

@@ -39,7 +39,7 @@ describe("architecture diagram", () => {
       sum(cards, ({ids, pools}) => ids.length * sum(pools, ({quantity}) => quantity)) +
       sum(outsideCards, ({quantity}) => quantity);
 
-    expect(vms).toBe(plan(input, onprem).bought?.totals.instances.plan);
+    expect(vms).toBe(plan(input, onprem).provisioned?.totals.instances.plan);
     expect(new Set(cards.flatMap(({ids}) => ids)).size).toBe(managementClusters);
     expect(cards.length).toBeLessThanOrEqual(12);
   });

@@ -10,7 +10,7 @@ describe.each(bomScenarios)("BOM for %s", (_, input) => {
   const [rate = 1] = Object.values(input.currency ?? {});
 
   test("matches the plan's VM count, vCPU and memory", () => {
-    const {instances, vcpu, memoryGiB} = plan.bought?.totals ?? {};
+    const {instances, vcpu, memoryGiB} = plan.provisioned?.totals ?? {};
     expect(sum(lines, (line) => line.quantity)).toBe(instances?.plan);
     expect(sum(lines, (line) => line.quantity * line.vcpu)).toBe(vcpu?.plan);
     expect(sum(lines, (line) => line.quantity * line.memoryGiB)).toBe(memoryGiB?.plan);
@@ -18,7 +18,7 @@ describe.each(bomScenarios)("BOM for %s", (_, input) => {
 
   test("has at least the disk space that the plan requires", () => {
     const bytes = sum(lines, (line) => line.quantity * line.diskGiB) * 2 ** 30;
-    expect(Math.ceil(bytes / 1e9)).toBeGreaterThanOrEqual(plan.bought?.totals.storageGB.plan ?? Number.NaN);
+    expect(Math.ceil(bytes / 1e9)).toBeGreaterThanOrEqual(plan.provisioned?.totals.storageGB.plan ?? Number.NaN);
   });
 
   test.each([

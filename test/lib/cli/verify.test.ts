@@ -98,7 +98,7 @@ describe("headroom verify", () => {
         {clusters: 900, machines: 14_000, provider: "vsphere", priceBook},
         await pricedCatalog(priceBook)
       );
-      const machine = priced.bought?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
+      const machine = priced.provisioned?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
       expect(machine).toBeGreaterThan(0);
       expect(over).toContain(
         `the limit is ${formatToAboutThreeDigits(Math.round(0.6 * machine))} GiB at the planned node size`

@@ -93,7 +93,7 @@ describe("comparison with the NKP scaling guide", () => {
     );
     for (const method of sizingMethods) {
       const {plan} = comparison[method];
-      expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.bought?.totals.vcpu.plan);
+      expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.provisioned?.totals.vcpu.plan);
       expect(sum(comparison.rows, (row) => row[method]?.monthly)).toBeCloseTo(
         explain(plan, onprem, "cost.eachMonth.plan").value,
         0

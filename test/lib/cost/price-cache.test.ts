@@ -23,8 +23,8 @@ const settings: readonly ScenarioInput[] = [
 ];
 
 function serializePricing(input: ScenarioInput, catalog: Catalog): string {
-  const {cost, bought} = plan(input, catalog);
-  return JSON.stringify({cost, bought});
+  const {cost, provisioned} = plan(input, catalog);
+  return JSON.stringify({cost, bought: provisioned});
 }
 
 describe("the caches of on-premises prices", () => {

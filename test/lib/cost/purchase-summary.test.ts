@@ -17,10 +17,10 @@ beforeAll(async () => {
   for (const id of priceBookIds) catalogs[id] = await pricedCatalog(id);
 });
 
-function planPurchases(input: ScenarioInput): Plan & {bought: ProvisionedHardware} {
+function planPurchases(input: ScenarioInput): Plan & {provisioned: ProvisionedHardware} {
   const planned = plan(input, catalogs[resolvePriceBookId(input)]);
-  if (!planned.bought) throw new Error("A priced plan must have a purchase summary.");
-  return {...planned, bought: planned.bought};
+  if (!planned.provisioned) throw new Error("A priced plan must have a purchase summary.");
+  return {...planned, provisioned: planned.provisioned};
 }
 
 describe("purchase summary", () => {
@@ -29,7 +29,7 @@ describe("purchase summary", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const planned = planPurchases(input);
-        for (const {lineId, count, vcpu, memoryGiB, disk} of planned.bought.lines) {
+        for (const {lineId, count, vcpu, memoryGiB, disk} of planned.provisioned.lines) {
           const required = planned.bill.find(({id}) => id === lineId);
           for (const bound of lowPlanHighKeys) {
             const units = Math.max(
@@ -53,7 +53,7 @@ describe("purchase summary", () => {
 
   test("allocates all of a region's servers across the BOM lines that run on them", () => {
     const {
-      bought: {lines, orders},
+      provisioned: {lines, orders},
       cost
     } = planPurchases({clusters: 300, hosts: "new"});
     const allocatedHosts = lines.reduce((sum, {hosts}) => sum + (hosts?.plan ?? 0), 0);

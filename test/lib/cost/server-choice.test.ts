@@ -99,8 +99,8 @@ describe("suggested server alternatives", () => {
 
 test("provisioned cloud disk sizes satisfy low <= planned <= high", async () => {
   const hetzner = {...catalog, prices: await loadPriceBook("hetzner", readDataFile)};
-  const {bought} = plan({clusters: 1_461, machines: 8_766, provider: "hetzner", platform: "cluster-api"}, hetzner);
-  const sizes = bought?.lines.flatMap(({disk}) => disk?.sizeGiB ?? []) ?? [];
+  const {provisioned} = plan({clusters: 1_461, machines: 8_766, provider: "hetzner", platform: "cluster-api"}, hetzner);
+  const sizes = provisioned?.lines.flatMap(({disk}) => disk?.sizeGiB ?? []) ?? [];
   expect(sizes.length).toBeGreaterThan(0);
   expect(sizes.filter(({low, plan, high}) => low > plan || plan > high)).toEqual([]);
 });

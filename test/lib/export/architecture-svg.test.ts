@@ -31,7 +31,7 @@ describe("architecture diagram SVG", () => {
     const squares = svg.querySelectorAll('rect[width="12"]').length;
     // A large pool is drawn as one square with a count, such as "×26".
     const countedVms = sum(listLabels(svg), (text) => Number(/^× ?(\d+)$/.exec(text ?? "")?.[1] ?? 1) - 1);
-    expect(squares - legendEntries + countedVms).toBe(plan(xl, onprem).bought?.totals.instances.plan);
+    expect(squares - legendEntries + countedVms).toBe(plan(xl, onprem).provisioned?.totals.instances.plan);
   });
 
   test("escapes XML special characters in a region name", () => {

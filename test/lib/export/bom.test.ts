@@ -13,7 +13,7 @@ describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
   const [[code, rate] = ["USD", 1]] = Object.entries(input.currency ?? {});
 
   test("has rows that add up to the plan's hardware totals", () => {
-    const {instances, vcpu, memoryGiB} = plan.bought?.totals ?? {};
+    const {instances, vcpu, memoryGiB} = plan.provisioned?.totals ?? {};
     expect(["Quantity", "Total vCPU", "Total RAM (GiB)"].map(total)).toEqual(
       [instances, vcpu, memoryGiB].map((amount) => amount?.plan)
     );
@@ -43,7 +43,7 @@ describe("BOM CSV", () => {
     const [row] = parse(formatBomAsCsv(buildBom(plan)));
 
     expect(row?.Scope).toBe("Required today");
-    expect(row?.["Runs on"]).toContain(`${plan.bought?.orders[0]?.count.plan} new servers in `);
+    expect(row?.["Runs on"]).toContain(`${plan.provisioned?.orders[0]?.count.plan} new servers in `);
   });
 
   test("lists overridden assumptions in an added last column", () => {

@@ -15,10 +15,10 @@ describe("the CSV that compares the NKP scaling guide with calculated sizing", (
     ["NKP guide (XL)", "guide"],
     ["Calculated", "demand"]
   ] as const)("has %s columns that add up to that plan's vCPU and monthly cost", (name, basis) => {
-    const {bought, cost} = plan({...input, basis}, catalog);
+    const {provisioned, cost} = plan({...input, basis}, catalog);
     const total = (column: string) => sum(rows, (row) => Number(row[`${name}: ${column}`]));
 
-    expect(total("vCPU")).toBe(bought?.totals.vcpu.plan);
+    expect(total("vCPU")).toBe(provisioned?.totals.vcpu.plan);
     expect(total("monthly (USD)")).toBe(Math.round(cost?.eachMonth.plan ?? 0));
   });
 });

@@ -101,7 +101,7 @@ describe("failure analysis", () => {
   test("reports that a full rebuild is required when the only management cluster fails", () => {
     const {rows, planned} = analyzeFailures({clusters: 300, priceBook: "aws"}, aws);
     const region = rows.find(({scope}) => scope === "region");
-    expect(region?.missing.vcpu).toBe(planned.bought?.totals.vcpu.plan);
+    expect(region?.missing.vcpu).toBe(planned.provisioned?.totals.vcpu.plan);
     expect(region?.down.clusters).toBe(300);
     const lost = rows.find(({scope}) => scope === "management-cluster");
     expect(lost?.recoveryMinutes.likely).toBeGreaterThan(40);

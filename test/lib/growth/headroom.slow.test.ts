@@ -81,7 +81,7 @@ describe("the forecast of remaining capacity", () => {
     expect(buildActionPlan(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
       {neededBy: "2027-09-01", reason: "prism-vms", what: "Plan more management clusters"}
     ]);
-    expect(forecastRemainingCapacity(forecast).months.at(-1)?.room).toBe(500);
+    expect(forecastRemainingCapacity(forecast).months.at(-1)?.capacity).toBe(500);
   });
 
   test("schedules an etcd quota increase and extra workers for a running cluster", () => {
@@ -101,7 +101,7 @@ describe("the forecast of remaining capacity", () => {
       "Raise the etcd quota",
       "Add 1 worker with 8 vCPU and 32 GiB RAM, the same size as your existing workers"
     ]);
-    for (const {clusters, room} of months) expect(room).toBeGreaterThanOrEqual(clusters);
+    for (const {clusters, capacity} of months) expect(capacity).toBeGreaterThanOrEqual(clusters);
   });
 
   test("detects that capacity runs out when machines grow but the cluster count does not", () => {
@@ -148,8 +148,8 @@ function fitsIn(month: number, planned: Plan, {months, purchases, scaleOuts, gro
       0,
       done.flatMap((item) => item[key].flatMap(({region, after}) => (region === name ? after : [])))
     );
-  const lines = (candidate: Plan) => candidate.bought?.lines ?? [];
-  const total = (boughtLines: NonNullable<Plan["bought"]>["lines"], key: "vcpu" | "memoryGiB") =>
+  const lines = (candidate: Plan) => candidate.provisioned?.lines ?? [];
+  const total = (boughtLines: NonNullable<Plan["provisioned"]>["lines"], key: "vcpu" | "memoryGiB") =>
     sum(boughtLines, (item) => item.count.plan * item[key].plan);
   const {priceBook, hosts, free} = growth.scenario;
   if (!isManaged) return false;
@@ -236,7 +236,7 @@ describe("remaining capacity and scheduled purchases", () => {
         const forecast = forecastFleet(input, 21);
         const headroom = forecastRemainingCapacity(forecast);
         const above = headroom.months.filter(
-          ({clusters}, month) => month && clusters > (headroom.months[month - 1]?.room ?? clusters)
+          ({clusters}, month) => month && clusters > (headroom.months[month - 1]?.capacity ?? clusters)
         );
         const buying = buildActionPlan(forecast, forecast.catalog).filter(
           ({kind, neededBy, what}) =>
@@ -248,9 +248,9 @@ describe("remaining capacity and scheduled purchases", () => {
         expect(buying.filter(({reason}) => !reason)).toEqual([]);
         shortages += above.length;
 
-        for (const [month, {clusters, room: capacity}] of headroom.months.entries()) {
+        for (const [month, {clusters, capacity}] of headroom.months.entries()) {
           expect(capacity).toBeGreaterThanOrEqual(clusters);
-          if (capacity === null || capacity === headroom.months[month - 1]?.room) continue;
+          if (capacity === null || capacity === headroom.months[month - 1]?.capacity) continue;
           const fits = (count: number) =>
             fitsIn(month, forecast.planFleet(scaleScenarioToClusterCount(forecast.growth.scenario, count)), forecast);
           expect([month, capacity, fits(Math.max(1, capacity - 1)), fits(capacity), fits(capacity + 1)]).toEqual([

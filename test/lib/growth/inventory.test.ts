@@ -49,7 +49,7 @@ describe("cost of prepaid capacity", () => {
     const bought = (monthsAhead: number) =>
       computeServerAndCommitmentCosts(
         growing.map((entry, index) => (index === 1 ? {...entry, monthsCovered: monthsAhead} : entry))
-      ).map((cost) => cost.bought);
+      ).map((cost) => cost.purchased);
     expect(bought(1)).toEqual([60, 30, 60, 0]);
     expect(bought(2)).toEqual([60, 90, 0, 0]);
     // The two initial units expire in month 3 and are renewed for $60.

@@ -100,7 +100,7 @@ describe("cost summary", () => {
       const forecast = decisionMemo.options[0]?.forecast ?? expect.fail("The memo has no option.");
       const money = forecast.money ?? expect.fail("The plan has no prices.");
       const byMonths = sum(forecast.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
-      const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(forecast.months.at(-1)?.paid?.bought) : 0;
+      const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(forecast.months.at(-1)?.paid?.purchased) : 0;
       expect([input, byMonths + forLastDay]).toEqual([input, inCents(money.total)]);
 
       const order = csvParse(formatPurchaseOrderCsv(planned, priced, operations.orders, forecast).slice(1)).slice(

@@ -111,8 +111,8 @@ function expectAgreement({months, payments, purchases}: GrowthForecast, priceBoo
     .filter(({month, onHosts}) => onHosts || month < months.length - 1)
     .map(({upfront}) => upfront ?? Number.NaN);
   // A cloud's initial commitments do not count as an order.
-  const forStart = priceBook === "onprem" ? start.bought : 0;
-  expect(forStart + sum(years.map(({bought}) => bought))).toBeCloseTo(sum(paidFor), 1);
+  const forStart = priceBook === "onprem" ? start.purchased : 0;
+  expect(forStart + sum(years.map(({purchased}) => purchased))).toBeCloseTo(sum(paidFor), 1);
   // Total payments equal the amortized cost so far plus the residual value of servers and commitments.
   const residual = sum(payments.map(({total}) => total)) - (months.at(-1)?.spent?.plan ?? Number.NaN);
   expect(residual).toBeGreaterThan(-0.005);

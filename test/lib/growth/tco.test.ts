@@ -93,7 +93,7 @@ describe("TCO", () => {
 
   test("counts added hosts as purchases and does not also depreciate them", () => {
     const without = forecast(steadyFleet).money;
-    const requiredGiB = plan(steadyFleet, catalogs.onprem).bought?.totals.memoryGiB.plan ?? 0;
+    const requiredGiB = plan(steadyFleet, catalogs.onprem).provisioned?.totals.memoryGiB.plan ?? 0;
     const {money} = forecast({...steadyFleet, free: {vcpu: 1_000, memoryGiB: requiredGiB / 2}});
 
     // Half of the load fits on the existing hosts, so half of the depreciation remains.

@@ -5,6 +5,7 @@ import {formatBomLineFilterQuery} from "../../../src/lib/model/bill.js";
 import {type Explanation, evaluateWithExplanations} from "../../../src/lib/model/explanation.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {buildTraceablePlan, type Plan, plan} from "../../../src/lib/plan/plan.js";
+import {toPlanV2} from "../../../src/lib/plan/released-plan.js";
 import {scenarioFields} from "../../../src/lib/scenario/fields.js";
 import {escapeDottedPathSegment} from "../../../src/lib/text/format.js";
 import {createExplanationChecker, evaluate} from "../../explanation-checker.js";
@@ -70,8 +71,10 @@ describe("explain()", () => {
     for (const {input} of scenarioPresets) {
       for (const edition of ["none", "pro"] as const) {
         const planned = plan({...input, edition}, catalog);
-        const explained = evaluateWithExplanations(() => buildTraceablePlan({...input, edition}, catalog));
-        const numbers = listNumbers(planned).filter(([path]) => !path.startsWith("scenario."));
+        const explained = evaluateWithExplanations(() =>
+          toPlanV2(buildTraceablePlan({...input, edition}, catalog), catalog)
+        );
+        const numbers = listNumbers(toPlanV2(planned, catalog)).filter(([path]) => !path.startsWith("scenario."));
         const isSound = createExplanationChecker(isLeaf);
         const unsound = numbers.filter(([path, value]) => {
           const explanation = at(explained, path);
@@ -94,7 +97,7 @@ describe("explain()", () => {
     fc.assert(
       fc.property(scenario, fc.nat(), (input, index) => {
         const planned = plan(input, catalog);
-        const numbers = listNumbers(planned);
+        const numbers = listNumbers(toPlanV2(planned, catalog));
         const [path, value] = numbers[index % numbers.length] ?? ["", 0];
         expect(evaluate(explain(planned, catalog, path))).toBe(value);
       }),

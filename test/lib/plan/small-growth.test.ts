@@ -21,8 +21,8 @@ const fleets = fc.record({
 });
 
 /** Returns the vCPU of the largest node and the monthly cost of the most expensive node, including its disk. */
-function largestNode({bought, cost}: Plan) {
-  const lines = bought?.lines ?? [];
+function largestNode({provisioned, cost}: Plan) {
+  const lines = provisioned?.lines ?? [];
   const month = new Map(cost?.byLine.map((line) => [line.id, line.month.plan]));
   return {
     vcpu: Math.max(...lines.map(({vcpu}) => vcpu.plan)),
@@ -48,8 +48,10 @@ function crossesAnnouncedStep(before: Plan, after: Plan, catalog: Catalog): bool
     1,
     1
   );
-  const others = ({bought}: Plan) =>
-    sum(bought?.lines ?? [], ({lineId, count, vcpu}) => (/observability$/.test(lineId) ? 0 : count.plan * vcpu.plan));
+  const others = ({provisioned}: Plan) =>
+    sum(provisioned?.lines ?? [], ({lineId, count, vcpu}) =>
+      /observability$/.test(lineId) ? 0 : count.plan * vcpu.plan
+    );
   expect(others(after)).toBeLessThanOrEqual(1.05 * others(before) + largestNode(after).vcpu);
   return true;
 }
@@ -72,7 +74,7 @@ function growsSlowly({density, ...input}: Fleet, priceBook: PriceBookId): boolea
     const allowance = (all = 0, perNode = 0) => (1 + growthShare) * all + perNode * nodes * after.management.clusters;
     return (
       (to.cost?.month.plan ?? 0) <= allowance(from.cost?.month.plan, node.month) &&
-      (to.bought?.totals.vcpu.plan ?? 0) <= allowance(from.bought?.totals.vcpu.plan, node.vcpu)
+      (to.provisioned?.totals.vcpu.plan ?? 0) <= allowance(from.provisioned?.totals.vcpu.plan, node.vcpu)
     );
   };
   const growthShare = Math.max(0.05, 5 / input.clusters);

@@ -43,7 +43,7 @@ describe("the table of BOM tiers", () => {
     (platform) => {
       const input = {clusters: 20, platform, centraliseMetrics: true};
       const small = plan(input, onprem);
-      const full = plan({...input, clusters: small.room.clusters}, onprem);
+      const full = plan({...input, clusters: small.capacity.clusters}, onprem);
       const announced = summarizeBomTiers(small, onprem).filter(({thresholdClusters}) => thresholdClusters !== null);
       const dedicated = full.bill.filter(({role}) => ["etcd", "observability", "controllers"].includes(role));
       expect(announced.map(({id}) => id)).toEqual(dedicated.map(({role}) => role));

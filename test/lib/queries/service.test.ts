@@ -77,9 +77,9 @@ describe("the Web Worker's query service", () => {
     const answer = await createService().answer({...setting, input}, {type: "overview", today});
     const forecast = await createService().answer({...setting, input}, {type: "forecast", today});
     const {scenario} = plan(input, priced);
-    const {room, actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
+    const {capacity, actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
     const {enough, months, shortages} = forecast;
-    expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([room, actions]);
+    expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
     expect(Object.keys(answer.tierPrices)).toContain("etcd");
     expect(structuredClone(forecast)).toEqual(forecast);
     expect(structuredClone(answer)).toEqual(answer);

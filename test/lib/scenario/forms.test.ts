@@ -125,8 +125,8 @@ describe("settings that the form marks as having no effect", () => {
   }
 
   function planHardwareAndCost(input: ScenarioInput): unknown {
-    const {bought, cost, management} = plan(input, catalogs[resolvePriceBookId(input)]);
-    return [bought?.totals, cost?.month, cost?.upfront, management.clusters];
+    const {provisioned, cost, management} = plan(input, catalogs[resolvePriceBookId(input)]);
+    return [provisioned?.totals, cost?.month, cost?.upfront, management.clusters];
   }
 
   test.each([

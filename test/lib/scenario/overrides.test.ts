@@ -43,7 +43,8 @@ describe("an override", () => {
     ["component/nkp-kommander/cores", 30, "components", {cores: 30}]
   ] as const)("of %s gives the same plan as editing the data table", (id, value, table, cells) => {
     const rows = onprem[table].map((row) => (row.id === id.split("/")[1] ? {...row, ...cells} : row));
-    const summarize = ({totals, cost, room, limits}: Plan) => JSON.stringify([totals, cost?.month, room, limits]);
+    const summarize = ({totals, cost, capacity, limits}: Plan) =>
+      JSON.stringify([totals, cost?.month, capacity, limits]);
     const overridden = summarize(plan({...fleet, overrides: {[id]: value}}, onprem));
 
     expect(overridden).toBe(summarize(plan(fleet, {...onprem, [table]: rows})));

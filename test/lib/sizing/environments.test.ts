@@ -91,7 +91,7 @@ describe("planning with environments", () => {
   test("matches a plan without environments when all environments share management clusters", () => {
     const shared = planLink("clusters=900&environments=a:70%,b:30%=a");
     const plain = planLink("clusters=900");
-    expect([shared.bill, shared.limits, shared.room]).toEqual([plain.bill, plain.limits, plain.room]);
+    expect([shared.bill, shared.limits, shared.capacity]).toEqual([plain.bill, plain.limits, plain.capacity]);
   });
 
   test("distributes a fixed management cluster count by load, with at least one per environment", () => {
@@ -107,10 +107,10 @@ describe("planning with environments", () => {
   });
 
   test("reports capacity as the largest fleet in which no environment needs another management cluster", () => {
-    const {scenario, room} = planLink("clusters=100&environments=a:70%,b:30%");
+    const {scenario, capacity} = planLink("clusters=100&environments=a:70%,b:30%");
     const at = (clusters: number) => plan(scaleScenarioToClusterCount(scenario, clusters), catalog).management.clusters;
-    expect([at(room.clusters), at(room.clusters + 1), room.next?.managementClusters]).toEqual([2, 3, 3]);
-    expect(room.clusters).toBeCloseTo(planLink("clusters=100").room.clusters / 0.7, -1);
+    expect([at(capacity.clusters), at(capacity.clusters + 1), capacity.next?.managementClusters]).toEqual([2, 3, 3]);
+    expect(capacity.clusters).toBeCloseTo(planLink("clusters=100").capacity.clusters / 0.7, -1);
   });
 
   test("fails over only to a management cluster in the same environment", () => {

@@ -99,6 +99,6 @@ describe("the automatic design", () => {
       onprem
     );
     expect(planned.bill.some(({role}) => role === "thanos-store")).toBe(true);
-    expect(planned.totals.nodes.plan).toBe(sum(planned.bought?.lines ?? [], ({count}) => count.plan));
+    expect(planned.totals.nodes.plan).toBe(sum(planned.provisioned?.lines ?? [], ({count}) => count.plan));
   });
 });

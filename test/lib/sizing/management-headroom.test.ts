@@ -11,7 +11,7 @@ describe("management cluster capacity", () => {
     const anyFleet = extremeScenario(await priceBook("onprem"));
     fc.assert(
       fc.property(anyFleet, (input) => {
-        const {clusters, next} = plan(input, catalog).room;
+        const {clusters, next} = plan(input, catalog).capacity;
         expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= scenarioFields.clusters.max).toBe(true);
         expect(next === null || next.managementClusters >= 1).toBe(true);
       }),
@@ -20,11 +20,15 @@ describe("management cluster capacity", () => {
   });
 
   test("equals the current cluster count when policy allows one cluster per management cluster", () => {
-    const {room, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
-    expect([management.clusters, room.clusters, room.next?.limit]).toEqual([60, 60, "clusters-per-management-cluster"]);
+    const {capacity, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
+    expect([management.clusters, capacity.clusters, capacity.next?.limit]).toEqual([
+      60,
+      60,
+      "clusters-per-management-cluster"
+    ]);
   });
 
   test("is zero when there are too few IP addresses for one cluster", () => {
-    expect(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog).room.clusters).toBe(0);
+    expect(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog).capacity.clusters).toBe(0);
   });
 });

@@ -12,10 +12,10 @@ import {clouds, onprem} from "../../price-books.js";
 
 const aws = await pricedCatalog("aws");
 const planWorkers = (input: ScenarioInput) => {
-  const {bill, bought} = plan({priceBook: "aws", layout: "single", platform: "cluster-api", ...input}, aws);
+  const {bill, provisioned} = plan({priceBook: "aws", layout: "single", platform: "cluster-api", ...input}, aws);
   return {
     line: bill.find(({role}) => role === "platform"),
-    bought: bought?.lines.find(({role}) => role === "platform")
+    bought: provisioned?.lines.find(({role}) => role === "platform")
   };
 };
 

@@ -138,10 +138,10 @@ describe("the plan summary for a map cell", () => {
   });
 
   test("reports the purchased hardware and its cost in the display currency", () => {
-    const {bought, cost} = plan(initialExampleScenario, catalog);
+    const {provisioned, cost} = plan(initialExampleScenario, catalog);
     const [summary] = planFleetSizesForScaleMap({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
-      vcpu: bought?.totals.vcpu.plan,
+      vcpu: provisioned?.totals.vcpu.plan,
       monthly: Math.round((cost?.eachMonth.plan ?? 0) / 2),
       amortized: Math.round((cost?.month.plan ?? 0) / 2)
     });

@@ -123,7 +123,7 @@ const newServersUsd = serverUsd + 5 * drivesUsd;
 
 /** Returns the share of all five servers that the BOM allocates to the logs, by their weight next to the VMs. */
 function allocateNewServersUsd(): number {
-  const {vcpu, memoryGiB, storageGB} = planFleet("hosts=new", onprem).bought?.totals ?? expect.unreachable();
+  const {vcpu, memoryGiB, storageGB} = planFleet("hosts=new", onprem).provisioned?.totals ?? expect.unreachable();
   const vmWeight = vcpu.plan * 0.031611 + memoryGiB.plan * 0.004237 + storageGB.plan * 0.0000548;
   const logWeight = LOG_GB * 0.0000548;
   return (5 * (serverUsd + drivesUsd) * logWeight) / (logWeight + vmWeight);

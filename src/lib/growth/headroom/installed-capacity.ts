@@ -260,7 +260,7 @@ function buildDesignTimeline(
   catalog: Catalog
 ): InstalledCapacityPeriod[] {
   const instances = months.map(({plan}) =>
-    plan.bought?.lines.map(({lineId, item, count}) => [lineId, item, count.plan]).join()
+    plan.provisioned?.lines.map(({lineId, item, count}) => [lineId, item, count.plan]).join()
   );
   return months.flatMap(({plan: {design}, fleet}, index) => {
     if (index && instances[index] === instances[index - 1]) return [];

@@ -70,7 +70,7 @@ export interface RemainingCapacityForecast {
   /** The resources and limits, in the order in which they run out. */
   readonly rows: readonly ResourceHeadroomRow[];
   /** The fleet size and capacity in each month, assuming that every action is completed on time. */
-  readonly months: readonly {readonly date: string; readonly clusters: number; readonly room: number | null}[];
+  readonly months: readonly {readonly date: string; readonly clusters: number; readonly capacity: number | null}[];
   /** The first shortage of each month that has one. */
   readonly shortages: readonly CapacityShortage[];
 }
@@ -87,7 +87,7 @@ export function forecastRemainingCapacity(forecast: GrowthForecast): RemainingCa
       enough: () => initialCeiling()?.clusters ?? null,
       rows: () => buildRows(forecast),
       months: () =>
-        forecast.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, room: capacityIn(month)})),
+        forecast.months.map(({fleet: {month, date, clusters}}) => ({date, clusters, capacity: capacityIn(month)})),
       shortages: () => forecast.months.flatMap((_, month) => shortagesIn(month).slice(0, 1))
     }
   );

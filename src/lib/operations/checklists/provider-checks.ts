@@ -124,7 +124,7 @@ function checkEdition(row: NkpEditionRow, plan: Plan, evaluate: LimitEvaluator, 
   };
 }
 
-const largestClusterPath = ({ladder}: Plan) => `demand.managementClusters.${ladder.largestManagementCluster}`;
+const largestClusterPath = ({selectedClusterId}: Plan) => `demand.managementClusters.${selectedClusterId}`;
 
 /**
  * Returns the dotted path to the plan value that a provider limit restricts, such as `rollout.provisioning.addresses`,

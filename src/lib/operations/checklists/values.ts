@@ -7,6 +7,7 @@ import {filterBomLinesByQuery, formatBomLineFilterQuery, isReplaceableByManagedC
 import {getRowById} from "../../model/catalog-lookup.js";
 import {getPlanValueAtPath} from "../../plan/explain.js";
 import type {Plan} from "../../plan/plan.js";
+import {toPlanV2} from "../../plan/released-plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../rollout/rollout.js";
 import {findClusterctlRateLimit} from "../../sizing/placement/recovery-time.js";
 import {formatPercent} from "../../text/format.js";
@@ -68,8 +69,8 @@ function buildNamedValues(
 }
 
 function expandPath(template: string, plan: Plan): string {
-  const {ladder, binding, bill, scenario} = plan;
-  const clusterId = ladder.largestManagementCluster;
+  const {selectedClusterId, binding, bill, scenario} = plan;
+  const clusterId = selectedClusterId;
   const isBought = (role: BomComponentRole) =>
     !scenario.managedControlPlane || !isReplaceableByManagedControlPlane({role});
   const roles = bill.filter(({managementCluster}) => managementCluster === clusterId).map(({role}) => role);
@@ -101,10 +102,11 @@ export type PlanValueLookup = (path: string) => string | number | undefined;
  */
 export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLookup {
   const getRollout = memoize(() => ({rollout: estimateCreationAndUpgradeTimes(plan, catalog)}));
+  const released = toPlanV2(plan, catalog);
   return (path) => {
     const keys = path.split(".");
     const condition = keys[0] === "bill" && keys[1]?.includes("=") ? keys[1] : undefined;
-    if (!condition) return readValue(keys[0] === "rollout" ? getRollout() : plan, keys);
+    if (!condition) return readValue(keys[0] === "rollout" ? getRollout() : released, keys);
 
     const terms = filterBomLinesByQuery(plan.bill, condition).map((line) => readValue(line, keys.slice(2)));
     const numbers = terms.filter((term) => typeof term === "number");

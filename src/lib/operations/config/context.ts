@@ -78,7 +78,7 @@ export const findPlatformInstaller = (
 export const listLargestManagementClusterBomLines = ({
   plan
 }: Pick<ConfigGenerationInputs, "plan">): Plan["bill"][number][] =>
-  plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
+  plan.bill.filter((line) => line.managementCluster === plan.selectedClusterId && line.nodes.plan > 0);
 
 /**
  * Returns the estimated load on the largest management cluster. Throws if the plan has no estimate for that cluster.
@@ -86,7 +86,7 @@ export const listLargestManagementClusterBomLines = ({
 export function getLargestManagementClusterLoad({
   plan
 }: Pick<ConfigGenerationInputs, "plan">): Plan["demand"]["managementClusters"][number] {
-  const {largestManagementCluster: id} = plan.ladder;
+  const {selectedClusterId: id} = plan;
   const demand = findLargestManagementClusterDemand(plan);
   if (!demand) throw new Error(`the plan has no management cluster ${id}`);
   return demand;

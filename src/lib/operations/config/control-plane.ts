@@ -129,9 +129,7 @@ function stackedEtcdSettings(context: ConfigGenerationInputs): ConfigSettingWith
 
 export function generateKubeadmConfig(etcd: "stacked" | "external", context: ConfigGenerationInputs): ConfigFile {
   const {plan, tables, versions} = context;
-  const placeholders = listEtcdPlaceholderHosts(context, plan.ladder.largestManagementCluster).map(
-    (host) => `https://${host}:2379`
-  );
+  const placeholders = listEtcdPlaceholderHosts(context, plan.selectedClusterId).map((host) => `https://${host}:2379`);
   const endpoints = context.addresses?.get(ETCD_ENDPOINTS_VARIABLE) ?? placeholders;
   const values =
     etcd === "stacked"

@@ -42,17 +42,17 @@ export const hasWorkerNodes = (context: ConfigGenerationInputs): boolean =>
 
 /** Returns one pool for each BOM line of the management cluster, followed by the pools for Thanos. */
 export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
-  const {bill, scenario, bought, ladder} = context.plan;
+  const {bill, scenario, provisioned, selectedClusterId} = context.plan;
   const lines = listLargestManagementClusterBomLines(context).filter(
     (line) => !scenario.managedControlPlane || isWorkerPool(line)
   );
   // With bare-metal nodes, Thanos shares servers and has no machines of its own.
-  const isPod = ({id}: PlanBomLine) => bought?.lines.some(({lineId, item}) => lineId === id && item === "pod");
+  const isPod = ({id}: PlanBomLine) => provisioned?.lines.some(({lineId, item}) => lineId === id && item === "pod");
   // The scaling guide lists Prometheus as instances. Its Thanos sidecar runs in the same pod, so it gets no pool.
   const isService = (line: PlanBomLine) =>
     line.managementCluster === null
       ? isThanosPool(line)
-      : line.role === "prometheus" && line.managementCluster === ladder.largestManagementCluster;
+      : line.role === "prometheus" && line.managementCluster === selectedClusterId;
   const services = bill.filter((line) => isService(line) && line.vcpu.plan > 0 && !isPod(line));
 
   // Without other workers, the Prometheus nodes also run the controllers and the platform.
@@ -63,7 +63,7 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
 }
 
 function buildNodePool(line: PlanBomLine, isTainted: boolean, context: ConfigGenerationInputs): NodePool {
-  const {bought, cost} = context.plan;
+  const {provisioned: bought, cost} = context.plan;
   const provisioned = bought?.lines.find(({lineId}) => lineId === line.id);
   const key = `node-role.kubernetes.io/${line.role}`;
   // NKP's applications claim persistent volumes on any worker.
@@ -90,7 +90,7 @@ function chooseDisks(
   usesVolumes: boolean,
   context: ConfigGenerationInputs
 ): Pick<NodePool, "rootDisk" | "dataDisk"> {
-  const {bought, cost} = context.plan;
+  const {provisioned: bought, cost} = context.plan;
   const {disk, system} = cost?.fits.find(({lineId}) => lineId === line.id)?.chosen.plan ?? {};
   const provisioned = bought?.lines.find(({lineId}) => lineId === line.id)?.disk;
   const whole: NodeDisk = disk

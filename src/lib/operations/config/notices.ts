@@ -55,7 +55,7 @@ export function listConfigNotices(context: ConfigGenerationInputs): ConfigNotice
       [findExceededSyncPeriodLimit(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
     ),
     several: listManagementClusterDemands(plan).length > 1 && formatNumber(listManagementClusterDemands(plan).length),
-    largest: plan.ladder.largestManagementCluster,
+    largest: plan.selectedClusterId,
     hasPools: needsClusterTemplates(context) && plan.demand.managementClusters.some(({pools}) => pools),
     hasOwn: hasSelfManaged,
     hasNoMaker: hasHosted && !controlPlaneProvider,

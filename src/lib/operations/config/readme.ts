@@ -157,7 +157,7 @@ function buildControlPlaneParams(
   const isManaged = plan.scenario.managedControlPlane;
   const isSelfManaged = !isManaged && !findPlatformInstaller(context);
   const hasEtcdSteps = hasExternalEtcd(context) && paths.has("etcd/certificates.sh");
-  const members = hasEtcdSteps ? listEtcdPlaceholderHosts(context, plan.ladder.largestManagementCluster) : [];
+  const members = hasEtcdSteps ? listEtcdPlaceholderHosts(context, plan.selectedClusterId) : [];
   const canBootstrap = findManagementClusterReplicaCounts(context) !== undefined;
   return {
     isManaged,
@@ -226,7 +226,7 @@ function buildSiteParams(context: ConfigAndAlertGenerationInputs): ManifestTempl
     site: sites[0]?.path,
     etcdTargetsVariable: firstSite && formatEtcdTargetsVariableName(firstSite),
     sidecarsVariables: formatList(sites.map(({id}) => `\`${formatThanosSidecarsVariableName(id)}\``)),
-    sizedFor: (environments || canary !== undefined) && sites.length > 1 && plan.ladder.largestManagementCluster,
+    sizedFor: (environments || canary !== undefined) && sites.length > 1 && plan.selectedClusterId,
     hasUpgradeOrder: steps.length > 0,
     upgradeOrder: steps.map((step, index) => `${index + 1}. ${escapeMarkdown(upperFirst(step))}.`),
     sites: sites.length > 1 && !findPlatformInstaller(context) && formatList(siteLabels),

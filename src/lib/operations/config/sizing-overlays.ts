@@ -45,7 +45,7 @@ export function generateSizingOnlyConfigFiles(context: ConfigAndAlertGenerationI
 function generateReadme(files: readonly ConfigFile[], context: ConfigAndAlertGenerationInputs): ConfigFile {
   const {plan, catalog, tables, versions} = context;
   const has = (prefix: string) => files.some(({path}) => path.startsWith(prefix));
-  const introduction = `These files size the existing management cluster ${plan.ladder.largestManagementCluster}, with Cluster API ${versions.capi} and Kubernetes ${versions.kubernetes}.`;
+  const introduction = `These files size the existing management cluster ${plan.selectedClusterId}, with Cluster API ${versions.capi} and Kubernetes ${versions.kubernetes}.`;
   const text = renderTextTemplate(getBundledScriptOrManifest(tables.scripts, "readme/sizing.md"), {
     name: escapeMarkdown(plan.scenario.name || "Management cluster"),
     introduction: prependInfeasibilityReason(plan, introduction, catalog),
@@ -115,7 +115,7 @@ const readObjects = (file: ConfigFile | undefined) =>
 
 function generatePrometheusValues(context: ConfigAndAlertGenerationInputs): ConfigFile {
   const {plan} = context;
-  const index = listManagementClusterLocations(plan).findIndex(({id}) => id === plan.ladder.largestManagementCluster);
+  const index = listManagementClusterLocations(plan).findIndex(({id}) => id === plan.selectedClusterId);
   const manifest = generatePrometheusManifests(context)[index];
   const {replicas, shards, scrapeInterval, query, retention, resources, storage, affinity, tolerations} =
     readObjects(manifest)[0].spec;

@@ -304,12 +304,12 @@ export function findReadingValueByQueryId(values: readonly HealthCheckQueryReadi
  * describe the selected instances rather than the BOM's requirements.
  */
 export function listPlannedNodeGroups(
-  {bill, bought}: TraceablePlan,
+  {bill, provisioned}: TraceablePlan,
   managementCluster: string
 ): NodeGroupCountAndSize[] {
   const lines = bill.filter((line) => line.managementCluster === managementCluster && line.instances === undefined);
   return lines.map((line) => {
-    const machines = bought?.lines.find(({lineId}) => lineId === line.id);
+    const machines = provisioned?.lines.find(({lineId}) => lineId === line.id);
     if (!machines) return line;
     const {count, vcpu, memoryGiB} = machines;
     return {...line, nodes: count, vcpu, memoryGiB};

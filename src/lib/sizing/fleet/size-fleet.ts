@@ -69,6 +69,7 @@ export interface TraceableUnpricedPlan {
   };
   /**
    * The capacity limits, highest utilization first. Each is reported for the management cluster that is closest to it.
+   * In JSON, the VM limit of a regional Prism Central or vCenter follows at the end.
    */
   readonly limits: readonly CapacityLimitWithPeakUsage[];
   /** The load on each node of the largest management cluster, by node pool, with one node down. */
@@ -79,7 +80,7 @@ export interface TraceableUnpricedPlan {
   readonly needed: Readonly<Record<LimitSeverity, RequiredManagementClusterCount>>;
   /** The Prism Central or vCenter instances that the fleet requires. It is absent for other providers. */
   readonly vmManagers?: readonly VmManagerGroup[];
-  readonly room: ManagementPlaneCapacity;
+  readonly capacity: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly TraceablePerformanceTarget[];
 }
@@ -148,7 +149,7 @@ export function summarizeDesign(
     },
     binding: () => limits()[0]?.id ?? "",
     needed: () => countManagementClustersByLimitSeverity(limits(), context),
-    room: () => computeManagementPlaneCapacity(managed, evaluation),
+    capacity: () => computeManagementPlaneCapacity(managed, evaluation),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskPerformanceTargets(bill())]
   });
   return {

@@ -51,9 +51,9 @@ describe.each(scaleTierPresets)("NKP node pools for the $label preset", ({input}
 
   test("divide the BOM's storage between a root disk of at least NKP's default size and volumes", () => {
     const context = pricedContextFor(input);
-    const {bought, ladder} = context.plan;
+    const {provisioned, selectedClusterId} = context.plan;
     for (const {role, rootDisk, dataDisk} of listInstallerNodePools(context)) {
-      const line = bought?.lines.find(({lineId}) => lineId === `${ladder.largestManagementCluster}-${role}`);
+      const line = provisioned?.lines.find(({lineId}) => lineId === `${selectedClusterId}-${role}`);
       expect(rootDisk.sizeGiB, role).toBeGreaterThanOrEqual(80);
       expect(rootDisk.sizeGiB + (dataDisk?.sizeGiB ?? 0), role).toBe(line?.disk?.sizeGiB.plan);
     }

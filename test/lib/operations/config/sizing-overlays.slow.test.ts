@@ -63,8 +63,7 @@ const FLEETS: readonly ScenarioInput[] = [
 describe.each(providers)("sizing overlays for %s", (provider) => {
   test.each(FLEETS)("match the BOM, and their pods still fit after one node fails: %j", (fleet) => {
     const {plan, paths, read, pools} = readOverlays({...fleet, provider});
-    const lines =
-      plan.bought?.lines.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster) ?? [];
+    const lines = plan.provisioned?.lines.filter((line) => line.managementCluster === plan.selectedClusterId) ?? [];
     expect(Object.keys(pools).filter((role) => !role.startsWith("thanos-"))).toEqual(lines.map(({role}) => role));
     for (const {role, count, vcpu, memoryGiB, item, hosts} of lines)
       expect(pools[role]).toMatchObject({
@@ -99,7 +98,7 @@ describe.each(providers)("sizing overlays for %s", (provider) => {
 describe("sizing overlays", () => {
   test("divide the BOM's disk between the root disk and volumes", () => {
     const {plan, read} = readOverlays({clusters: 300, provider: "aws", centraliseMetrics: true});
-    for (const {role, disk, systemDisk} of plan.bought?.lines ?? []) {
+    for (const {role, disk, systemDisk} of plan.provisioned?.lines ?? []) {
       const {machineSpec, dataDisk} = read("values/node-pools.yaml").nodePools[role];
       expect(sum([machineSpec.rootVolume.size, dataDisk?.sizeGiB]), role).toBe(
         sum([disk?.sizeGiB.plan, systemDisk?.sizeGiB])
@@ -127,7 +126,7 @@ describe("sizing overlays", () => {
 
   test("provision the IOPS that the BOM pays for", () => {
     const {plan, read} = readOverlays({clusters: 900, provider: "aws", basis: "guide"});
-    const {disk} = plan.bought?.lines.find(({role}) => role === "etcd") ?? {};
+    const {disk} = plan.provisioned?.lines.find(({role}) => role === "etcd") ?? {};
     expect(disk?.iops).toBeGreaterThan(3_000); // gp3 includes 3,000
     expect(read("values/node-pools.yaml").nodePools.etcd.machineSpec.rootVolume).toMatchObject({
       type: disk?.item,

@@ -64,7 +64,7 @@ const sumRequests = (workloads: readonly Workload[]) => ({
  */
 function listWorkerWorkloads(files: readonly ConfigFile[], context: ConfigAndAlertGenerationInputs): Workload[] {
   const {plan} = context;
-  const id = plan.ladder.largestManagementCluster;
+  const id = plan.selectedClusterId;
   const sitePath = listManagementClusterLocations(plan).find((site) => site.id === id)?.path;
   const values = parse(files.find(({path}) => path === "monitoring/stack-values.yaml")?.text ?? "");
   const {requests} = values["kube-state-metrics"].resources;
@@ -93,7 +93,7 @@ describe("generated resource requests", () => {
         for (const request of requests)
           expect(request, name).toMatchObject({cpu: expect.any(String), memory: expect.any(String)});
 
-      const id = context.plan.ladder.largestManagementCluster;
+      const id = context.plan.selectedClusterId;
       const workers = context.plan.bill.find(
         ({role, managementCluster}) => role === "platform" && managementCluster === id
       );

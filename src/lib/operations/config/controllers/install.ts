@@ -85,7 +85,7 @@ function buildInstallParams(
 
   return {
     ...versions,
-    id: plan.ladder.largestManagementCluster,
+    id: plan.selectedClusterId,
     name: plan.scenario.provider,
     shards,
     isSharded: shards > 1,

@@ -618,7 +618,7 @@ function computeRequestAndLimit(
  * control plane nodes.
  */
 function managerNode({plan}: Pick<ConfigGenerationInputs, "plan">): PlanBomLine {
-  const {largestManagementCluster: id} = plan.ladder;
+  const {selectedClusterId: id} = plan;
   const lines = plan.bill.filter(({managementCluster}) => managementCluster === id);
   const line = findNodeGroupRunningControllers(lines)?.row ?? lines[0];
   if (!line) throw new Error(`the BOM has no nodes for ${id}`);

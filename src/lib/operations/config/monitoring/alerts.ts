@@ -34,7 +34,7 @@ export function generatePrometheusRuleManifest(
   const rules = buildAlertRules(context).filter(({expr}) => isServed(expr));
   const needs = [...new Set(rules.map(({row}) => row.needs).filter(Boolean))].sort();
   const params = {
-    managementCluster: context.plan.ladder.largestManagementCluster,
+    managementCluster: context.plan.selectedClusterId,
     needs: needs.map((text) => lowerFirst(text).replace(/^A /, "a ")).join("; "),
     groups: [...group(rules, ({row}) => row.group)].map(([name, groupRules]) => ({
       name: `headroom-${name}`,

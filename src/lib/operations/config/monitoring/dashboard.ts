@@ -67,7 +67,7 @@ export function buildPanelQuery(
  * and machine counts that the plan supports.
  */
 function buildThresholdParams(context: ConfigAndAlertGenerationInputs): ManifestTemplateParams {
-  const {scenario, room: capacity, targets} = context.plan;
+  const {scenario, capacity, targets} = context.plan;
   const atCapacity = (count: number) => Math.max(count, Math.floor((capacity.clusters * count) / scenario.clusters));
   const clusters = atCapacity(scenario.clusters);
   const machines = atCapacity(scenario.machines);

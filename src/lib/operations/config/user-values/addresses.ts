@@ -82,7 +82,7 @@ function etcdEndpoints(context: ConfigAndAlertGenerationInputs): EndpointShellVa
     description: "External etcd client URLs for kubeadm",
     example: "https://10.0.0.1:2379 https://10.0.0.2:2379 https://10.0.0.3:2379",
     format: /^https?:\/\/\S+$/,
-    count: countEtcdMembers(context.plan.ladder.largestManagementCluster, context),
+    count: countEtcdMembers(context.plan.selectedClusterId, context),
     paths: ["kubeadm/external-etcd.yaml"],
     extract: (text) => findStrings(parseObjects(text), "endpoints")
   };
