@@ -1,7 +1,7 @@
 // Checks a proposed saving against the forecast. A design that is cheaper today can cost more as the fleet grows, or
 // stop working.
 
-import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
+import {isLayoutViable} from "../layout/layouts.js";
 import type {Plan} from "../plan/plan.js";
 import type {PricedScenarioChange} from "../plan/tiers.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
@@ -36,7 +36,7 @@ export function dropFalseSavings<Offer extends Pick<PricedScenarioChange, "input
 
 /** Returns the first month whose plan is infeasible or exceeds a technical limit, or `undefined` if there is none. */
 export function findFirstInfeasibleMonth({months}: GrowthForecast): GrowthForecastMonth | undefined {
-  return months.find(({plan}) => explainWhyLayoutIsRuledOut(plan));
+  return months.find(({plan}) => !isLayoutViable(plan));
 }
 
 /** Returns whether every month's plan works, is fully priced, and exceeds no limit that the current plan meets. */

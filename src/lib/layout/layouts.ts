@@ -147,17 +147,18 @@ export function computeLayoutBlastRadiusAndLatency(plan: TraceablePlan, catalog:
   };
 }
 
-/**
- * The warnings that rule out a layout: the platform edition does not support the layout, or hosted control planes would
- * run in a different region than their workers.
- */
-const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hosted-from-afar"];
+/** Returns whether a plan meets its requirements and exceeds no hard or soft limit. */
+export function isLayoutViable({evaluation: {violations, limits}}: Plan): boolean {
+  return !violations.placement.length && limits.every((limit) => limit.status !== "over" || limit.class === "policy");
+}
 
 /**
  * Returns one sentence on why a plan's layout is unsuitable, such as an exceeded hard or soft limit. Returns "" if the
  * layout is suitable. Limits that the user set do not rule out a layout.
  */
 export function explainWhyLayoutIsRuledOut(plan: Plan): string {
+  if (isLayoutViable(plan)) return "";
+
   const [why = ""] = splitSentences(findRejectionMessage(plan) ?? "");
   return why; // The remedy is omitted, because the other layouts are shown alongside.
 }
@@ -168,7 +169,8 @@ function findRejectionMessage(plan: Plan): string | undefined {
 
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   if (over) return `${formatLimitUsage(over)}.`;
-  return plan.warnings.find(({code}) => disqualifyingWarnings.includes(code))?.message;
+  const {placement} = plan.evaluation.violations;
+  return plan.warnings.find(({code}) => placement.some((violation) => violation.code === code))?.message;
 }
 
 type ScoredLayout = Pick<EvaluatedManagementLayout, "plan" | "losses">;

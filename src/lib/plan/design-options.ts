@@ -9,7 +9,7 @@ import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
-import {exceedsHardLimit} from "../sizing/evaluation/violations.js";
+import {isFeasible} from "../sizing/evaluation/violations.js";
 import {type Plan, plan} from "./plan.js";
 import {diffPlans, type PricedScenarioChange} from "./tiers.js";
 
@@ -118,8 +118,8 @@ function findCentralized(planned: Plan, catalog: Catalog): Alternative | undefin
   const {changed} = alternative;
   const isAllowed =
     (changed.management.clusters < management.clusters || savesMoney(changed, planned, catalog)) &&
-    !changed.evaluation.violations.placement.length &&
-    !exceedsHardLimit(changed.evaluation.violations);
+    isFeasible(changed.evaluation.violations) &&
+    changed.evaluation.violations.placement.every(({code}) => code !== "hosted-from-afar");
   return isAllowed ? alternative : undefined;
 }
 

@@ -174,9 +174,9 @@ function checkEditionSizing({plan: {scenario}, catalog}: NoticeInput) {
   return row && createNotice(catalog, "edition-by-guide", {edition: row.label}, {source: row.source});
 }
 
-function checkEditionFleetManagement({plan: {scenario}, managementClusters, catalog}: NoticeInput) {
+function checkEditionFleetManagement({plan: {scenario, evaluation}, managementClusters, catalog}: NoticeInput) {
   const row = findNkpEditionRow(scenario.edition, catalog);
-  if (row?.fleetManagement !== "No" || managementClusters < 2) return undefined;
+  if (!row || !evaluation.violations.placement.some(({code}) => code === "edition-fleet-management")) return undefined;
   return createNotice(
     catalog,
     "edition-fleet-management",

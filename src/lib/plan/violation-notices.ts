@@ -10,6 +10,7 @@ import type {Plan, TraceablePlan} from "./values.js";
 
 type PlanWithLayout = Pick<TraceablePlan, "scenario" | "management">;
 
+/** Describes any violation except those of an NKP edition, which notices.ts reports with the edition's figures. */
 export function describePlacementViolation(
   violation: PlacementViolation,
   {scenario, management}: PlanWithLayout,

@@ -1,7 +1,8 @@
 // Checks the number and the regions of the management clusters against the scenario's requirements.
 
 import {getProviderMetadata} from "../../catalog/vocabulary.js";
-import {toNumberBranchingOnSamples} from "../../engine/value.js";
+import {toNumberBranchingOnSamples, toNumberFromOneSample} from "../../engine/value.js";
+import {findNkpEditionRow} from "../base/guide.js";
 import type {Demand} from "../design/demand.js";
 import type {TraceableDesign} from "../design/design.js";
 import {
@@ -28,10 +29,9 @@ export function collectRegionNames(
   };
 }
 
-export function findPlacementViolations(
-  design: TraceableDesign,
-  {subfleets, context: {scenario}}: Demand
-): PlacementViolation[] {
+export function findPlacementViolations(design: TraceableDesign, demand: Demand): PlacementViolation[] {
+  const {subfleets} = demand;
+  const {scenario} = demand.context;
   const violations: PlacementViolation[] = [];
   const isSharded = design.subfleets.some(({layout}) => layout === "sharded");
   if (isSharded && getProviderMetadata(scenario.provider).cannotShard) violations.push({code: "sharding"});
@@ -54,5 +54,20 @@ export function findPlacementViolations(
     const requiredFor = single.context.scenario.upgradeFirst === "part" ? "upgrade" : "outage";
     violations.push({code: "second-cluster", requiredFor});
   }
+  return [...violations, ...findEditionViolations(demand)];
+}
+
+/** Checks the fleet against the chosen NKP edition. An open-ended range, such as 50 to 100+, cannot be exceeded. */
+function findEditionViolations({subfleets, context: {scenario, catalog}}: Demand): PlacementViolation[] {
+  const edition = findNkpEditionRow(scenario.edition, catalog);
+  if (!edition) return [];
+
+  const counts = subfleets.flatMap(({clusters}) =>
+    clusters.map(({demand}) => toNumberFromOneSample(demand.counts().clusters))
+  );
+  const clusters = edition.per === "fleet" ? scenario.clusters : Math.max(...counts);
+  const violations: PlacementViolation[] = [];
+  if (!edition.openEnded && clusters > edition.clustersHigh) violations.push({code: "edition-limit"});
+  if (edition.fleetManagement === "No" && counts.length > 1) violations.push({code: "edition-fleet-management"});
   return violations;
 }

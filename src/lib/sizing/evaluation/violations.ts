@@ -14,7 +14,7 @@ export type PlacementViolation =
       readonly managers: readonly string[];
     }
   | {readonly code: "second-cluster"; readonly requiredFor: "upgrade" | "outage"}
-  | {readonly code: "sharding"};
+  | {readonly code: "sharding" | "edition-limit" | "edition-fleet-management"};
 
 /** A limit whose demand is above its usable capacity, and that no controller flag can raise. */
 export interface LimitViolation {
@@ -63,8 +63,9 @@ export function hasCapacity(violations: Violations): boolean {
   return !violations.limits.length && !violations.pools.length;
 }
 
-/** Returns whether a violation prevents a design from being built. Remote hosted control planes are only slow. */
-export const isBlockingPlacement = ({code}: PlacementViolation): boolean => code !== "hosted-from-afar";
+/** Returns whether a violation prevents a design from being built. The others make it slow or unsupported. */
+export const isBlockingPlacement = ({code}: PlacementViolation): boolean =>
+  ["sharding", "residency", "remote-management", "second-cluster"].includes(code);
 
 export function exceedsHardLimit({limits}: Pick<Violations, "limits">): boolean {
   return limits.some((violation) => violation.code === "limit" && violation.severity === "hard" && violation.isOver);
