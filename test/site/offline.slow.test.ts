@@ -96,13 +96,13 @@ describe("recovery without a reload", () => {
 
   test("reports code that could not load, and requests it again on the next click", async () => {
     const {page} = await visit("?clusters=300");
-    await page.context().route(/\.js$/, (route) => route.abort());
+    await page.context().route(/architecture-svg|\/panel\./, (route) => route.abort());
     await page.getByRole("button", {name: "Download SVG: architecture"}).click();
     await page.locator(".unloaded").waitFor();
     await page.getByRole("button", {name: "Settings", exact: true}).click();
     await page.getByText("The settings could not be loaded").waitFor();
 
-    await page.context().unroute(/\.js$/);
+    await page.context().unroute(/architecture-svg|\/panel\./);
     expect(await downloadText(page, "Download SVG: architecture")).toContain("<svg");
     await openDrawer(page);
     expect(await page.locator(".unloaded").count()).toBe(0);
