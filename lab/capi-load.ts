@@ -3,6 +3,7 @@
 import {cpus, freemem, tmpdir} from "node:os";
 import {setTimeout as sleep} from "node:timers/promises";
 import {greatest, sum} from "d3";
+import type {LabFleet} from "../src/data/evidence/lab-fleet.js";
 import {formatCount, formatDuration} from "../src/lib/text/format.js";
 import {
   estimateLabDurations,
@@ -21,13 +22,7 @@ import {
   measureWorkerReplacement,
   waitUntilManagersIdle
 } from "./capi-runs.js";
-import {
-  appendCapiRun,
-  formatResourceFits,
-  type LabFleet,
-  type MeasuredCapiRun,
-  readCapiMeasurementTables
-} from "./capi-tables.js";
+import {appendCapiRun, formatResourceFits, type MeasuredCapiRun, readCapiMeasurementTables} from "./capi-tables.js";
 import {type LabManagementCluster, startLabManagementCluster} from "./cluster-api.js";
 import {addClusterCopies, readTemplateCluster, type TemplateCluster} from "./copies.js";
 import {prepareGoModule} from "./go-programs.js";

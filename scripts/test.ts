@@ -17,7 +17,7 @@ const installPrograms = "tsx scripts/ensure-programs.ts";
 
 /** Maps each suite name, as in `npm test -- slow programs`, to what it runs. */
 const suites: Readonly<Record<string, Suite>> = {
-  code: {steps: ["biome ci --error-on-warnings", "tsc"]},
+  code: {steps: ["biome ci --error-on-warnings", "tsc", "tsx scripts/check-pages.ts"]},
   model: {projects: ["model"]},
   site: {steps: [installBrowser], projects: ["site"]},
   slow: {steps: [installBrowser], projects: ["slow", "slow-site"]},

@@ -2,7 +2,11 @@
 
 // Framework provides this module when it builds a page.
 declare module "observablehq:stdlib" {
-  export function FileAttachment(name: string): {readonly href: string; json(): Promise<never>};
+  type DataFiles = import("./data/data-files.js").DataFiles;
+
+  export function FileAttachment<Name extends keyof DataFiles>(
+    path: `./data/${Name}.json` | `../data/${Name}.json`
+  ): {readonly href: string; json(): Promise<DataFiles[Name]>};
   export const Generators: {observe<T>(start: (notify: (value: T) => void) => () => void): AsyncGenerator<T>};
 }
 

@@ -1,6 +1,6 @@
 // Runs planner queries in a web worker. The first message that it receives holds the URLs of the data tables.
 
-import type {Catalog} from "../lib/catalog/tables.js";
+import type {DataFiles} from "../data/data-files.js";
 import type {PlannerQuery, PlannerQueryInputs} from "../lib/queries/protocol.js";
 import type {PlannerQueryService} from "../lib/queries/service.js";
 import type {WebWorkerResponse} from "./worker-queue.js";
@@ -16,9 +16,12 @@ const reply = (message: WebWorkerResponse) => postMessage(message);
 // The model is imported late, so that it loads in parallel with the tables.
 addEventListener("message", async ({data}: MessageEvent<WorkerRequest>) => {
   if ("catalog" in data) {
-    const tables = fetchJson<Catalog>(data.catalog);
+    const tables = fetchJson<"catalog">(data.catalog);
     service = import("../lib/queries/service.js").then(({createPlannerQueryService}) =>
-      createPlannerQueryService({catalog: () => tables, book: (id) => fetchJson(data.books[id] ?? "")})
+      createPlannerQueryService({
+        catalog: () => tables,
+        book: (id) => fetchJson<`prices/${typeof id}`>(data.books[id] ?? "")
+      })
     );
     return;
   }
@@ -32,7 +35,7 @@ addEventListener("message", async ({data}: MessageEvent<WorkerRequest>) => {
 });
 
 /** Fetches and parses a JSON file. Throws if the file cannot be loaded. */
-async function fetchJson<Tables>(url: string): Promise<Tables> {
+async function fetchJson<Name extends keyof DataFiles>(url: string): Promise<DataFiles[Name]> {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`Could not load ${url}`);
   return response.json().catch((cause: unknown) => {

@@ -3,6 +3,6 @@
 import {FileAttachment} from "observablehq:stdlib";
 import type {OperationsTables} from "../lib/catalog/tables.js";
 
-export async function loadPurchaseOrderDescriptions(): Promise<OperationsTables["orders"]> {
-  return (await FileAttachment("../data/orders.json").json()) as OperationsTables["orders"];
+export function loadPurchaseOrderDescriptions(): Promise<OperationsTables["orders"]> {
+  return FileAttachment("../data/orders.json").json();
 }

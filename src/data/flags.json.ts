@@ -1,5 +1,6 @@
 // Writes the component flags and configuration templates as JSON for the site.
 
+import {writeDataFile} from "./data-files.js";
 import {loadBuiltInConfigTables, loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(loadBuiltInConfigTables(await loadBuiltInTables())));
+writeDataFile<"flags">(loadBuiltInConfigTables(await loadBuiltInTables()));

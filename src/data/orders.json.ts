@@ -1,5 +1,6 @@
 // Writes the text templates of the hardware order list as JSON for the site.
 
+import {writeDataFile} from "./data-files.js";
 import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify((await loadBuiltInTables()).operations.orders));
+writeDataFile<"orders">((await loadBuiltInTables()).operations.orders);

@@ -1,5 +1,6 @@
 // Writes the reference tables as JSON for the site.
 
+import {writeDataFile} from "./data-files.js";
 import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify((await loadBuiltInTables()).reference));
+writeDataFile<"reference">((await loadBuiltInTables()).reference);

@@ -1,6 +1,7 @@
 // Writes the search index as JSON for the site.
 
+import {writeDataFile} from "./data-files.js";
 import {buildSearchIndex} from "./search-index.js";
 import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(buildSearchIndex(await loadBuiltInTables())));
+writeDataFile<"search">(buildSearchIndex(await loadBuiltInTables()));

@@ -1,5 +1,6 @@
 // Writes the health check's queries, scripts and messages as JSON for the site.
 
+import {writeDataFile} from "./data-files.js";
 import {loadBuiltInHealthCheckTables, loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(loadBuiltInHealthCheckTables((await loadBuiltInTables()).catalog)));
+writeDataFile<"verify">(loadBuiltInHealthCheckTables((await loadBuiltInTables()).catalog));

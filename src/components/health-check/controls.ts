@@ -14,7 +14,7 @@ import type {CompletedHealthCheck} from "./health-check.js";
  * Creates the Health check page's bar of fleet inputs. It starts hidden and with no settings, because the values come
  * from a cluster snapshot that the user has yet to load.
  */
-export function createInitiallyHiddenScenarioBar(catalog: Catalog): HTMLElement {
+export function createInitiallyHiddenScenarioBar(catalog: Catalog): ReturnType<typeof createScenarioInput> {
   return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
 }
 

@@ -2,9 +2,10 @@
 
 import {parseArgs} from "node:util";
 import {priceBookIds} from "../../lib/catalog/price-books.js";
+import {writeDataFile} from "../data-files.js";
 import {loadBuiltInPriceBook} from "../tables.js";
 
 const {values} = parseArgs({options: {book: {type: "string"}}});
 const id = priceBookIds.find((known) => known === values.book);
 if (!id) throw new Error(`--book: must be one of ${priceBookIds.join(", ")}, got ${values.book ?? "nothing"}`);
-process.stdout.write(JSON.stringify(await loadBuiltInPriceBook(id)));
+writeDataFile<`prices/${typeof id}`>(await loadBuiltInPriceBook(id));

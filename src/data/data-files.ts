@@ -1,0 +1,34 @@
+// Declares the content of each JSON file that the site loads. The type checker holds both the file's loader and its
+// readers to this declaration.
+
+import type {selectOperationsPageTables} from "../lib/catalog/load.js";
+import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
+import type {recomputeScalingGuideTotals} from "../lib/catalog/stated-totals.js";
+import type {Catalog, DeploymentConfigTables, OperationsTables, ReferenceTables} from "../lib/catalog/tables.js";
+import type {MeasuredVsPredictedValue} from "../lib/compare/evidence.js";
+import type {InventoryImportLookupTables} from "../lib/lists/list.js";
+import type {HealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
+import type {PrecomputedScaleMap} from "../lib/sweep/fleet-summary.js";
+import type {buildScaleTierTable} from "./scale-tier-table.js";
+import type {SearchIndex} from "./search-index.js";
+
+/** The content of each data file, by its path in src/data without the extension. */
+export interface DataFiles extends Record<`prices/${PriceBookId}`, PriceBook> {
+  catalog: Catalog;
+  evidence: readonly MeasuredVsPredictedValue[];
+  flags: DeploymentConfigTables;
+  lists: InventoryImportLookupTables;
+  operations: ReturnType<typeof selectOperationsPageTables>;
+  orders: OperationsTables["orders"];
+  reference: ReferenceTables;
+  "scale-map": PrecomputedScaleMap;
+  "scale-tiers": ReturnType<typeof buildScaleTierTable>;
+  search: SearchIndex;
+  stated: ReturnType<typeof recomputeScalingGuideTotals>;
+  verify: HealthCheckDefinitions;
+}
+
+/** Writes a loader's result to standard output. The type argument is required, and names the loader's file. */
+export function writeDataFile<Name extends keyof DataFiles = never>(content: NoInfer<DataFiles[Name]>): void {
+  process.stdout.write(JSON.stringify(content));
+}
