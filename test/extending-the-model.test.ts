@@ -89,7 +89,7 @@ describe("extending the model", () => {
     });
     expect(vsphere.cost?.month.plan).toBeGreaterThan(100);
     expect([plan.totals, plan.cost?.month]).toEqual([vsphere.totals, vsphere.cost?.month]);
-    expect(plan.limits.map(({id}) => id)).toContain("director-vms");
+    expect(plan.vmManagers).toMatchObject([{name: "Director", capacity: 40_000}]);
 
     const generateFiles = (fleetPlan: typeof plan) =>
       model.generateConfigFiles(

@@ -56,8 +56,8 @@ describe("buildScaleTierTable", () => {
     expect(guideRow("large")?.etcdLatencyMs).toBe(5);
   });
 
-  test("warns about the NKP scaling guide's 15,000 machines per XL management cluster", () => {
-    expect(guideRow("xl")?.problem).toContain("15,000");
+  test("accepts the NKP scaling guide's 15,000 machines per XL management cluster", () => {
+    expect(guideRow("xl")?.problem).toBe("");
   });
 
   test("throws if no prices are loaded, instead of returning empty costs", () => {

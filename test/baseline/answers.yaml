@@ -1,6 +1,6 @@
 60 clusters on own hosts:
   plan:
-    - "60 clusters and 1,200 machines need one management cluster: 7 VMs, 44 vCPU, 176 GiB RAM. Well within all limits. Closest limit: 1,200 VMs per Prism Central vs. an unofficial limit of 12,500 (confirm with Nutanix)."
+    - "60 clusters and 1,200 machines need one management cluster: 7 VMs, 44 vCPU, 176 GiB RAM. Well within all limits. Closest limit: 1,200 Machine objects vs. a tested maximum of 20,000."
     - This plan costs $180/month on-premises. Licenses are not included. 1 price is overridden.
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
@@ -44,7 +44,7 @@
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 60 clusters unmanaged, RTO 75 min; restore from backup
           region: 60 clusters down; restore from backup
-        lasts: at 501 clusters
+        lasts: at 801 clusters
         next: Next management cluster
         obstacle: ""
       - letter: b
@@ -81,7 +81,7 @@
           site: No outage, but a shortfall of 16 vCPU at full load
           management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
           region: 60 clusters down; restore from backup
-        lasts: at 1,001 clusters
+        lasts: at 1,601 clusters
         next: Capacity exceeded
         obstacle: ""
     selected: 0
@@ -136,6 +136,12 @@
             isDefault: true
       - name: Layout and sizing
         assumptions:
+          - label: Prism Central or vCenter instances
+            value: As needed per region
+            isDefault: true
+          - label: Include Prism Central or vCenter in the cost
+            value: No
+            isDefault: true
           - label: Fleet controller
             value: No
             isDefault: true
@@ -246,12 +252,12 @@
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
     - Set the quota to 8 GiB. The expected database size is 184.05 MB. You do not need to configure auto-compaction, because the API server compacts etcd every 5 minutes.
-    - Prism Central must support 1,200 VMs. See the Limits page.
+    - Your Prism Central instances must support 1,200 VMs in total. The BOM lists their sizes.
     - "The plan needs these core controller settings: 100 QPS, a concurrency of 50 for clusters and 100 for machines, and a 10 min sync period. The generated files set any flags that Cluster API v1.13 needs. If you raise QPS, keep burst at twice the QPS. Add resource requests and limits, because the upstream manifests define none."
     - CAPX fails to start if it is given an unknown flag. Its only concurrency flag is --max-concurrent-reconciles.
     - Create 10 at a time, with a 300 s pause between batches, until you have 60 clusters. This takes 6 batches.
     - "Pause and investigate if any of these thresholds is exceeded: etcd database size of 6 GiB, reconcile p99 of 30 s, mutating request p99 of 1,000 ms, or queue depth of 50."
-    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 9.6% of its limit.
+    - Record the scale reached, the time taken and the resource that came closest to its limit. At full scale, the plan expects that resource to be at 6% of its limit.
     - Run clusterctl move on one namespace at a time. Large namespaces take longer, because clusterctl is capped at 500 QPS.
     - Manage your 60 clusters with Flux or Argo CD.
     - Use PagerDuty, Opsgenie or a similar service. Page for critical alerts, but not for warnings.
@@ -282,7 +288,7 @@
     - Below 5 min. This plan assumes 60 s.
     - Utilization is below 80%.
     - The plan is for 60 clusters and 1,200 machines.
-    - "Expected bottleneck: VMs per Prism Central."
+    - "Expected bottleneck: Objects per resource type."
     - Export them before the 15-day retention period ends.
     - Update this plan with the measured counts.
     - The Limits page shows the next bottleneck.
@@ -355,7 +361,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By May 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in May 2027, at 748 workload clusters"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
@@ -398,7 +404,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
           - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters. Rebalance the workload clusters, and then downsize the original nodes to free 28 vCPU and 64 GiB RAM. Until then, the management plane requires 132 vCPU and 576 GiB RAM"
@@ -440,7 +446,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,666 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,666 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By May 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in May 2027, at 748 workload clusters"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
@@ -725,7 +731,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 72 × Standard_D16s_v5 and 6 × Standard_D8s_v5. Today's 150 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By January 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027, at 151 workload clusters"
           - "By February 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 153 workload clusters"
           - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027, at 155 workload clusters"
@@ -797,7 +803,7 @@
           forGrowth: 0
         actions:
           - "Now: Launch 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5. Today's 150 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,494 vCPU and 522 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,494 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,494 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,494 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By February 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 152 workload clusters"
           - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027, at 156 workload clusters"
           - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"

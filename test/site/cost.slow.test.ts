@@ -90,7 +90,10 @@ describe("the Cost page", () => {
   );
 
   test("converts a license cost entered in USD to the display currency", async () => {
-    const {page, problems} = await visit("pages/cost?clusters=350&machines=8750&currency=EUR:0.5", {folded: true});
+    const {page, problems} = await visit(
+      "pages/cost?clusters=350&machines=8750&currency=EUR:0.5&vmManagerScope=management-cluster",
+      {folded: true}
+    );
     const [, before = 0] = await moneyFigures(page);
     // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
     expect(await page.locator("#per-cluster").textContent()).toMatch(/1 more management cluster.* 401 clusters/);

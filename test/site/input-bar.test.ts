@@ -38,9 +38,9 @@ describe("the input bar", () => {
     await moveTo(0.34);
     await page.mouse.down();
     await moveTo(0.8);
-    await expect.poll(() => readHeadline(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^3,\d+ clusters need 6 management clusters/);
     expect(await monthly.textContent()).not.toBe(before);
-    expect(await page.locator(".region:has(.tag) .card.new b").allTextContents()).toEqual(["mc3", "mc6", "mc9"]);
+    expect(await page.locator(".region:has(.tag) .card.new b").allTextContents()).toEqual(["mc2", "mc4", "mc6"]);
     expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
     expect(await clusterSlider(page).boundingBox()).toEqual(track);
     expect(new Set(await dimmed.jsonValue())).toEqual(new Set([true]));

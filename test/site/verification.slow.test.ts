@@ -179,7 +179,7 @@ describe("the Health check page", () => {
     const assumed = () => page.locator(".key-figures > :has(.assumed) dt").allTextContents();
     await loadSnapshot(page, formatSnapshot(lines.filter((line) => !line.includes("nutanix"))));
     await expect.poll(assumed).toEqual(["Provider"]);
-    await expect.poll(() => page.locator("#room").textContent()).toContain("VMs per Prism Central (assumed provider)");
+    await expect.poll(() => page.locator("#room").textContent()).toContain("Machine objects");
 
     await page.getByRole("button", {name: "Clear files"}).click();
     await loadSnapshot(page, readFileSync("test/fixtures/snapshots/eks-managed-pools.txt", "utf8"));

@@ -19,7 +19,7 @@ function planArchitecture(input: ScenarioInput): ArchitectureDiagram {
 }
 
 describe("architecture diagram", () => {
-  test("splits 1,800 clusters evenly across three regions with two management clusters each", () => {
+  test("splits 1,800 clusters evenly across three regions with one management cluster each", () => {
     const {regions, globalRegion} = planArchitecture(xl);
     expect(globalRegion).toBe("us-west");
     expect(regions.map(({name, workloadClusters, machines}) => [name, workloadClusters, machines])).toEqual([
@@ -27,7 +27,7 @@ describe("architecture diagram", () => {
       ["us-east", 600, 15_000],
       ["eu", 600, 15_000]
     ]);
-    expect(regions.flatMap(({cards}) => cards.map((card) => card.workloadClusters))).toEqual(Array(6).fill(300));
+    expect(regions.flatMap(({cards}) => cards.map((card) => card.workloadClusters))).toEqual([600, 600, 600]);
   });
 
   test.each([1, 6, 200])("draws every VM once with %i management clusters", (managementClusters) => {

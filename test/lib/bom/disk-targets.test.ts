@@ -35,8 +35,8 @@ describe("disk requirements list", () => {
   const disks = listDiskRequirements(xl);
 
   test("merges the identical disks of all management clusters", () => {
-    // Six management clusters have three etcd members each. 50 GB is 46.6 GiB.
-    expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 18, sizeGiB: 50}]);
+    // Three management clusters have three etcd members each. 50 GB is 46.6 GiB.
+    expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 9, sizeGiB: 50}]);
   });
 
   test("lists disk sizes that match the results of their displayed formulas", () => {

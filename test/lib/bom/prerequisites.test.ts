@@ -11,7 +11,14 @@ const aws = await pricedCatalog("aws");
 
 describe("BOM CSV", () => {
   const planned = plan(
-    {clusters: 900, layout: "multi", managementClusters: 3, etcdNodes: "own", upgradeFirst: "canary"},
+    {
+      vmManagerScope: "management-cluster",
+      clusters: 900,
+      layout: "multi",
+      managementClusters: 3,
+      etcdNodes: "own",
+      upgradeFirst: "canary"
+    },
     onprem
   );
   const rows = csvParse(formatBomAsCsv(buildBom(planned)));

@@ -23,7 +23,7 @@ describe("headroom grow", () => {
     const fleet = "grow --clusters 300 --basis guide --mode linear --per month --clusters-number 10";
     // A Prism Central's 12,500 machines are 625 clusters of 20. The fleet reaches 630 clusters 33 months after
     // December 2026.
-    const singleCluster = `${fleet} --management-clusters 1`;
+    const singleCluster = `${fleet} --management-clusters 1 --vm-manager-scope management-cluster`;
     expect((await commandLine(`${singleCluster} --horizon 32 --fail-on advice`)).over).toBe("");
     expect((await commandLine(`${singleCluster} --horizon 33 --fail-on advice`)).over).toMatch(
       /^check failed: prism-vms from 2029-09-01: 12,600 VMs per Prism Central vs. an unofficial limit of 12,500/

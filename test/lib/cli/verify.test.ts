@@ -76,7 +76,7 @@ describe("headroom verify", () => {
       return [demand[0].modelled.likely, limits.map(({id}: {id: string}) => id)];
     };
     expect(await verifyFleet("")).toEqual([85, []]);
-    expect(await verifyFleet(" --clusters 300")).toEqual([300, ["prism-vms"]]);
+    expect(await verifyFleet(" --clusters 300 --vm-manager-scope management-cluster")).toEqual([300, ["prism-vms"]]);
   });
 
   test("checks the etcd database size against the measured quota in preference to the planned one", async () => {

@@ -131,13 +131,13 @@ describe("the capacity row in the decision memo's comparison table", () => {
       const {name, values} = buildScaleOutThresholdRow(buildMemo(inputs).options);
       return [name, ...values];
     };
-    // At 20 machines per cluster, cluster 501 adds the 10,001st machine to the Prism Central.
-    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 501 clusters"]);
-    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 501 clusters"]);
+    // At 20 machines per cluster, cluster 801 exceeds 80% of the 20,000 benchmarked Machines.
+    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 801 clusters"]);
+    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 801 clusters"]);
     expect(buildRow({clusters: 300}, {clusters: 300, layout: "single"})).toEqual([
       "Next management cluster",
-      "At 501 clusters",
-      "At 501 clusters"
+      "At 801 clusters",
+      "At 801 clusters"
     ]);
   });
 });
@@ -149,7 +149,7 @@ describe("the decision that a memo requests", () => {
   });
 
   test("is empty if the design exceeds a limit", () => {
-    expect(buildMemo([{clusters: 900, managementClusters: 1}]).decision).toBe("");
+    expect(buildMemo([{clusters: 1_100, managementClusters: 1}]).decision).toBe("");
   });
 
   test("requires a third management cluster if one survivor would exceed Rancher's 5,000 machines", () => {
@@ -158,9 +158,9 @@ describe("the decision that a memo requests", () => {
   });
 
   test("requires a spare management cluster in each region", () => {
-    // Each region has 15,000 VMs, which requires two Prism Centrals after a failure.
+    // Each region has 22,000 Machines, which require two management clusters after a failure.
     const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
-    const [warning] = buildMemo([{clusters: 1_800, machines: 45_000, regions}]).warnings;
+    const [warning] = buildMemo([{clusters: 1_800, machines: 66_000, regions}]).warnings;
     expect(warning).toContain("would require 9 management clusters");
   });
 
@@ -173,11 +173,11 @@ describe("the decision that a memo requests", () => {
 });
 
 describe("the options of a memo", () => {
-  // 14,000 VMs require two Prism Centrals, so one of the three regions is managed remotely.
+  // 18,000 Machines require two management clusters, so one of the three regions is managed remotely.
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 
   test("include one management cluster per region, with its smaller blast radius", () => {
-    const options = shortlistLayoutScenarios({clusters: 699, regions}, priced);
+    const options = shortlistLayoutScenarios({clusters: 900, regions}, priced);
     expect(options).toContainEqual(expect.objectContaining({layout: "regional"}));
     expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 67%");
   });

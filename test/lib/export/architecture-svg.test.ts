@@ -21,7 +21,7 @@ const listLabels = (svg: Element) => [...svg.querySelectorAll("text")].map(({tex
 
 describe("architecture diagram SVG", () => {
   test("labels the fleet-wide services, every region and every management cluster", () => {
-    const names = ["Global tier", "Thanos", "us-west", "us-east", "eu", "mc1", "mc6"];
+    const names = ["Global tier", "Thanos", "us-west", "us-east", "eu", "mc1", "mc3"];
     expect(listLabels(renderSvg(xl))).toEqual(expect.arrayContaining(names));
   });
 

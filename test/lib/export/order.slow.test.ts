@@ -105,9 +105,9 @@ describe("the purchase order export", () => {
     }
   );
 
-  test("lists one Nutanix Prism Central instance per management cluster", () => {
+  test("lists one Nutanix Prism Central instance for three management clusters with 6,000 VMs", () => {
     const rows = buildPurchaseOrderRows(...buildOrderInputs({clusters: 300, layout: "multi", managementClusters: 3}));
-    expect(rows.filter(({item}) => item === "Prism Central")).toMatchObject([{quantity: 3, list: "other"}]);
+    expect(rows.filter(({item}) => item === "Prism Central")).toMatchObject([{quantity: 1, list: "other"}]);
   });
 
   const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;

@@ -247,7 +247,7 @@ describe("failure analysis", () => {
     expect(describeFailureTolerance(large, catalog)).toContain(
       `a management cluster fails, the remaining management clusters would be overloaded: ${row.exceeds.join(", and ")}`
     );
-    expect(formatFailureSummary(row, catalog)).toContain(`would exceed ${row.exceeds.length} scaling limits`);
+    expect(formatFailureSummary(row, catalog)).toContain("would exceed 1 scaling limit");
     expect(row.stops).toEqual(["150 clusters keep running, unmanaged."]);
     expect(describeFailureTolerance(small, catalog)).not.toMatch(/limit|overloaded/);
     expect(formatFailureSummary(findWorstFailure(small, "management-cluster"), catalog)).not.toContain("limit");

@@ -40,6 +40,7 @@ describe("the monthly forecast up to a target fleet size and date", () => {
 describe("the schedule of actions that fleet growth requires", () => {
   test("dates every action no earlier than today and no later than its deadline", () => {
     const onHosts = summarize({
+      vmManagerScope: "management-cluster",
       clusters: 60,
       to: 900,
       by: "2028-12-01",

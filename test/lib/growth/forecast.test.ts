@@ -88,7 +88,7 @@ describe("growth forecast", () => {
       purchaseMonths: 1
     } as const;
     const {limits, tiers} = forecastGrowth(
-      {clusters: 300, basis: "guide", managementClusters: 1, ...input},
+      {vmManagerScope: "management-cluster", clusters: 300, basis: "guide", managementClusters: 1, ...input},
       catalog,
       TODAY
     );

@@ -64,7 +64,7 @@ describe("the forecast of remaining capacity", () => {
   });
 
   test("counts only 80% of each capacity limit as usable", () => {
-    const rows = headroomRows({clusters: 60});
+    const rows = headroomRows({vmManagerScope: "management-cluster", clusters: 60});
     // The limits are 20,000 Machines, 12,500 VMs per Prism Central and 10,000 namespaces. Each cluster has 20
     // machines.
     expect(
@@ -77,7 +77,7 @@ describe("the forecast of remaining capacity", () => {
   });
 
   test('schedules one "Plan more management clusters" action when the fleet outgrows its only management cluster', () => {
-    const forecast = forecastFleet({clusters: 450, layout: "single"});
+    const forecast = forecastFleet({vmManagerScope: "management-cluster", clusters: 450, layout: "single"});
     // Month 8 has 450 × 1.2^(8/12) = 508 clusters, the first count above the 500 that one Prism Central supports.
     expect(buildActionPlan(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
       {neededBy: "2027-09-01", reason: "prism-vms", what: "Plan more management clusters"}

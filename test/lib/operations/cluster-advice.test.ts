@@ -146,7 +146,8 @@ describe("remediation steps for a running cluster", () => {
     const scenario = {
       ...inferScenarioFromSnapshot(snapshot, verify().queries, catalog),
       clusters: 900,
-      machines: 18_000
+      machines: 18_000,
+      vmManagerScope: "management-cluster" as const
     };
     const {mends, room} = assessRunningCluster(snapshot, plan(scenario, catalog), catalog, tables, "2026-12-22");
     const short = room.filter(({id}) => id.startsWith("machines/")).map(({id}) => id === "machines/platform");

@@ -23,8 +23,14 @@ function check(input: ScenarioInput, id: string) {
 describe("provider limit checks", () => {
   test("report Prism Central's VM limit as `tight` when reached and `over` when exceeded", () => {
     expect(check({clusters: 20, machines: 400}, "nutanix/vms")?.status).toBe("ok");
-    expect(check({clusters: 600, machines: 12_500, layout: "single"}, "nutanix/vms")?.status).toBe("tight");
-    expect(check({clusters: 600, machines: 12_501, layout: "single"}, "nutanix/vms")?.status).toBe("over");
+    expect(
+      check({vmManagerScope: "management-cluster", clusters: 600, machines: 12_500, layout: "single"}, "nutanix/vms")
+        ?.status
+    ).toBe("tight");
+    expect(
+      check({vmManagerScope: "management-cluster", clusters: 600, machines: 12_501, layout: "single"}, "nutanix/vms")
+        ?.status
+    ).toBe("over");
   });
 
   test("select the Prism Central size by VM count", () => {
@@ -87,7 +93,10 @@ describe("provider limit checks", () => {
 
   test("compare the machine count with the limit of one vCenter", () => {
     const statusAt = (machines: number) =>
-      check({clusters: 2_000, machines, provider: "vsphere", layout: "single"}, "vsphere/vms")?.status;
+      check(
+        {vmManagerScope: "management-cluster", clusters: 2_000, machines, provider: "vsphere", layout: "single"},
+        "vsphere/vms"
+      )?.status;
     expect([statusAt(39_999), statusAt(40_001)]).toEqual(["tight", "over"]);
   });
 

@@ -29,7 +29,10 @@ describe("plan() messages about capacity limits", () => {
 
   // The v1.12 core controller defaults to 20 QPS. A call takes 15 ms, so a limit of 100 QPS does not throttle it.
   test("warn when a limit is met with the plan's controller flags but exceeded with the defaults", () => {
-    const {limits, notices} = plan({clusters: 300, capiVersion: "v1.12"}, catalog);
+    const {limits, notices} = plan(
+      {vmManagerScope: "management-cluster", clusters: 300, capiVersion: "v1.12"},
+      catalog
+    );
     const wave = limits.find(({id}) => id === "client-wave");
     expect(wave).toMatchObject({status: "ok", withoutFlags: {status: "over"}});
     expect(summarizeMostUtilizedLimit(limits, catalog)).toMatchObject({
@@ -71,7 +74,9 @@ describe("plan() messages about capacity limits", () => {
     const {notices, limits, management} = plan({clusters: 15_000, machines: 300_000, capiVersion: "v1.4"}, catalog);
     expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});
     const message = notices.find(({code}) => code === "raised-by-limit")?.message;
-    expect(message).toContain(`${management.clusters} management clusters. Limiting factor: VMs per Prism Central.`);
+    expect(message).toContain(
+      `${management.clusters} management clusters. Limiting factor: objects per resource type.`
+    );
   });
 
   // The 17,000 machines exceed 80% of the 20,000 benchmarked, but are far below every other limit.

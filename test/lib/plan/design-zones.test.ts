@@ -3,7 +3,12 @@ import {findManagementClusterCountBreakpoints} from "../../../src/lib/plan/desig
 import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
-const xl = {...initialExampleScenario, clusters: 1_800, machines: 45_000};
+const xl = {
+  ...initialExampleScenario,
+  clusters: 1_800,
+  machines: 45_000,
+  vmManagerScope: "management-cluster" as const
+};
 
 // With 20% headroom a Prism Central holds 10,000 VMs, so every 30,000 machines add a management cluster to each region.
 describe("finding where the management cluster count changes on a fleet size slider", () => {

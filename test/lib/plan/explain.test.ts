@@ -45,6 +45,7 @@ const files: Record<string, keyof Catalog> = {
   "capi/flag-defaults.csv": "capiDefaults",
   "providers/nutanix/flag-defaults.csv": "capiDefaults",
   "providers/nutanix/object-kinds.csv": "objectKinds",
+  "providers/nutanix/vm-manager-sizes.csv": "vmManagerSizes",
   "limits.csv": "limits",
   "providers/nutanix/limits.csv": "limits",
   "providers/nutanix/constants.csv": "rolloutConstants",

@@ -55,7 +55,13 @@ describe("layout comparison for the forecast fleet", () => {
 
   test("marks the NKP scaling guide's design as not viable when it exceeds a limit", () => {
     // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
-    const input = {clusters: 1_800, machines: 45_000, regions: equalRegions("a", "b", "c"), horizon: 1};
+    const input = {
+      clusters: 1_800,
+      machines: 45_000,
+      regions: equalRegions("a", "b", "c"),
+      horizon: 1,
+      vmManagerScope: "management-cluster" as const
+    };
     const {caption} = compareClusterLayoutsOverForecast(input, onprem, today);
     expect(caption).toMatch(
       /^Regional, Centralized and Hierarchical support .* The NKP scaling guide design \(XL\) is shown only for comparison/

@@ -98,7 +98,12 @@ describe("scenario share links", () => {
   test("use the defaults of their original version when loaded from browser storage", () => {
     const stored = (query: string) => parseSavedScenarioQuery(query, catalog).input;
     expect(stored("?clusters=60")).toMatchObject({clusters: 60, basis: "larger", headroomPercent: 0});
-    expect(stored("?clusters=60&basis=demand")).toEqual({clusters: 60, basis: "demand", purchaseMonths: 3});
+    expect(stored("?clusters=60&basis=demand")).toEqual({
+      clusters: 60,
+      basis: "demand",
+      purchaseMonths: 3,
+      vmManagerScope: "management-cluster"
+    });
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
     expect(stored("?provider=metal3&v=6")).toEqual({provider: "metal3", startsOnDelivery: false});
     expect(stored(formatScenarioQuery({}, catalog))).toEqual({basis: "demand"});

@@ -27,8 +27,7 @@ describe("the capacity limit check", () => {
       source: "capi-measured"
     });
     expect(limit(planned, "etcd-db")?.utilisation).toBeCloseTo((12 + 1.2 * (244.56 + 40 * 500 * 0.0057)) / 6_442.45, 4);
-    // The fleet uses 80% of the 12,500 VMs allowed.
-    expect(planned.binding).toBe("prism-vms");
+    expect(planned.binding).toBe("objects-per-type");
   });
 
   test("reports a hard limit violation for 15,000 clusters on one management cluster", () => {

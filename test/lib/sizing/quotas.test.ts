@@ -41,9 +41,9 @@ describe("the provider quota check", () => {
   // gateways per zone and 50 load balancers.
   test("lists AWS network quota increases in the order that the quotas run out", () => {
     expect(requests({provider: "aws", clusters: 100})).toEqual([
-      "Ask AWS for an increase to 303 Elastic IPs (cluster 1)",
-      "Ask AWS for an increase to 102 VPCs (cluster 4)",
-      "Ask AWS for an increase to 101 NAT gateways per zone (cluster 5)",
+      "Ask AWS for an increase to 303 Elastic IPs (staying within 5 Elastic IPs would require 101 accounts) (cluster 1)",
+      "Ask AWS for an increase to 102 VPCs (staying within 5 VPCs would require 26 accounts) (cluster 4)",
+      "Ask AWS for an increase to 101 NAT gateways per zone (staying within 5 NAT gateways per zone would require 21 accounts) (cluster 5)",
       "Ask AWS for an increase to 101 Network Load Balancers (cluster 50)"
     ]);
   });
@@ -110,7 +110,9 @@ describe("the provider quota check", () => {
       ["eastus", 752]
     ]);
     expect(quota(azure, "azure/resource-groups")).toMatchObject({region: "", demand: 1_003, endsAt: 978});
-    expect(requests(azure)).toContain("Ask Azure for an increase to 502 public IP addresses in westeurope (cluster 5)");
+    expect(requests(azure)).toContain(
+      "Ask Azure for an increase to 502 public IP addresses in westeurope (staying within 10 public IP addresses would require 51 subscriptions) (cluster 5)"
+    );
   });
 
   // Giant Swarm saw 2,000 to 2,976 reconciles in 10 minutes for 1,061 machines, or 3.3 to 5 per second

@@ -12,8 +12,8 @@ function listSizes({bill}: Plan): string[] {
 
 describe("management cluster sizing", () => {
   test("uses the same nodes for all large fleets with the same machines per cluster", () => {
-    const large = plan({clusters: 2_500, machines: 50_000}, catalog);
-    const larger = plan({clusters: 9_000, machines: 180_000}, catalog);
+    const large = plan({clusters: 4_000, machines: 80_000}, catalog);
+    const larger = plan({clusters: 9_600, machines: 192_000}, catalog);
     expect(large.management.clusters).toBeGreaterThan(2);
     expect(listSizes(large)).toHaveLength(2);
     expect(listSizes(larger)).toEqual(listSizes(large));

@@ -32,14 +32,14 @@ describe("the marginal cost estimate for 100 more clusters", () => {
   });
 
   test("finds the fleet size that needs another management cluster", () => {
-    // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
-    expect(computeCostOfAddingClusters(fleet(350), onprem)).toMatchObject({addedManagementClusters: 1, threshold: 401});
+    // 80% of 20,000 Machines is 640 clusters of 25 machines.
+    expect(computeCostOfAddingClusters(fleet(600), onprem)).toMatchObject({addedManagementClusters: 1, threshold: 641});
   });
 
   test("names the capacity limit that would be exceeded if the user has set the management cluster count", () => {
-    expect(computeCostOfAddingClusters({...fleet(450), managementClusters: 1}, onprem)).toMatchObject({
+    expect(computeCostOfAddingClusters({...fleet(750), managementClusters: 1}, onprem)).toMatchObject({
       addedManagementClusters: 0,
-      exceededLimit: "VMs per Prism Central"
+      exceededLimit: "Objects per resource type"
     });
   });
 

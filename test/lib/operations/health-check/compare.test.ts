@@ -157,7 +157,7 @@ describe("comparison of measurements with the plan", () => {
   test("uses the management cluster that the caller names, or the largest one by default", () => {
     const regional = plan(
       {
-        clusters: 800,
+        clusters: 1_300,
         regions: [
           {name: "us", share: 0.7},
           {name: "eu", share: 0.3}
