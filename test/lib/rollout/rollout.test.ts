@@ -6,10 +6,10 @@ import {catalog} from "../../library.js";
 describe("rollout estimate", () => {
   test("describes the largest management cluster and sums surge machines across the fleet", () => {
     const {managementCluster, clusters, machines, upgrade, fleet} = estimateCreationAndUpgradeTimes(
-      plan({clusters: 1_801, machines: 36_000}, catalog),
+      plan({clusters: 1_801, machines: 60_000}, catalog),
       catalog
     );
-    expect([managementCluster, clusters, machines]).toEqual(["mc1", 451, 9_000]);
+    expect([managementCluster, clusters, machines]).toEqual(["mc1", 451, 15_000]);
     expect(fleet.surgeMachines.low).toBeGreaterThan(upgrade.surgeMachines.low * 3);
   });
 });
