@@ -14,6 +14,7 @@ import {type Currency, getDisplayCurrency} from "../text/currency.js";
 import {formatCount, formatNumber} from "../text/format.js";
 import {type BomComponentRole, type BomTierId, getBomTier, getBomTierContainingRole} from "../tiers/registry.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets, listPrerequisites} from "./prerequisites.js";
+import {listVmManagersForBomLine} from "./vm-managers.js";
 
 export type {BomTierId};
 
@@ -105,7 +106,11 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
       monthly: cost?.eachMonth.plan ?? 0,
       amortized: cost?.month.plan ?? 0
     };
-    return {...describeLine(line, bought.get(line.id), plan), ...usd, prerequisites: listPrerequisiteNames(line)};
+    return {
+      ...describeLine(line, bought.get(line.id), plan),
+      ...usd,
+      prerequisites: [...listVmManagersForBomLine(line.id, plan), ...listPrerequisiteNames(line)]
+    };
   });
   const others = listNonHardwareCosts(plan).map(({id, name, month, atStart}) =>
     createCostOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})

@@ -33,6 +33,7 @@ import {
   formatPlanHeadline,
   hasAnyPricedItem
 } from "../plan/headline.js";
+import {describeNkpClusterGuidance} from "../plan/nkp-guidance.js";
 import {listNodeUtilization} from "../plan/node-utilization.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../plan/open-quotas.js";
 import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../plan/plan.js";
@@ -175,7 +176,8 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
     ),
     servers && `Servers required today: ${formatNumber(servers.plan)}`,
     reserve && wrapText(reserve),
-    wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim())
+    wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
+    wrapText(describeNkpClusterGuidance(plan, catalog))
   );
 }
 

@@ -77,7 +77,9 @@ describe("comparison with the NKP scaling guide", () => {
 
   test("reports when the scaling guide's recommended design exceeds a capacity limit", () => {
     // The guide's 15,000 machines per region are more than the 12,500 VMs of a Prism Central.
-    expect(mismatchKinds(compare({clusters: 1_800, machines: 45_000, regions}))).toContain("limit");
+    expect(
+      mismatchKinds(compare({vmManagerScope: "management-cluster", clusters: 1_800, machines: 45_000, regions}))
+    ).toContain("limit");
   });
 
   test("reports that a plan on EKS differs from the scaling guide's assumptions only in its platform", () => {

@@ -19,7 +19,7 @@ import {catalog, priceBook} from "../../library.js";
 import {onprem} from "../../priced.js";
 
 const TODAY = "2027-01-15";
-const fleet = {clusters: 200, machines: 6_000};
+const fleet = {clusters: 200, machines: 6_000, vmManagerScope: "management-cluster" as const};
 /** With 20% headroom, this limit leaves 2,400 VMs per management cluster, so the fleet needs three instead of one. */
 const smallPrism = {...fleet, overrides: {"limit/prism-vms": 3_000}};
 

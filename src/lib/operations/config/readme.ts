@@ -116,7 +116,10 @@ function buildPrerequisiteParams(
     tools: formatList(
       ["kubectl", "helm", "envsubst", "clusterctl", ...tools, ...(provider?.tools ?? [])].map((tool) => `\`${tool}\``)
     ),
-    ownMaker: plan.management.clusters > 1 && getProviderMetadata(scenario.provider).maker?.name,
+    ownMaker:
+      scenario.vmManagerScope === "management-cluster" &&
+      plan.management.clusters > 1 &&
+      getProviderMetadata(scenario.provider).maker?.name,
     hasThanos: paths.has("thanos.yaml"),
     hasBucketScript: paths.has("object-store/grant-access.sh"),
     thanosNodes:
