@@ -25,6 +25,19 @@ export function getAssumedControlPlaneMachines(scenario: ScenarioInput): number 
   return scenario.controlPlaneMachines ?? (isExternal ? 0 : scenarioFields.controlPlaneMachines.default);
 }
 
+/** Matches managed services and hosted control planes. A cloud's name alone, such as "Azure", does not imply either. */
+const EXTERNAL_CONTROL_PLANE =
+  /\b(?:aks|eks|gke|oke|lke|doks|iks|kamaji|hypershift|k0smotron)\b|^(?:managed|hosted)$|(?:azure|elastic) ?(?:container|kubernetes) ?service|google ?(?:container|kubernetes) ?engine/i;
+/** Matches distributions that run on control plane machines, including on-premises editions of managed services. */
+const MACHINE_CONTROL_PLANE =
+  /\b(?:rke[12]?|k3s|kubeadm|talos|eks[- ](?:a|d|anywhere|distro)|gke on|self[- ](?:managed|hosted))\b|rancher ?kubernetes ?engine/i;
+
+/** Returns the control plane machines that a row's provider implies, or `undefined` if it implies no count. */
+function inferControlPlaneMachines({cell}: ParsedInventoryRow, scenario: ScenarioInput): number | undefined {
+  if (MACHINE_CONTROL_PLANE.test(cell("provider"))) return getAssumedControlPlaneMachines(scenario);
+  return EXTERNAL_CONTROL_PLANE.test(cell("provider")) ? 0 : undefined;
+}
+
 const isHosted = ({hostedControlPlanes = "managed"}: ScenarioInput) => hostedControlPlanes !== "managed";
 
 /**
@@ -43,7 +56,15 @@ export function convertRowsToClusterProfiles(
     cell("controlPlaneReplicas") ? cell("controlPlaneReplicas") === "0" : cell("workers") && !isHosted(scenario)
   );
   const replicasArePods = assumed === 0 && !isMixedFleet;
-  if (!has("nodePool")) return rows.map((row) => interpretRow(row, table, assumed, replicasArePods));
+  const getControlPlane = (row: ParsedInventoryRow) => {
+    const inferred = inferControlPlaneMachines(row, scenario);
+    return {machines: inferred ?? assumed, isPods: replicasArePods || (inferred === 0 && assumed > 0)};
+  };
+  if (!has("nodePool"))
+    return rows.map((row) => {
+      const {machines, isPods} = getControlPlane(row);
+      return interpretRow(row, table, machines, isPods);
+    });
 
   const getClusterName = ({cell, name, section = 0}: ParsedInventoryRow) =>
     has("name") ? cell("name") || name : `cluster ${section + 1}`;
@@ -55,20 +76,21 @@ export function convertRowsToClusterProfiles(
       throw new Error(`${duplicate.place}: the node pool "${duplicate.cell("nodePool")}" of "${name}" is listed twice`);
 
     const workers = sum(pools, (pool) => parseCount(pool, "workers", has("workers") ? "workers" : "machines"));
+    const {machines, isPods} = getControlPlane(first);
     const listed = parseCount(
       first,
       "controlPlaneMachines",
-      replicasArePods ? "controlPlaneMachines" : findControlPlaneField(first, table)
+      isPods ? "controlPlaneMachines" : findControlPlaneField(first, table)
     );
     const clusters = parseCount(first, "clusters") ?? 1;
     const profile = {
       name,
       clusters,
-      controlPlaneMachines: listed ?? assumed,
+      controlPlaneMachines: listed ?? machines,
       workers,
       machineDeployments: pools.length
     };
-    return {profile, assumption: listed === undefined ? (assumed ? "added" : "external") : undefined};
+    return {profile, assumption: listed === undefined ? (machines ? "added" : "external") : undefined};
   });
 }
 

@@ -36,6 +36,7 @@ export const inventoryFieldsByFileKind: Readonly<
     controlPlaneReplicas: {label: "Control plane replicas"},
     machineDeployments: {label: "Node pool count"},
     nodePool: {label: "Node pool name", type: "text"},
+    provider: {label: "Cluster provider", type: "text"},
     role: {label: "Cluster role", type: "filter"},
     id: {label: "Cluster ID", type: "filter"}
   },

@@ -49,13 +49,19 @@ export function parseRawImportedTable(
   list: InventoryFileKind,
   mapColumns: (cells: readonly string[]) => HeaderRowFieldMapping
 ): RawImportedTable {
-  const structured = list === "quote" ? undefined : parseJsonOrYamlRecords(text.replace(/^\ufeff|^```.*$/gm, ""));
+  const isRow = (record: ParsedJsonOrYamlObject) =>
+    isKubernetesObject(record) || mapColumns([...flattenRecord(record).keys()]).hasRequiredFields;
+  const structured =
+    list === "quote"
+      ? undefined
+      : parseJsonOrYamlRecords(text.replace(/^\ufeff|^```.*$/gm, ""), MAX_IMPORTED_LIST_ROWS, isRow);
   if (structured) {
     const {records, syntax} = structured;
     const objects = list === "classes" ? records.filter(isKubernetesObject) : [];
-    return objects.length
+    const table = objects.length
       ? convertResources(objects.map(extractKubernetesObjectMachineCounts), syntax)
       : convertRecords(records, syntax);
+    return {...table, notes: [...structured.notes, ...table.notes]};
   }
 
   const resources = list === "classes" ? parseKubectlTables(text, MAX_IMPORTED_LIST_ROWS + 1) : [];

@@ -43,9 +43,35 @@ export function findSpaceAlignedHeadings(
   const words = findSpans(line, WORDS);
   const isSingleSpaced = !/[,;|\t]/.test(line + nextLine) && words.length === findSpans(nextLine, WORDS).length;
 
-  return [underlined, findSpans(line, PHRASES), isSingleSpaced ? words : []].find(
-    (spans) => spans.length > 0 && isHeader(spans.map(({text}) => text))
-  );
+  return [
+    underlined,
+    splitAdjacentHeadings(line, nextLine),
+    findSpans(line, PHRASES),
+    isSingleSpaced ? words : []
+  ].find((spans) => spans.length > 0 && isHeader(spans.map(({text}) => text)));
+}
+
+/**
+ * Splits a header line into phrases, and separates headings that are one space apart. A word starts a new heading if
+ * both it and its phrase start directly above values, as in "CLUSTER NODEGROUP" but not in "MIN SIZE".
+ */
+function splitAdjacentHeadings(line: string, nextLine: string): Span[] {
+  const phrases = findSpans(line, PHRASES);
+  const cellStarts = new Set(findSpans(nextLine, PHRASES).map(({start}) => start));
+  const words = new Map(findSpans(nextLine, WORDS).map(({start, text}) => [start, text]));
+
+  return phrases.flatMap((phrase) => {
+    if (!cellStarts.has(phrase.start)) return phrase;
+    // Values can also be one space apart, but only in tool output, which has uppercase headings.
+    const isToolHeading = phrases.length > 1 && !/\p{Ll}|\b(?:NAME|GI?B|MI?B)$/u.test(phrase.text);
+    const starts = findSpans(phrase.text, WORDS)
+      .map(({start}) => phrase.start + start)
+      .filter((start) => cellStarts.has(start) || (isToolHeading && /^[a-z\d]/.test(words.get(start) ?? "")));
+    return starts.map((start, index) => {
+      const text = line.slice(start, starts[index + 1] ?? phrase.end).trim();
+      return {text, start, end: start + text.length};
+    });
+  });
 }
 
 /**

@@ -37,20 +37,41 @@ const LOG_LINE_PREFIX = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[-+]\d\d:\d\d) (?:std(?:ou
 
 /**
  * Extracts the JSON documents from text that also contains prose or log lines, in linear time. A document must start at
- * the beginning of a line. An unterminated document extends to the end of the text.
+ * the beginning of a line, after a label such as "Response:", or directly after another document.
+ * An unterminated document extends to the end of the text.
  */
 export function extractJsonDocuments(input: string): string[] {
   const text = input.replace(LOG_LINE_PREFIX, "");
   const documents: string[] = [];
   const documentStart = /^[ \t]*(?=\{|\[\s*[{[\d\]])/gm;
+  const adjacentStart = /[ \t]*(?=(?:\[\s*)?\{\s*")/y;
 
-  for (let match = documentStart.exec(text); match; match = documentStart.exec(text)) {
-    const start = documentStart.lastIndex;
+  // A label counts only if no line starts a document, because log lines can also end in JSON.
+  const pattern = text.search(documentStart) < 0 ? new RegExp(JSON_LABEL, "gm") : documentStart;
+  let match = pattern.exec(text);
+  while (match) {
+    const start = match.index + match[0].length;
     const {end} = scanBrackets(text, start);
     documents.push(text.slice(start, end));
-    documentStart.lastIndex = end;
+    pattern.lastIndex = end;
+    adjacentStart.lastIndex = end;
+    match = adjacentStart.exec(text) ?? pattern.exec(text);
   }
   return documents;
+}
+
+/** Matches a label that precedes JSON on its line, such as "RESP BODY: " or "node1 | SUCCESS => ". */
+export const JSON_LABEL = /^\w[\w .|-]{0,80}(?::|=>) (?=(?:\[\s*)?\{\s*")/m;
+
+/** Returns the outermost objects that satisfy `isData`: the value itself, or objects up to `depth` levels inside it. */
+export function findNestedObjects(
+  value: unknown,
+  isData: (object: Readonly<Record<string, unknown>>) => boolean,
+  depth = 3
+): Readonly<Record<string, unknown>>[] {
+  if (isObject(value) && isData(value)) return [value];
+  if (depth === 0 || typeof value !== "object" || value === null) return [];
+  return Object.values(value).flatMap((child) => findNestedObjects(child, isData, depth - 1));
 }
 
 /**

@@ -8,7 +8,7 @@ import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../sizing/demand/targets.js";
 import {formatList} from "../../text/format.js";
-import {isObject, withErrorPrefix} from "../../text/parse.js";
+import {findNestedObjects, isObject, withErrorPrefix} from "../../text/parse.js";
 import {checkMeasurementAgainstThreshold, type ThresholdCheckResult} from "./limits.js";
 import {coerceJsonNumber, type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckMessages} from "./tables.js";
@@ -97,6 +97,7 @@ const JSON_HINT = "Run fio with --output-format=json";
 export function parseFioResults(text: string, file = ""): FioResult[] {
   const documents = parseJsonDocuments(text, {hint: JSON_HINT, key: "jobs"});
   const results = documents
+    .flatMap((document) => findNestedObjects(document, (object) => "jobs" in object || "client_stats" in object))
     .flatMap(splitByNode)
     .filter(({jobs}, index, all) => !isContinued(jobs, all[index + 1]?.jobs));
   const problem = isObject(documents.at(-1)) ? 'the "jobs" field is missing' : "expected a JSON object, got an array";

@@ -7,7 +7,7 @@ import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../engine/value.j
 import type {ManagedMachineCountsByRole} from "../../sizing/base/context.js";
 import {computeEtcdFootprintBytes, getCountsByScalingUnit, listProviderObjectKinds} from "../../sizing/base/context.js";
 import {formatCount} from "../../text/format.js";
-import {isObject} from "../../text/parse.js";
+import {findNestedObjects, isObject} from "../../text/parse.js";
 import {convertValuesToPrometheusResults, type PrometheusResultsByQuery} from "./prometheus.js";
 import {type JsonObjectOrArray, parseJsonDocuments, trimAndValidateToolOutput} from "./result-file.js";
 
@@ -98,7 +98,8 @@ function extractItems(document: JsonObjectOrArray): RawObject[][] {
   const items = isObject(document) ? document.items : document;
   if (Array.isArray(items)) return [items.map(validateObject)];
   if (!isObject(document)) return [];
-  return typeof document.kind === "string" && typeof document.apiVersion === "string" ? [[document]] : [];
+  if (typeof document.kind === "string" && typeof document.apiVersion === "string") return [[document]];
+  return findNestedObjects(document, (list) => Array.isArray(list.items) && "apiVersion" in list).flatMap(extractItems);
 }
 
 const KIND = /^[A-Z][A-Z\d]*[a-z][A-Za-z\d]*$/;

@@ -5,7 +5,7 @@ import type {Catalog} from "../../catalog/tables.js";
 import type {Plan} from "../../plan/plan.js";
 import {widenPromqlRangeWindows} from "../../sizing/demand/targets.js";
 import {formatCount} from "../../text/format.js";
-import {isObject} from "../../text/parse.js";
+import {findNestedObjects, isObject} from "../../text/parse.js";
 import {addLabelMatcher, MANAGEMENT_CLUSTER_SERIES_MATCHER} from "../../text/promql.js";
 import {type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckDefinitions} from "./tables.js";
@@ -82,7 +82,10 @@ export function parsePrometheusResults(
   const documents = promtoolResponse ? [promtoolResponse] : parseJsonDocuments(text, {hint: FIX_HINT, key: "status"});
   const entries = documents.map((document) => {
     const answer = asSingleResponse(document);
-    return answer ? labelByFileName(answer, queries, fileName) : listEntries(document);
+    if (answer) return labelByFileName(answer, queries, fileName);
+
+    const nested = findNestedObjects(document, (object) => queries.some(({id}) => isObject(object[id])));
+    return isObject(document) && nested.length ? nested.flatMap(listEntries) : listEntries(document);
   });
 
   const known = entries.flatMap((namedResults) => groupByQuery(namedResults, queries));

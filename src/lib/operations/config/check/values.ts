@@ -140,6 +140,13 @@ function listAcceptedNames(
   return [...accepted, ...coreGates.map((row) => ({...row, since: "v0.0", removed: null}))];
 }
 
+/** Says when a name was added and removed. A name from the first release in the data may have been added earlier. */
+function describeLifetime({since, removed}: AcceptedName, known: readonly AcceptedName[]): string {
+  const isAdditionKnown = known.some((other) => other.since !== "v0.0" && !isVersionAtLeast(other.since, since));
+  const events = [isAdditionKnown && `added in ${since}`, removed && `removed in ${removed}`].filter(Boolean);
+  return events.length ? ` (${events.join(", ")})` : "";
+}
+
 function checkNames(use: FlagOccurrence, known: readonly AcceptedName[]): FlagValueProblem | undefined {
   const {component, name, version, value} = use;
   const label = `${name} in ${component}${version ? ` ${version}` : ""}`;
@@ -150,7 +157,7 @@ function checkNames(use: FlagOccurrence, known: readonly AcceptedName[]): FlagVa
     const source = row?.source ?? known[0]?.source ?? "";
     const isAll = isGates && /^All(?:Alpha|Beta)$/.test(itemName);
     if (!isAll && !(row && (version === undefined || isVersionInFlagLifetime(row, version)))) {
-      const span = row ? ` (added in ${row.since}${row.removed ? `, removed in ${row.removed}` : ""})` : "";
+      const span = row ? describeLifetime(row, known) : "";
       const message = `${label} does not accept the ${isGates ? "feature gate" : "plugin"} ${JSON.stringify(itemName)}${span}. The component would fail to start`;
       return {problem: isGates ? "unknown-gate" : "out-of-range", message, source};
     }

@@ -2,6 +2,7 @@
 // Git, so they cannot refer to a shell variable.
 
 import {parseAllDocuments} from "yaml";
+import {exceedsYamlItemLimit} from "../../../text/yaml-size.js";
 import {
   type ConfigAndAlertGenerationInputs,
   ETCD_METRICS_FILE_NAME,
@@ -129,8 +130,12 @@ function countEtcdMembers(id: string, {plan}: ConfigAndAlertGenerationInputs): n
   return plan.bill.find((line) => line.hostsEtcd && line.managementCluster === id)?.nodes.plan ?? 0;
 }
 
+const MAX_YAML_ITEMS = 50_000;
+
 /** Parses the YAML documents. It throws on a syntax error, because an address could be missed. */
 function parseObjects(text: string): unknown[] {
+  if (exceedsYamlItemLimit(text, MAX_YAML_ITEMS))
+    throw new Error("has a list of more than 50,000 items: correct or delete the file");
   return parseAllDocuments(text).map((document) => {
     const [error] = document.errors;
     if (error) throw new Error(`is not valid YAML at line ${error.linePos?.[0].line}: correct or delete the file`);
