@@ -20,9 +20,14 @@ export interface ImportedClusterProfile {
 }
 
 /** Returns the number of control plane machines to assume for a cluster whose row does not state it. */
-export function getAssumedControlPlaneMachines(scenario: ScenarioInput): number {
+function getAssumedControlPlaneMachines(scenario: ScenarioInput): number {
   const isExternal = isHosted(scenario) || scenario.workersIn === "managed-pools";
   return scenario.controlPlaneMachines ?? (isExternal ? 0 : scenarioFields.controlPlaneMachines.default);
+}
+
+/** Returns the number of control plane machines to assume for a cluster that is known to have some. */
+export function getSelfManagedControlPlaneMachines(scenario: ScenarioInput): number {
+  return scenario.controlPlaneMachines || scenarioFields.controlPlaneMachines.default;
 }
 
 /** Matches managed services and hosted control planes. A cloud's name alone, such as "Azure", does not imply either. */
@@ -34,7 +39,7 @@ const MACHINE_CONTROL_PLANE =
 
 /** Returns the control plane machines that a row's provider implies, or `undefined` if it implies no count. */
 function inferControlPlaneMachines({cell}: ParsedInventoryRow, scenario: ScenarioInput): number | undefined {
-  if (MACHINE_CONTROL_PLANE.test(cell("provider"))) return getAssumedControlPlaneMachines(scenario);
+  if (MACHINE_CONTROL_PLANE.test(cell("provider"))) return getSelfManagedControlPlaneMachines(scenario);
   return EXTERNAL_CONTROL_PLANE.test(cell("provider")) ? 0 : undefined;
 }
 
@@ -58,7 +63,7 @@ export function convertRowsToClusterProfiles(
   const replicasArePods = assumed === 0 && !isMixedFleet;
   const getControlPlane = (row: ParsedInventoryRow) => {
     const inferred = inferControlPlaneMachines(row, scenario);
-    return {machines: inferred ?? assumed, isPods: replicasArePods || (inferred === 0 && assumed > 0)};
+    return {machines: inferred ?? assumed, isPods: inferred === undefined ? replicasArePods : inferred === 0};
   };
   if (!has("nodePool"))
     return rows.map((row) => {

@@ -5,7 +5,7 @@ import type {ClusterProfile} from "../scenario/field-kinds.js";
 import {scenarioFields} from "../scenario/fields.js";
 import {type ClusterProfileNumericField, sumClustersAndMachinesInProfiles} from "../scenario/parse.js";
 import {MAX_NAME_LENGTH, makeUniqueName} from "../text/parse.js";
-import {convertRowsToClusterProfiles, getAssumedControlPlaneMachines} from "./cluster-rows.js";
+import {convertRowsToClusterProfiles, getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
 import {mergeClusterProfiles} from "./grouping.js";
 import {
   formatInventoryImportMessage,
@@ -38,7 +38,7 @@ export function parseClusterList(
   const totals = formatInventoryImportMessage(tables, "clusters/totals", {...sumClustersAndMachinesInProfiles(listed)});
   for (const [assumption, clusters] of groups(interpreted, (cluster) => cluster.assumption)) {
     const names = clusters.length < interpreted.length && listQuotedRowNames(clusters.map(({profile}) => profile));
-    const machines = getAssumedControlPlaneMachines(scenario);
+    const machines = getSelfManagedControlPlaneMachines(scenario);
     if (assumption) notes.push(formatInventoryImportMessage(tables, `clusters/${assumption}`, {names, machines}));
   }
 

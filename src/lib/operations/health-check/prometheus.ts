@@ -81,11 +81,19 @@ export function parsePrometheusResults(
   const promtoolResponse = parsePromtoolOutput(text);
   const documents = promtoolResponse ? [promtoolResponse] : parseJsonDocuments(text, {hint: FIX_HINT, key: "status"});
   const entries = documents.map((document) => {
-    const answer = asSingleResponse(document);
-    if (answer) return labelByFileName(answer, queries, fileName);
-
     const nested = findNestedObjects(document, (object) => queries.some(({id}) => isObject(object[id])));
-    return isObject(document) && nested.length ? nested.flatMap(listEntries) : listEntries(document);
+    if (isObject(document) && nested.length) return nested.flatMap(listEntries);
+
+    // A response under any other key belongs to the query that the file is named after.
+    const wrapped = findNestedObjects(document, (object) => "resultType" in object);
+    const isKeyedByQuery = isObject(document) && groupByQuery(listEntries(document), queries).length > 0;
+    const isWrapped =
+      isObject(document) &&
+      !isKeyedByQuery &&
+      wrapped.length === 1 &&
+      queries.some(({id}) => fileName.endsWith(`${id}.json`));
+    const answer = asSingleResponse(document) ?? (isWrapped && {status: "success", data: wrapped[0]});
+    return answer ? labelByFileName(answer, queries, fileName) : listEntries(document);
   });
 
   const known = entries.flatMap((namedResults) => groupByQuery(namedResults, queries));
