@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {
-  extractJsonDocuments,
+  extractSettingsDocument,
   isObject,
   makeUniqueName,
   parseJson,
@@ -39,7 +39,7 @@ const firstPlanId = "headroom.plan/1";
  * @throws Error that names the invalid field and its allowed values
  */
 export function parseScenarioFile(text: string, catalog?: Catalog): ScenarioWithAlternatives {
-  const content = parseJson(extractJsonDocuments(text).at(-1) ?? text);
+  const content = parseJson(extractSettingsDocument(text));
   if (!isObject(content)) throw new Error(`must contain a scenario object, such as {"clusters": 300, ...}`);
 
   const {schema, version, ...rest} = content;
@@ -119,7 +119,7 @@ export interface ParsedGrowthSettingsFile {
  * @throws Error that names the invalid field and its allowed values
  */
 export function parseGrowthSettingsFile(text: string): ParsedGrowthSettingsFile {
-  const content = parseJson(extractJsonDocuments(text).at(-1) ?? text);
+  const content = parseJson(extractSettingsDocument(text));
   if (!isObject(content)) throw new Error('must contain growth settings, such as {"clustersPercent": 20, ...}');
   const {schema = growthSettingsFileSchemaId, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
   if (schema !== growthSettingsFileSchemaId)

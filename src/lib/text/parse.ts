@@ -60,6 +60,16 @@ export function extractJsonDocuments(input: string): string[] {
   return documents;
 }
 
+/** Returns the last JSON document that names a Headroom schema, or else the last object, or else the whole text. */
+export function extractSettingsDocument(text: string): string {
+  const documents = extractJsonDocuments(text).reverse();
+  return (
+    documents.find((json) => /"schema":\s*"headroom\./.test(json)) ??
+    documents.find((json) => json.startsWith("{")) ??
+    text
+  );
+}
+
 /** Matches a label that precedes JSON on its line, such as "RESP BODY: " or "node1 | SUCCESS => ". */
 export const JSON_LABEL = /^\w[\w .|-]{0,80}(?::|=>) (?=(?:\[\s*)?\{\s*")/m;
 
