@@ -5,7 +5,7 @@ import type {Catalog} from "../../catalog/tables.js";
 import type {Plan} from "../../plan/plan.js";
 import {widenPromqlRangeWindows} from "../../sizing/demand/targets.js";
 import {formatCount} from "../../text/format.js";
-import {isObject} from "../../text/parse.js";
+import {findNestedObjects, isObject} from "../../text/parse.js";
 import {addLabelMatcher, MANAGEMENT_CLUSTER_SERIES_MATCHER} from "../../text/promql.js";
 import {type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckDefinitions} from "./tables.js";
@@ -81,7 +81,18 @@ export function parsePrometheusResults(
   const promtoolResponse = parsePromtoolOutput(text);
   const documents = promtoolResponse ? [promtoolResponse] : parseJsonDocuments(text, {hint: FIX_HINT, key: "status"});
   const entries = documents.map((document) => {
-    const answer = asSingleResponse(document);
+    const nested = findNestedObjects(document, (object) => queries.some(({id}) => isObject(object[id])));
+    if (isObject(document) && nested.length) return nested.flatMap(listEntries);
+
+    // A response under any other key belongs to the query that the file is named after.
+    const wrapped = findNestedObjects(document, (object) => "resultType" in object);
+    const isKeyedByQuery = isObject(document) && groupByQuery(listEntries(document), queries).length > 0;
+    const isWrapped =
+      isObject(document) &&
+      !isKeyedByQuery &&
+      wrapped.length === 1 &&
+      queries.some(({id}) => fileName.endsWith(`${id}.json`));
+    const answer = asSingleResponse(document) ?? (isWrapped && {status: "success", data: wrapped[0]});
     return answer ? labelByFileName(answer, queries, fileName) : listEntries(document);
   });
 
