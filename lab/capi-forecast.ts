@@ -3,15 +3,15 @@
 import {sum} from "d3";
 import {type LabFleet, labFleetToScenario} from "../src/data/evidence/lab-fleet.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
-import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
+import {loadCatalog, loadConfigTables} from "../src/lib/inputs/catalog/load.js";
+import {getLoadCoefficientRow} from "../src/lib/model/base/context.js";
+import {initialReconcileSecondsFormula} from "../src/lib/model/placement/recovery-time.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import type {ConfigSettingWithRationale} from "../src/lib/operations/config/config-file.js";
 import {computeApiServerFlags} from "../src/lib/operations/config/control-plane.js";
 import {listControllersWithPlannedSettings} from "../src/lib/operations/config/controllers/settings.js";
 import {formatFlagArgument, omitDefaultSettings} from "../src/lib/operations/config/flags.js";
 import {resolveTargetComponentVersions} from "../src/lib/operations/config/versions.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {getLoadCoefficientRow} from "../src/lib/sizing/base/context.js";
-import {initialReconcileSecondsFormula} from "../src/lib/sizing/placement/recovery-time.js";
 
 const library = await loadCatalog(readDataFile);
 const {catalog} = library;

@@ -13,8 +13,8 @@ import {
   capiObjectsRowSchema,
   capiRunRowSchema
 } from "../src/data/evidence/lab-schemas.js";
-import {parseDataTable} from "../src/lib/catalog/read-table.js";
-import {formatAlignedTable, formatPercent} from "../src/lib/text/format.js";
+import {formatAlignedTable, formatPercent} from "../src/lib/common/text/format.js";
+import {parseDataTable} from "../src/lib/inputs/catalog/read-table.js";
 import type {LabMeasurement, StoredKindStats} from "./capi-metrics.js";
 
 /** A measured run holds the results of one run before they are written to the tables. */

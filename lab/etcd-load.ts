@@ -5,7 +5,7 @@ import {quantile, sum} from "d3";
 import type {z} from "zod";
 import type {etcdLoadRowSchema} from "../src/data/evidence/lab-schemas.js";
 import {loadBuiltInTables} from "../src/data/tables.js";
-import {listProviderObjectKinds} from "../src/lib/sizing/base/context.js";
+import {listProviderObjectKinds} from "../src/lib/model/base/context.js";
 import {type EtcdClient, startEtcd} from "./etcd.js";
 import {forEachConcurrently, type LabWorkspace} from "./processes.js";
 import {fetchMetrics, histogramQuantile, readProcessMemory} from "./readings.js";

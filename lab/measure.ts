@@ -4,7 +4,7 @@ import {spawnSync} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {csvFormat} from "d3";
-import {formatAlignedTable} from "../src/lib/text/format.js";
+import {formatAlignedTable} from "../src/lib/common/text/format.js";
 import {measureCapi} from "./capi-load.js";
 import {parseCapiMeasurementOptions} from "./capi-options.js";
 import {type EtcdLoadResult, measureEtcd} from "./etcd-load.js";

@@ -10,8 +10,8 @@ import {max, mean, median, pairs, sum} from "d3";
 import {z} from "zod";
 import type {prometheusLoadRowSchema} from "../src/data/evidence/lab-schemas.js";
 import {readDataFile} from "../src/data/read-data.js";
-import {prometheusSeriesPerObjectRowSchema} from "../src/lib/catalog/demand-schemas.js";
-import {parseDataTable} from "../src/lib/catalog/read-table.js";
+import {prometheusSeriesPerObjectRowSchema} from "../src/lib/inputs/catalog/demand-schemas.js";
+import {parseDataTable} from "../src/lib/inputs/catalog/read-table.js";
 import {type LabWorkspace, reserveFreePort, startServer} from "./processes.js";
 import {fetchMetrics, measureDirectoryBytes, readProcessMemory, sumMetric} from "./readings.js";
 import {

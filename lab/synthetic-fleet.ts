@@ -1,8 +1,8 @@
 // Generates the etcd objects and Prometheus series of a synthetic fleet, for load tests without real controllers.
 
 import {randomInt, randomLcg, range} from "d3";
-import type {EtcdFootprintRow, PrometheusSeriesPerObjectRow} from "../src/lib/catalog/demand-schemas.js";
-import type {scalingUnitIds} from "../src/lib/catalog/vocabulary.js";
+import type {EtcdFootprintRow, PrometheusSeriesPerObjectRow} from "../src/lib/inputs/catalog/demand-schemas.js";
+import type {scalingUnitIds} from "../src/lib/inputs/catalog/vocabulary.js";
 
 type Unit = (typeof scalingUnitIds)[number];
 

@@ -23,7 +23,7 @@ const inlineScripts: RewriteStep = {
 
 prepareFrameworkCache();
 if (process.argv.includes("--watch")) {
-  watchDataTables(["data", "src/lib/catalog"], "src/data");
+  watchDataTables(["data", "src/lib/inputs/catalog"], "src/data");
   spawn("observable", ["preview"], {stdio: "inherit", env}).on("exit", (code) => process.exit(code ?? 0));
 } else {
   await runDataLoaders();

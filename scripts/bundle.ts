@@ -11,8 +11,8 @@ import {
   loadBuiltInTables,
   readHelpTemplate
 } from "../src/data/tables.js";
-import {priceBookIds} from "../src/lib/catalog/price-books.js";
-import {memoize} from "../src/lib/engine/memoize.js";
+import {memoize} from "../src/lib/common/engine/memoize.js";
+import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 import {makeImportsRetryable} from "./retry-imports.js";
 import {assertPatternMatches, type RewriteStep, replaceOrThrow} from "./rewrite.js";
 
@@ -100,8 +100,8 @@ interface ChunkGroup {
 
 const chunkGroups: readonly ChunkGroup[] = [
   {part: "components/dom", whole: "components/scenario"},
-  {part: "lib/risk/distributions", whole: "lib/risk/budget"},
-  {part: "lib/engine/value", whole: "lib/queries/overview"}
+  {part: "lib/analyses/risk/distributions", whole: "lib/analyses/risk/budget"},
+  {part: "lib/common/engine/value", whole: "lib/analyses/queries/overview"}
 ];
 
 /**

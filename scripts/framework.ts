@@ -3,7 +3,7 @@
 import {type FSWatcher, mkdirSync, readdirSync, rmSync, utimesSync, watch, writeFileSync} from "node:fs";
 import {dirname, join, resolve} from "node:path";
 import {pathToFileURL} from "node:url";
-import {priceBookIds} from "../src/lib/catalog/price-books.js";
+import {priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 
 const cache = "src/.observablehq/cache";
 

@@ -1,13 +1,13 @@
 // Generates the library's type declarations from its source comments and the published JSON Schemas.
 
 import {readFileSync} from "node:fs";
-import {capacityLimitSeverities} from "../src/lib/catalog/vocabulary.js";
+import {capacityLimitSeverities} from "../src/lib/inputs/catalog/vocabulary.js";
 
 /** Lists, per source file, the internal interfaces that the library returns unchanged. */
 const reexportedInterfaces: Readonly<Record<string, readonly string[]>> = {
-  "src/lib/engine/value.ts": ["Explanation"],
-  "src/lib/risk/summary.ts": ["Summary", "Chance"],
-  "src/lib/risk/risk.ts": ["LimitRisk"]
+  "src/lib/common/engine/value.ts": ["Explanation"],
+  "src/lib/analyses/risk/summary.ts": ["Summary", "Chance"],
+  "src/lib/analyses/risk/risk.ts": ["LimitRisk"]
 };
 
 /** Generates the text of the library's index.d.ts, which imports no other package. */

@@ -7,11 +7,11 @@ import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
 import {z} from "zod";
 import {readDataFile} from "../src/data/read-data.js";
-import {providerMetadataYamlSchema} from "../src/lib/catalog/provider-schema.js";
-import {type DataFileReader, readProviderFile} from "../src/lib/catalog/read-table.js";
+import {providerMetadataYamlSchema} from "../src/lib/inputs/catalog/provider-schema.js";
+import {type DataFileReader, readProviderFile} from "../src/lib/inputs/catalog/read-table.js";
 
 /** The generated module is written to this path, relative to the repository root. */
-export const NAMES_MODULE_PATH = "src/lib/catalog/names.ts";
+export const NAMES_MODULE_PATH = "src/lib/inputs/catalog/names.ts";
 
 /** Lists the directory names in data/providers, which are the provider IDs. */
 export function listProviderDirectories(): string[] {

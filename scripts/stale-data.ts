@@ -2,9 +2,9 @@
 
 import {rollups, sort, sum} from "d3-array";
 import {loadBuiltInPriceBook, loadBuiltInTables} from "../src/data/tables.js";
-import {findRowsDueForReview} from "../src/lib/catalog/load.js";
-import {findStalePrices, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
-import {formatCount} from "../src/lib/text/format.js";
+import {formatCount} from "../src/lib/common/text/format.js";
+import {findRowsDueForReview} from "../src/lib/inputs/catalog/load.js";
+import {findStalePrices, type PriceBookId, priceBookIds} from "../src/lib/inputs/catalog/price-books.js";
 
 /** The prices and data rows that are due for review. */
 export interface StaleData {

@@ -32,7 +32,7 @@ const unknown = requestedSuites.find((name) => !Object.hasOwn(suites, name));
 if (unknown !== undefined)
   throw new Error(`unknown suite ${unknown}: must be all or one of ${Object.keys(suites).join(", ")}`);
 
-// A seed also turns on every repetition; see test/tries.ts.
+// A seed also turns on every repetition; see test/support/tries.ts.
 if (cliArguments.includes("all")) process.env.SEED ??= "1";
 
 const TESTS_SINCE = String(Date.now());

@@ -1,21 +1,21 @@
 // Defines the public API of the Headroom package, which plans a fleet with the built-in tables and price books.
 
 import {books, catalog} from "./data/embedded-tables.js";
-import type {PriceBookId} from "./lib/catalog/price-books.js";
-import type {Catalog} from "./lib/catalog/tables.js";
-import {memoize} from "./lib/engine/memoize.js";
-import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/export/plan.js";
-import {explainPlanOrFailureValue} from "./lib/failure/failure.js";
-import {findFieldThatSpecifiesGrowth} from "./lib/growth/fleet.js";
-import type {Explanation} from "./lib/model/explanation.js";
-import {plan as planFleet} from "./lib/plan/plan.js";
-import {defaultSimulationSettings} from "./lib/risk/parameters.js";
-import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/risk/risk.js";
-import type {Chance, Summary} from "./lib/risk/summary.js";
-import type {ScenarioInput} from "./lib/scenario/fields.js";
-import {validateScenario} from "./lib/scenario/file.js";
-import {applyOverrides} from "./lib/scenario/overrides/apply.js";
-import {resolvePriceBookId} from "./lib/scenario/scenario.js";
+import {explainPlanOrFailureValue} from "./lib/analyses/failure/failure.js";
+import {findFieldThatSpecifiesGrowth} from "./lib/analyses/growth/fleet.js";
+import {defaultSimulationSettings} from "./lib/analyses/risk/parameters.js";
+import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/analyses/risk/risk.js";
+import type {Chance, Summary} from "./lib/analyses/risk/summary.js";
+import {memoize} from "./lib/common/engine/memoize.js";
+import type {PriceBookId} from "./lib/inputs/catalog/price-books.js";
+import type {Catalog} from "./lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "./lib/inputs/scenario/fields.js";
+import {validateScenario} from "./lib/inputs/scenario/file.js";
+import {applyOverrides} from "./lib/inputs/scenario/overrides/apply.js";
+import {resolvePriceBookId} from "./lib/inputs/scenario/scenario.js";
+import type {Explanation} from "./lib/model/base/explanation.js";
+import {plan as planFleet} from "./lib/model/plan/plan.js";
+import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
 
 /** Options for `plan` and `planJson`. */
 export interface PlanOptions {

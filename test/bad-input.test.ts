@@ -1,11 +1,11 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {type FieldKey, fieldKeys, scenarioFields, toFlagName} from "../src/lib/scenario/fields.js";
-import {parseScenarioFile} from "../src/lib/scenario/file.js";
-import {parseScenarioQuery} from "../src/lib/scenario/link.js";
-import {cliFiles} from "./cli-files.js";
-import {catalog} from "./library.js";
+import {type FieldKey, fieldKeys, scenarioFields, toFlagName} from "../src/lib/inputs/scenario/fields.js";
+import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import {parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {cliFiles} from "./support/cli-files.js";
+import {catalog} from "./support/library.js";
 
 /** Invalid values that a user might enter, by field type. */
 const invalidValues: Readonly<Record<string, readonly unknown[]>> = {

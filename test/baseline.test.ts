@@ -3,18 +3,18 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {getExitCode} from "../src/lib/cli/exit-codes.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {formatPlanReport} from "../src/lib/export/plan-text.js";
+import {getErrorMessage} from "../src/lib/common/text/parse.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {getErrorMessage} from "../src/lib/text/parse.js";
+import {formatPlanReport} from "../src/lib/outputs/plan-text.js";
 import {readInputFile} from "../src/system/read-file.js";
-import {renderPageAnswers} from "./answers.js";
-import {cliFiles} from "./cli-files.js";
-import {applyShellFilter} from "./filters.js";
-import {commandHelp} from "./help.js";
-import {catalog} from "./library.js";
-import {scenarioPresets} from "./presets.js";
-import {onprem as priced} from "./priced.js";
+import {renderPageAnswers} from "./support/answers.js";
+import {cliFiles} from "./support/cli-files.js";
+import {applyShellFilter} from "./support/filters.js";
+import {commandHelp} from "./support/help.js";
+import {catalog} from "./support/library.js";
+import {scenarioPresets} from "./support/presets.js";
+import {onprem as priced} from "./support/priced.js";
 
 describe("output snapshots", () => {
   // Baselines make changed results visible in a diff; the golden tests check that the results are correct. `npm run

@@ -6,10 +6,10 @@ import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {cliFiles} from "./cli-files.js";
-import {headroom as runHeadroom} from "./headroom.js";
-import {catalog} from "./library.js";
-import {tempDirForTest} from "./temporary.js";
+import {cliFiles} from "./support/cli-files.js";
+import {headroom as runHeadroom} from "./support/headroom.js";
+import {catalog} from "./support/library.js";
+import {tempDirForTest} from "./support/temporary.js";
 
 const SLOW = {timeout: 240_000};
 const grid = ["--clusters", "100..3000/log4", "--layout=single,regional", "--name", "it's $(HOME) $$"];

@@ -3,9 +3,9 @@ import {existsSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {fileURLToPath} from "node:url";
 import {describe, expect, test} from "vitest";
-import {headroom} from "./headroom.js";
 import {concurrentJob, fioFile, fioJob} from "./lib/operations/health-check/fio-results.js";
-import {tempDirForTest} from "./temporary.js";
+import {headroom} from "./support/headroom.js";
+import {tempDirForTest} from "./support/temporary.js";
 
 describe("headroom CLI process", () => {
   test("exits with status 2 and a one-line error on invalid input", () => {

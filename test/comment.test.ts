@@ -6,7 +6,7 @@ import type {AddressInfo} from "node:net";
 import {join} from "node:path";
 import {promisify} from "node:util";
 import {expect, onTestFinished, test} from "vitest";
-import {tempDirForTest} from "./temporary.js";
+import {tempDirForTest} from "./support/temporary.js";
 
 test("a pull request comment goes to the job summary if the token is read-only", async () => {
   const server = createServer((request, response) =>

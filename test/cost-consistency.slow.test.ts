@@ -1,16 +1,16 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {buildDecisionMemo} from "../src/lib/compare/memo.js";
-import {formatPurchaseOrderCsv} from "../src/lib/export/order.js";
-import {formatDetailedBomCsv, formatPlanJson} from "../src/lib/export/plan.js";
-import {planAllLayouts} from "../src/lib/layout/layouts.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
-import {operations} from "./library.js";
-import {catalogs as books} from "./priced.js";
-import {scenario, withServices} from "./scenarios.js";
-import {tries} from "./tries.js";
+import {buildDecisionMemo} from "../src/lib/analyses/compare/memo.js";
+import {planAllLayouts} from "../src/lib/analyses/layout/layouts.js";
+import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {formatPurchaseOrderCsv} from "../src/lib/outputs/order.js";
+import {formatDetailedBomCsv, formatPlanJson} from "../src/lib/outputs/plan.js";
+import {operations} from "./support/library.js";
+import {catalogs as books} from "./support/priced.js";
+import {scenario, withServices} from "./support/scenarios.js";
+import {tries} from "./support/tries.js";
 
 const today = new Date("2026-12-22");
 const fleets = [withServices, ...fc.sample(scenario, {numRuns: tries(40, 4), seed: 31})];

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {logUniform, logUniformReal, realInRange, uniform} from "./distributions.js";
-import {fleet} from "./scenarios.js";
+import {logUniform, logUniformReal, realInRange, uniform} from "./support/distributions.js";
+import {fleet} from "./support/scenarios.js";
 
 const DRAWS = 20_000;
 

@@ -1,13 +1,13 @@
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {compileFormula, evaluateFormula} from "../src/lib/engine/formula-compiler.js";
-import {explain} from "../src/lib/plan/explain.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {commandOutput} from "./cli-files.js";
-import {helpText} from "./help.js";
-import {catalog} from "./library.js";
-import {aws as priced} from "./priced.js";
+import {compileFormula, evaluateFormula} from "../src/lib/common/engine/formula-compiler.js";
+import {explain} from "../src/lib/model/plan/explain.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {commandOutput} from "./support/cli-files.js";
+import {helpText} from "./support/help.js";
+import {catalog} from "./support/library.js";
+import {aws as priced} from "./support/priced.js";
 
 const ARCHITECTURE = "docs/contributing/architecture.md";
 

@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {precomputeExampleScaleMap} from "../src/data/example-scale-map.js";
-import {projectMonthlyFleets} from "../src/lib/growth/growth-path.js";
-import {formatScenarioQuery, parseScenarioQuery} from "../src/lib/scenario/link.js";
-import {initialExampleScenario} from "../src/lib/scenario/scale-tiers.js";
-import {completeScenario} from "../src/lib/scenario/scenario.js";
-import {getScenarioKeyIgnoringFleetSize} from "../src/lib/sweep/fleet-summary.js";
-import {computeFullMapAxes, computeZoomedMapAxes} from "../src/lib/sweep/map-axes.js";
-import {getFleetSizeKey, listCoarseGridFleetSizes} from "../src/lib/sweep/map-grid.js";
-import {pricedCatalog} from "./library.js";
+import {projectMonthlyFleets} from "../src/lib/analyses/growth/growth-path.js";
+import {getScenarioKeyIgnoringFleetSize} from "../src/lib/analyses/sweep/fleet-summary.js";
+import {computeFullMapAxes, computeZoomedMapAxes} from "../src/lib/analyses/sweep/map-axes.js";
+import {getFleetSizeKey, listCoarseGridFleetSizes} from "../src/lib/analyses/sweep/map-grid.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {initialExampleScenario} from "../src/lib/inputs/scenario/scale-tiers.js";
+import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
+import {pricedCatalog} from "./support/library.js";
 
 const catalog = await pricedCatalog("onprem");
 const {settingsKey, summaries} = precomputeExampleScaleMap(catalog);

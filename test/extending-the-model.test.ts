@@ -6,25 +6,25 @@ import {build, type Plugin} from "esbuild";
 import {describe, expect, test} from "vitest";
 import {generateNamesModule, listProviderDirectories, NAMES_MODULE_PATH} from "../scripts/names.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
-import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
-import type {PriceBookId} from "../src/lib/catalog/price-books.js";
-import type {DataFileReader} from "../src/lib/catalog/read-table.js";
-import {library} from "./library.js";
+import {loadCatalog, loadConfigTables} from "../src/lib/inputs/catalog/load.js";
+import type {PriceBookId} from "../src/lib/inputs/catalog/price-books.js";
+import type {DataFileReader} from "../src/lib/inputs/catalog/read-table.js";
+import {library} from "./support/library.js";
 
 const modules = [
-  "catalog/load",
-  "catalog/price-tables",
-  "scenario/link",
-  "plan/plan",
+  "inputs/catalog/load",
+  "inputs/catalog/price-tables",
+  "inputs/scenario/link",
+  "model/plan/plan",
   "operations/config/files",
   "operations/config/versions",
   "operations/config/check/check"
 ];
 
-type Model = typeof import("../src/lib/catalog/load.js") &
-  typeof import("../src/lib/catalog/price-tables.js") &
-  typeof import("../src/lib/scenario/link.js") &
-  typeof import("../src/lib/plan/plan.js") &
+type Model = typeof import("../src/lib/inputs/catalog/load.js") &
+  typeof import("../src/lib/inputs/catalog/price-tables.js") &
+  typeof import("../src/lib/inputs/scenario/link.js") &
+  typeof import("../src/lib/model/plan/plan.js") &
   typeof import("../src/lib/operations/config/files.js") &
   typeof import("../src/lib/operations/config/versions.js") &
   typeof import("../src/lib/operations/config/check/check.js");
@@ -134,7 +134,9 @@ describe("extending the model", () => {
   test("adding a fields.ts entry and a limits.csv row creates a configurable capacity limit", async () => {
     const entry =
       'seats: defineField("Limits", "Seats", {...defineIntegerConstraints(1, 9_999, "clusters"), limitedMetric: "clusters"}, "none")`Seats.`,';
-    const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
+    const model = await modelWith("inputs/scenario/fields.ts", (text) =>
+      text.replace("  ...priceFields", `${entry}$&`)
+    );
     const row = /^ip-addresses,.*\n/m
       .exec(readDataFile("limits.csv"))?.[0]
       .replace("ip-addresses", "seats")

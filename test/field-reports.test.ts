@@ -1,15 +1,15 @@
 import {describe, expect, test} from "vitest";
 import {compare} from "../src/data/evidence/compare.js";
 import {constant, predict} from "../src/data/evidence/measured.js";
-import {variadicProductFormula} from "../src/lib/engine/common-formulas.js";
-import {buildLowLikelyHigh, type LowLikelyHigh, type LowPlanHigh} from "../src/lib/engine/estimates.js";
-import {analyzeZoneClusterAndRegionOutages} from "../src/lib/failure/failure.js";
+import {analyzeZoneClusterAndRegionOutages} from "../src/lib/analyses/failure/failure.js";
+import {variadicProductFormula} from "../src/lib/common/engine/common-formulas.js";
+import {buildLowLikelyHigh, type LowLikelyHigh, type LowPlanHigh} from "../src/lib/common/engine/estimates.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {apiServerCacheHeapMBFormula} from "../src/lib/model/demand/demand.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
-import {plan} from "../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {apiServerCacheHeapMBFormula} from "../src/lib/sizing/demand/demand.js";
-import {fleetContextFor} from "./fleet-context.js";
-import {catalog, reference} from "./library.js";
+import {fleetContextFor} from "./support/fleet-context.js";
+import {catalog, reference} from "./support/library.js";
 
 /** Asserts that a publicly reported value is within the model's range for the same load. */
 function expectInRange(what: string, reported: number, {low, high}: LowLikelyHigh): void {

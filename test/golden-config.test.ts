@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {getProviderMetadata} from "../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata} from "../src/lib/inputs/catalog/vocabulary.js";
 import {checkFlagUse} from "../src/lib/operations/config/check/check.js";
 import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
 import {
@@ -8,9 +8,9 @@ import {
   isFlagDeprecated,
   isFlagSupportedInVersion
 } from "../src/lib/operations/config/flags.js";
-import {newest, tables} from "./config-context.js";
 import golden from "./golden/config.json" with {type: "json"};
-import {catalog} from "./library.js";
+import {newest, tables} from "./support/config-context.js";
+import {catalog} from "./support/library.js";
 
 interface Case {
   readonly id: string;

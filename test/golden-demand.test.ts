@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {observabilityMemoryGB} from "../src/data/evidence/systems.js";
-import {plan} from "../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {metricSeriesMemoryGBFormula, prometheusDiskGBFormula} from "../src/lib/sizing/demand/demand.js";
-import {objectStorageTBFormula} from "../src/lib/sizing/demand/long-term-metrics.js";
-import {findEtcdHardwareClass} from "../src/lib/sizing/nodes/node-sizes.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {metricSeriesMemoryGBFormula, prometheusDiskGBFormula} from "../src/lib/model/demand/demand.js";
+import {objectStorageTBFormula} from "../src/lib/model/demand/long-term-metrics.js";
+import {findEtcdHardwareClass} from "../src/lib/model/nodes/node-sizes.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import golden from "./golden/demand.json" with {type: "json"};
 import peers from "./golden/peers.json" with {type: "json"};
-import {catalog, reference} from "./library.js";
+import {catalog, reference} from "./support/library.js";
 
 type Values = Readonly<Record<string, number>>;
 interface Case {

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {observabilityMemoryGB} from "../src/data/evidence/systems.js";
-import {plan} from "../src/lib/plan/plan.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import golden from "./golden/peers.json" with {type: "json"};
-import {catalog, reference} from "./library.js";
+import {catalog, reference} from "./support/library.js";
 
 type Row = Readonly<Record<string, number>>;
 interface Case {

@@ -1,17 +1,17 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import type {LowPlanHigh} from "../src/lib/engine/estimates.js";
-import {toNumberBranchingOnSamples} from "../src/lib/engine/value.js";
-import {formatDetailedBomCsv} from "../src/lib/export/plan.js";
-import type {Explanation} from "../src/lib/model/explanation.js";
-import {explain} from "../src/lib/plan/explain.js";
-import {type Plan, plan} from "../src/lib/plan/plan.js";
-import {splitBomUsageIntoCapiAndPlatform} from "../src/lib/plan/roll-up.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {catalog, reference} from "./library.js";
-import {scenario} from "./scenarios.js";
-import {tries} from "./tries.js";
+import type {LowPlanHigh} from "../src/lib/common/engine/estimates.js";
+import {toNumberBranchingOnSamples} from "../src/lib/common/engine/value.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import type {Explanation} from "../src/lib/model/base/explanation.js";
+import {explain} from "../src/lib/model/plan/explain.js";
+import {type Plan, plan} from "../src/lib/model/plan/plan.js";
+import {splitBomUsageIntoCapiAndPlatform} from "../src/lib/model/plan/roll-up.js";
+import {formatDetailedBomCsv} from "../src/lib/outputs/plan.js";
+import {catalog, reference} from "./support/library.js";
+import {scenario} from "./support/scenarios.js";
+import {tries} from "./support/tries.js";
 
 const planOf = (input: ScenarioInput) => plan(input, catalog);
 const totalSize = ({totals}: Plan) => ({vcpu: totals.vcpu.plan, memoryGiB: totals.memoryGiB.plan});

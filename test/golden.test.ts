@@ -1,17 +1,17 @@
 import {describe, expect, test} from "vitest";
-import {recomputeScalingGuideTotals} from "../src/lib/catalog/stated-totals.js";
-import {evaluateAsNumbers} from "../src/lib/engine/value.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {completeScenario} from "../src/lib/scenario/scenario.js";
-import {createSizingContext} from "../src/lib/sizing/base/context.js";
+import {evaluateAsNumbers} from "../src/lib/common/engine/value.js";
+import {recomputeScalingGuideTotals} from "../src/lib/inputs/catalog/stated-totals.js";
+import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
+import {createSizingContext} from "../src/lib/model/base/context.js";
 import {
   buildScalingGuideBomLines,
   classifyFleetScaleTier,
   interpolatePublishedControlPlaneSizes
-} from "../src/lib/sizing/base/guide.js";
-import {etcdElectionTimeoutFormula} from "../src/lib/sizing/demand/targets.js";
+} from "../src/lib/model/base/guide.js";
+import {etcdElectionTimeoutFormula} from "../src/lib/model/demand/targets.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import golden from "./golden/guides.json" with {type: "json"};
-import {catalog, reference} from "./library.js";
+import {catalog, reference} from "./support/library.js";
 
 interface Case {
   readonly id: string;

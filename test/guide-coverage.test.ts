@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {readGuideItems} from "./guide-items.js";
-import {catalog, operations, reference} from "./library.js";
+import {readGuideItems} from "./support/guide-items.js";
+import {catalog, operations, reference} from "./support/library.js";
 
 /**
  * The actionable items in the source guides, each with the rows and corrections that cover it. A row is identified by

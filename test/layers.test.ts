@@ -2,44 +2,38 @@
 
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {type Import, parseImports, sourceFiles} from "./imports.js";
+import {type Import, parseImports, sourceFiles} from "./support/imports.js";
 
 const LIB = "src/lib";
-const SIZING = `${LIB}/sizing`;
-
 /** Layers are listed from lowest to highest. A directory can import only from itself and from earlier layers. */
 type Layers = readonly (readonly string[])[];
 
-const libLayers: Layers = [
-  ["engine", "text"],
-  ["tiers"],
-  ["catalog"],
-  ["scenario"],
-  ["model"],
-  ["sizing"],
-  ["cost", "rollout"],
-  ["plan"],
-  ["failure"],
-  ["bom"],
-  ["lists", "layout"],
-  ["growth", "sweep", "whatif", "workload"],
-  ["risk"],
-  ["compare", "queries"],
-  ["export"],
-  ["operations"],
-  ["cli"]
-];
+const libLayers: Layers = [["common"], ["inputs"], ["model"], ["analyses"], ["outputs"], ["operations"], ["cli"]];
 
-const sizingLayers: Layers = [
-  ["base"],
-  ["demand"],
-  ["nodes"],
-  ["placement"],
-  ["design"],
-  ["evaluation"],
-  ["cluster"],
-  ["fleet"]
-];
+const layersByGroup = {
+  common: [["engine", "text"]],
+  inputs: [["tiers"], ["catalog"], ["scenario"], ["lists"]],
+  model: [
+    ["base"],
+    ["demand"],
+    ["nodes"],
+    ["placement"],
+    ["design"],
+    ["evaluation"],
+    ["cluster"],
+    ["fleet"],
+    ["cost", "rollout"],
+    ["plan"]
+  ],
+  analyses: [
+    ["failure"],
+    ["bom"],
+    ["layout"],
+    ["growth", "sweep", "whatif", "workload"],
+    ["risk"],
+    ["compare", "queries"]
+  ]
+} as const satisfies Record<string, Layers>;
 
 const libImports = readImports(LIB);
 
@@ -60,15 +54,17 @@ describe("src/lib", () => {
   });
 });
 
-describe("src/lib/sizing", () => {
+describe.each(Object.entries(layersByGroup))("src/lib/%s", (group, layers) => {
+  const root = `${LIB}/${group}`;
+
   test("assigns every directory to a layer", () => {
-    expect(listDirectories(SIZING)).toEqual(sizingLayers.flat().sort());
+    expect(listDirectories(root)).toEqual(layers.flat().sort());
   });
 
-  test("imports only from earlier steps of the sizing pipeline", () => {
-    const internal = readImports(SIZING).filter(({target}) => target.startsWith(`${SIZING}/`));
+  test("imports only from lower layers", () => {
+    const internal = readImports(root).filter(({target}) => target.startsWith(`${root}/`));
     expect(internal.length).toBeGreaterThan(20);
-    expect(findViolations(internal, SIZING, sizingLayers)).toEqual([]);
+    expect(findViolations(internal, root, layers)).toEqual([]);
   });
 });
 
@@ -82,10 +78,14 @@ describe("the lab directory", () => {
 
 describe("architecture.md", () => {
   const guide = readFileSync("docs/contributing/architecture.md", "utf8");
-  const rows = [...guide.matchAll(/^\| `(\w+)` \| .* \| `([\w/.-]+)` \|$/gm)];
+  const rows = [...guide.matchAll(/^\| `([\w/]+)` \| .* \| `([\w/.-]+)` \|$/gm)];
 
   test("lists the layers in order", () => {
-    expect(rows.map(([, directory]) => directory)).toEqual(libLayers.flat());
+    const groups: Readonly<Record<string, Layers>> = layersByGroup;
+    const directories = libLayers
+      .flat()
+      .flatMap((group) => groups[group]?.flat().map((name) => `${group}/${name}`) ?? group);
+    expect(rows.map(([, directory]) => directory)).toEqual(directories);
   });
 
   test("names an existing module as the starting point for reading each layer", () => {
@@ -96,7 +96,7 @@ describe("architecture.md", () => {
   });
 
   test("names only existing components", () => {
-    const modules = [...guide.matchAll(/components\/[\w-]+\.ts/g)].map(([module]) => `src/${module}`);
+    const modules = [...guide.matchAll(/components\/[\w/-]+\.ts/g)].map(([module]) => `src/${module}`);
     expect(modules.length).toBeGreaterThan(5);
     expect(modules.filter((module) => !existsSync(module))).toEqual([]);
   });
@@ -104,13 +104,13 @@ describe("architecture.md", () => {
 
 describe("findViolations", () => {
   const checkCostModule = (source: string) =>
-    findViolations(parseImports("src/lib/cost/cost.ts", source), LIB, libLayers);
+    findViolations(parseImports("src/lib/model/cost/cost.ts", source), `${LIB}/model`, layersByGroup.model);
 
   test("reports type-only and dynamic imports from a higher layer", () => {
-    const source = 'import type {Plan} from "../plan/plan.js";\nconst later = () => import("../export/plan.js");';
+    const source = 'import type {Plan} from "../plan/plan.js";\nconst later = () => import("../plan/explain.js");';
     expect(checkCostModule(source)).toEqual([
-      "src/lib/cost/cost.ts imports src/lib/plan/plan.js",
-      "src/lib/cost/cost.ts imports src/lib/export/plan.js"
+      "src/lib/model/cost/cost.ts imports src/lib/model/plan/plan.js",
+      "src/lib/model/cost/cost.ts imports src/lib/model/plan/explain.js"
     ]);
   });
 
@@ -119,12 +119,7 @@ describe("findViolations", () => {
   });
 
   test("allows an import from a lower layer", () => {
-    expect(checkCostModule('import {b} from "../model/b.js";')).toEqual([]);
-  });
-
-  test("reports a sizing step that imports a later step", () => {
-    const imports = parseImports(`${SIZING}/demand/demand.ts`, 'import {a} from "../fleet/a.js";');
-    expect(findViolations(imports, SIZING, sizingLayers)).toHaveLength(1);
+    expect(checkCostModule('import {b} from "../design/b.js";')).toEqual([]);
   });
 });
 

@@ -2,8 +2,8 @@ import {readdirSync} from "node:fs";
 import {join} from "node:path";
 import {DuckDBInstance} from "@duckdb/node-api";
 import {describe, expect, test} from "vitest";
-import {headroom} from "./headroom.js";
-import {tempDirForTest} from "./temporary.js";
+import {headroom} from "./support/headroom.js";
+import {tempDirForTest} from "./support/temporary.js";
 
 const parts = (...args: string[]) =>
   ["1/2", "2/2"].map((shard) => headroom("sweep", ...args, "--shard", shard).stdout).join("");

@@ -1,16 +1,16 @@
 // Tests provider support against user input, cluster snapshots and public reports.
 
 import {describe, expect, test} from "vitest";
+import {type ScenarioInput, scenarioFields} from "../src/lib/inputs/scenario/fields.js";
+import {parseFieldText} from "../src/lib/inputs/scenario/parse.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {estimateCreationAndUpgradeTimes} from "../src/lib/model/rollout/rollout.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../src/lib/operations/health-check/snapshot.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {estimateCreationAndUpgradeTimes} from "../src/lib/rollout/rollout.js";
-import {type ScenarioInput, scenarioFields} from "../src/lib/scenario/fields.js";
-import {parseFieldText} from "../src/lib/scenario/parse.js";
-import {formatSnapshot, lines} from "./cluster-snapshot.js";
-import {fleetContextFor} from "./fleet-context.js";
-import {catalog, pricedCatalog, verify} from "./library.js";
-import {onprem as priced} from "./priced.js";
+import {formatSnapshot, lines} from "./support/cluster-snapshot.js";
+import {fleetContextFor} from "./support/fleet-context.js";
+import {catalog, pricedCatalog, verify} from "./support/library.js";
+import {onprem as priced} from "./support/priced.js";
 
 const generateFiles = (input: ScenarioInput) =>
   new Map(generateConfigFiles(fleetContextFor({clusters: 20, ...input})).map(({path, text}) => [path, text]));

@@ -2,12 +2,12 @@ import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {formatScenarioFile} from "../src/lib/scenario/file.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {formatScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {explain, plan, planJson, risk} from "../src/library.js";
-import {cliFiles} from "./cli-files.js";
-import {catalog} from "./library.js";
-import {formatVectorPlan, type Vector, withoutVersion} from "./vectors.js";
+import {cliFiles} from "./support/cli-files.js";
+import {catalog} from "./support/library.js";
+import {formatVectorPlan, type Vector, withoutVersion} from "./support/vectors.js";
 
 const halves = ["us-east", "eu-west"].map((name) => ({name, share: 0.5}));
 const classes = [

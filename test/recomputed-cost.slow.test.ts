@@ -3,19 +3,19 @@
 
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {computeCost} from "../src/lib/cost/cost.js";
-import {evaluateAsNumbers} from "../src/lib/engine/value.js";
-import {createBomLineHardware} from "../src/lib/model/bill.js";
-import {type Plan, plan} from "../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
-import {logUniform} from "./distributions.js";
-import {catalog, priceBook, pricedCatalog} from "./library.js";
+import {evaluateAsNumbers} from "../src/lib/common/engine/value.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {createBomLineHardware} from "../src/lib/model/base/bill.js";
+import {computeCost} from "../src/lib/model/cost/cost.js";
+import {type Plan, plan} from "../src/lib/model/plan/plan.js";
 import {computeHostLowerBounds, drivesFor, driveWatts, type HostLowerBound, hostWatts} from "./recompute/hosts.js";
 import {costBreakdownCents, recompute, summarizeCost, summarizeRecomputed} from "./recompute/recompute.js";
 import {bounds, hostInput, priceIds} from "./recompute/tables.js";
-import {scenario} from "./scenarios.js";
-import {tries} from "./tries.js";
+import {logUniform} from "./support/distributions.js";
+import {catalog, priceBook, pricedCatalog} from "./support/library.js";
+import {scenario} from "./support/scenarios.js";
+import {tries} from "./support/tries.js";
 
 /** Returns equally sized regions in the given price regions. */
 const places = (...priceRegions: string[]) => ({

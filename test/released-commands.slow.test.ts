@@ -3,7 +3,7 @@ import {cpSync, mkdtempSync, readFileSync, rmSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join, resolve} from "node:path";
 import {afterAll, describe, expect, test} from "vitest";
-import {listCsvColumns, listJsonFields} from "./output-fields.js";
+import {listCsvColumns, listJsonFields} from "./support/output-fields.js";
 
 /** A command line, with the exit status and the JSON fields or CSV columns that commit 7e9a9775 gave for it. */
 interface RecordedCommand {

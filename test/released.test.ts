@@ -1,19 +1,19 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {cloudProviders} from "../src/lib/catalog/price-books.js";
-import {plan} from "../src/lib/plan/plan.js";
+import {cloudProviders} from "../src/lib/inputs/catalog/price-books.js";
 import {
   capiVersions,
   fieldKeys,
   type Scenario,
   type ScenarioInput,
   scenarioFields
-} from "../src/lib/scenario/fields.js";
-import {parseSavedScenarios, parseScenarioFile} from "../src/lib/scenario/file.js";
-import {usesOnlyVersion2Fields} from "../src/lib/scenario/legacy-defaults.js";
-import {parseSavedScenarioQuery, parseScenarioQuery} from "../src/lib/scenario/link.js";
-import {completeScenario} from "../src/lib/scenario/scenario.js";
-import {catalog} from "./library.js";
+} from "../src/lib/inputs/scenario/fields.js";
+import {parseSavedScenarios, parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import {usesOnlyVersion2Fields} from "../src/lib/inputs/scenario/legacy-defaults.js";
+import {parseSavedScenarioQuery, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {catalog} from "./support/library.js";
 
 /** A scenario as a released version wrote it: link, file, [clusters, machines] and [vCPU, memory in GiB]. */
 type ReleasedScenario = readonly [

@@ -2,18 +2,18 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import type {PriceBook} from "../src/lib/catalog/price-books.js";
-import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/cost/cost.js";
-import {loadCustomPriceBook} from "../src/lib/cost/custom-price-book.js";
-import type {LowPlanHighKey} from "../src/lib/engine/estimates.js";
-import {describePlanCost} from "../src/lib/plan/headline.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {listNonHardwareCosts} from "../src/lib/plan/roll-up.js";
-import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
-import {describeSelfHostedVsManagedMetricsCost} from "../src/lib/whatif/alternatives.js";
-import {catalog, pricedCatalogs} from "./library.js";
-import {aws, onprem} from "./price-books.js";
+import {describeSelfHostedVsManagedMetricsCost} from "../src/lib/analyses/whatif/alternatives.js";
+import type {LowPlanHighKey} from "../src/lib/common/engine/estimates.js";
+import type {PriceBook} from "../src/lib/inputs/catalog/price-books.js";
+import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/model/cost/cost.js";
+import {loadCustomPriceBook} from "../src/lib/model/cost/custom-price-book.js";
+import {describePlanCost} from "../src/lib/model/plan/headline.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {listNonHardwareCosts} from "../src/lib/model/plan/roll-up.js";
+import {catalog, pricedCatalogs} from "./support/library.js";
+import {aws, onprem} from "./support/price-books.js";
 
 const catalogs = await pricedCatalogs();
 

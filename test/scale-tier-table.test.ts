@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {buildScaleTierTable} from "../src/data/scale-tier-table.js";
-import {buildBom} from "../src/lib/bom/bom.js";
-import {sumBomLines} from "../src/lib/bom/groups.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {scaleTierPresets} from "../src/lib/scenario/scale-tiers.js";
-import {pricedCatalog, catalog as unpriced} from "./library.js";
+import {buildBom} from "../src/lib/analyses/bom/bom.js";
+import {sumBomLines} from "../src/lib/analyses/bom/groups.js";
+import {scaleTierPresets} from "../src/lib/inputs/scenario/scale-tiers.js";
+import {plan} from "../src/lib/model/plan/plan.js";
+import {pricedCatalog, catalog as unpriced} from "./support/library.js";
 
 const catalog = await pricedCatalog("onprem");
 const rows = buildScaleTierTable(catalog);

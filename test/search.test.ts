@@ -1,8 +1,8 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {buildSearchIndex} from "../src/data/search-index.js";
-import {createSearchFunction} from "../src/lib/text/search.js";
-import {library} from "./library.js";
+import {createSearchFunction} from "../src/lib/common/text/search.js";
+import {library} from "./support/library.js";
 
 const {entries, ...vocabulary} = buildSearchIndex(library);
 const search = createSearchFunction(entries, vocabulary);

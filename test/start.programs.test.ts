@@ -3,7 +3,7 @@ import {readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {bundleCli} from "../scripts/bundle.js";
-import {tempDirForTest} from "./temporary.js";
+import {tempDirForTest} from "./support/temporary.js";
 
 describe("CLI startup", () => {
   test("caches compiled code and rebuilds a corrupt cache", async () => {

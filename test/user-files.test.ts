@@ -2,16 +2,16 @@
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
+import {parseComparisonQuery} from "../src/lib/analyses/compare/link.js";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {parseComparisonQuery} from "../src/lib/compare/link.js";
+import {parseSavedScenarios, parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
+import {parseSavedScenarioQuery} from "../src/lib/inputs/scenario/link.js";
+import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../src/lib/model/plan/plan.js";
 import type {FlagValidationResult} from "../src/lib/operations/config/check/check.js";
-import {plan} from "../src/lib/plan/plan.js";
-import {parseSavedScenarios, parseScenarioFile} from "../src/lib/scenario/file.js";
-import {parseSavedScenarioQuery} from "../src/lib/scenario/link.js";
-import {completeScenario} from "../src/lib/scenario/scenario.js";
-import {cliFiles} from "./cli-files.js";
-import {catalog} from "./library.js";
+import {cliFiles} from "./support/cli-files.js";
+import {catalog} from "./support/library.js";
 
 const readFixture = (name: string) => readFileSync(`test/fixtures/brought/${name}`, "utf8");
 const headroom = (args: string, read = readFixture) =>

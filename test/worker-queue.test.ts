@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {WebWorkerRequestQueue} from "../src/components/worker-queue.js";
+import {WebWorkerRequestQueue} from "../src/components/workers/worker-queue.js";
 
 /** Creates a worker that answers each request with its channel, and records the order of the requests. */
 function createEchoWorker(): {worker: Worker; received: string[]} {

@@ -4,7 +4,7 @@ import {existsSync} from "node:fs";
 import {buffer, text} from "node:stream/consumers";
 import {setTimeout} from "node:timers/promises";
 import {describe, expect, test} from "vitest";
-import {headroom, startHeadroom} from "./headroom.js";
+import {headroom, startHeadroom} from "./support/headroom.js";
 
 /** A pipe buffers 64 KiB, so longer output must wait for the reader. */
 const PIPE_BYTES = 65_536;

@@ -10,7 +10,7 @@
 #
 # An id has the form section.name. A figure without a section is an intermediate result. A figure with a `field` uses
 # the label and value of that field, and falls back to its formula if the field is set to auto. A formula that starts
-# with a name, such as ceilingOfRatio, calls that rule in src/lib/workload/figures.ts.
+# with a name, such as ceilingOfRatio, calls that rule in src/lib/analyses/workload/figures.ts.
 
 # Cluster size. Defaults to the average workload cluster in the plan.
 - id: cluster.nodes

@@ -1,7 +1,7 @@
 // Defines one line of the benchmark's report, and how repeated runs are combined into it.
 
 import {median} from "d3";
-import {formatNumber} from "../../src/lib/text/format.js";
+import {formatNumber} from "../../src/lib/common/text/format.js";
 
 /** One line of the benchmark report: a measured time or size, with its budget if it has one. */
 export interface BenchmarkResult {

@@ -3,8 +3,8 @@
 import {resolve} from "node:path";
 import {build} from "esbuild";
 import type * as tables from "../../src/data/embedded-tables.js";
-import type {plan} from "../../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import type {plan} from "../../src/lib/model/plan/plan.js";
 import type {risk} from "../../src/library.js";
 import {type BenchmarkResult, measureMedianTimes} from "./measurement.js";
 

@@ -6,10 +6,10 @@ import {median, quantile, sum} from "d3";
 import type {Browser, Page} from "playwright-core";
 import {sitePages} from "../../src/components/site-pages.js";
 import {catalog} from "../../src/data/embedded-tables.js";
-import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
-import {formatScenarioQuery} from "../../src/lib/scenario/link.js";
-import {initialExampleScenario} from "../../src/lib/scenario/scale-tiers.js";
-import {formatNumber} from "../../src/lib/text/format.js";
+import {formatNumber} from "../../src/lib/common/text/format.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {launchBrowser, serveSite} from "../browser.js";
 import type {BenchmarkResult} from "./measurement.js";
 

@@ -1,15 +1,15 @@
 // Provides the inputs for custom prices, costs, quotas and uncertainty ranges, and imports custom price books.
 
 import {html} from "htl";
-import type {PriceBook} from "../lib/catalog/price-books.js";
-import type {PriceTableEntry} from "../lib/cost/price-table.js";
-import {parseDistribution} from "../lib/risk/overrides.js";
-import type {NameToNumberMap} from "../lib/scenario/field-kinds.js";
-import {type ScenarioInput, scenarioFields} from "../lib/scenario/fields.js";
-import {getAllowedRangeForMapKey, validateFieldValue} from "../lib/scenario/parse.js";
-import {roundToThreeDigits} from "../lib/text/format.js";
-import {parseLocalizedNumber} from "../lib/text/numbers.js";
-import {getErrorMessage} from "../lib/text/parse.js";
+import {parseDistribution} from "../lib/analyses/risk/overrides.js";
+import {roundToThreeDigits} from "../lib/common/text/format.js";
+import {parseLocalizedNumber} from "../lib/common/text/numbers.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
+import type {PriceBook} from "../lib/inputs/catalog/price-books.js";
+import type {NameToNumberMap} from "../lib/inputs/scenario/field-kinds.js";
+import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {getAllowedRangeForMapKey, validateFieldValue} from "../lib/inputs/scenario/parse.js";
+import type {PriceTableEntry} from "../lib/model/cost/price-table.js";
 import {
   ACCEPTED_SPREADSHEET_FILE_TYPES,
   createFilePickerButton,
@@ -18,10 +18,10 @@ import {
   readUploadedBytes
 } from "./files.js";
 import {loadInventoryImportTables} from "./lists.js";
-import {fetchPriceBook} from "./prices.js";
 import {changeScenario} from "./scenario.js";
-import {deleteSavedPriceBook, savePriceBook} from "./storage.js";
-import {setUrlParameter} from "./url-parameters.js";
+import {fetchPriceBook} from "./state/prices.js";
+import {deleteSavedPriceBook, savePriceBook} from "./state/storage.js";
+import {setUrlParameter} from "./state/url-parameters.js";
 
 interface AmountOptions {
   readonly unit: string;
@@ -114,7 +114,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
     message.replaceChildren(...lines.map((line) => html`<p>${line}</p>`));
 
   const downloadBook = async () => {
-    const {formatPriceBookCsv} = await import("../lib/cost/custom-price-book.js");
+    const {formatPriceBookCsv} = await import("../lib/model/cost/custom-price-book.js");
     downloadFile(
       formatDownloadFileName("prices", {name: book.customName || book.id, clusters: 0}, "csv"),
       formatPriceBookCsv(book),
@@ -136,10 +136,10 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
         {buildPriceTableParseOptions, mayBeVendorQuote},
         builtInBook
       ] = await Promise.all([
-        import("../lib/cost/custom-price-book.js"),
-        import("../lib/cost/price-table.js"),
-        import("../lib/text/table-file.js"),
-        import("../lib/lists/quote.js"),
+        import("../lib/model/cost/custom-price-book.js"),
+        import("../lib/model/cost/price-table.js"),
+        import("../lib/common/text/table-file.js"),
+        import("../lib/inputs/lists/quote.js"),
         fetchPriceBook(book.id)
       ]);
 

@@ -1,6 +1,6 @@
 // The list of inputs and assumptions that ends the decision memo and every printout.
 
-import type {FormattedScenarioSettingGroup} from "../lib/compare/assumptions.js";
+import type {FormattedScenarioSettingGroup} from "../lib/analyses/compare/assumptions.js";
 import {el} from "./dom.js";
 
 /** Renders the "Inputs and assumptions" section, with one list per group. `notes` are added to its footnote. */

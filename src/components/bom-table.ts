@@ -1,7 +1,12 @@
 // Renders the BOM table with its deltas from the baseline, and exports it. The Overview and the BOM page share it.
 
-import {type Bom, type BomCostColumnKey, type BomLine, PREPURCHASED_HARDWARE_BOM_LINE_ID} from "../lib/bom/bom.js";
-import {getTotalDiskGiBExplanationPath} from "../lib/bom/explain.js";
+import {
+  type Bom,
+  type BomCostColumnKey,
+  type BomLine,
+  PREPURCHASED_HARDWARE_BOM_LINE_ID
+} from "../lib/analyses/bom/bom.js";
+import {getTotalDiskGiBExplanationPath} from "../lib/analyses/bom/explain.js";
 import {
   type BomGroup,
   type BomGrouping,
@@ -11,17 +16,17 @@ import {
   getMachineNoun,
   groupBom,
   sumBomLines
-} from "../lib/bom/groups.js";
-import {describeEtcdDiskTargets, describePrerequisites} from "../lib/bom/prerequisites.js";
-import {DISK_SIZE_INCREMENT_GIB} from "../lib/cost/disk-size.js";
-import {hasExistingHostInventory} from "../lib/cost/existing-hosts.js";
-import {formatBomAsCsv} from "../lib/export/bom.js";
-import {describeServersToOrder} from "../lib/plan/headline.js";
-import {describeNkpClusterGuidance} from "../lib/plan/nkp-guidance.js";
-import type {OverviewPageGrowthForecast} from "../lib/queries/overview.js";
-import {GLOBAL_REGION} from "../lib/scenario/parse.js";
-import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
-import {formatNumber} from "../lib/text/format.js";
+} from "../lib/analyses/bom/groups.js";
+import {describeEtcdDiskTargets, describePrerequisites} from "../lib/analyses/bom/prerequisites.js";
+import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
+import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
+import {formatNumber} from "../lib/common/text/format.js";
+import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
+import {DISK_SIZE_INCREMENT_GIB} from "../lib/model/cost/disk-size.js";
+import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
+import {describeServersToOrder} from "../lib/model/plan/headline.js";
+import {describeNkpClusterGuidance} from "../lib/model/plan/nkp-guidance.js";
+import {formatBomAsCsv} from "../lib/outputs/bom.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
 import {
   createButton,
@@ -32,12 +37,12 @@ import {
   type UpdatablePageSection
 } from "./dom.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
-import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "./live-plan.js";
 import {patchChildren} from "./patch.js";
 import {renderOnPremisesHardwareInputs} from "./server-controls.js";
+import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "./state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
 import {renderVmManagerControls} from "./vm-managers.js";
-import {requestGrowthForecastForExport} from "./worker-queries.js";
+import {requestGrowthForecastForExport} from "./workers/worker-queries.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
 export interface CurrentAndBaselinePlans {

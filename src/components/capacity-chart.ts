@@ -2,17 +2,17 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, min} from "d3-array";
-import {type ActionPlanStep, formatActionDeadline} from "../lib/growth/actions.js";
-import {formatForecastDate, formatShortMonth} from "../lib/growth/dates.js";
-import type {OverviewPageGrowthForecast} from "../lib/queries/overview.js";
-import {type Currency, convertDollarAmountsInText} from "../lib/text/currency.js";
-import {formatCount, formatNumber} from "../lib/text/format.js";
-import {toSentenceCase} from "../lib/text/sentence-case.js";
+import {type ActionPlanStep, formatActionDeadline} from "../lib/analyses/growth/actions.js";
+import {formatForecastDate, formatShortMonth} from "../lib/analyses/growth/dates.js";
+import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
+import {type Currency, convertDollarAmountsInText} from "../lib/common/text/currency.js";
+import {formatCount, formatNumber} from "../lib/common/text/format.js";
+import {toSentenceCase} from "../lib/common/text/sentence-case.js";
 import {renderChart} from "./chart.js";
 import {el} from "./dom.js";
 import {getSiteRootUrl} from "./explain.js";
+import {getTodayIsoDate} from "./state/today.js";
 import {collapseWithShowAllButton} from "./table.js";
-import {getTodayIsoDate} from "./today.js";
 
 /** The fleet size and capacity by month, with the shortages and required actions to mark on the chart. */
 export type CapacityChartForecastData = Pick<OverviewPageGrowthForecast, "enough" | "months" | "shortages" | "actions">;

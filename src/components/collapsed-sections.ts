@@ -1,9 +1,9 @@
 // Delays the calculations of a collapsed section until the user opens it.
 
-import type {ScenarioInput} from "../lib/scenario/fields.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {dimElementWhenStale, el} from "./dom.js";
-import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "./live-plan.js";
 import {isCurrentScenario} from "./scenario.js";
+import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "./state/live-plan.js";
 
 /**
  * Yields the plan and the result of `compute` after each scenario change. While the `<details>` element with this ID is

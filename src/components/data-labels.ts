@@ -1,6 +1,6 @@
 // Provides readable names for the data tables and their columns, which the Sources page lists.
 
-import {upperFirst} from "../lib/text/format.js";
+import {upperFirst} from "../lib/common/text/format.js";
 
 type Labels = Readonly<Record<string, string>>;
 

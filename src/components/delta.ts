@@ -1,7 +1,7 @@
 // Shows how a figure differs from the baseline. Deltas have one neutral color, because more hardware is not an error.
 
-import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
-import {formatDelta} from "../lib/text/format.js";
+import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
+import {formatDelta} from "../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "./dom.js";
 
 /** Renders the signed difference between two values, such as "+178". It shows nothing if they are equal. */

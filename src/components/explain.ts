@@ -2,19 +2,23 @@
 
 import {groups} from "d3-array";
 import {html} from "htl";
-import type {Catalog} from "../lib/catalog/tables.js";
-import type {Explanation} from "../lib/model/explanation.js";
-import {explain} from "../lib/plan/explain.js";
-import type {Plan} from "../lib/plan/plan.js";
-import {findFieldKey, scenarioFields} from "../lib/scenario/fields.js";
-import {appendQueryParameters, extractPageSpecificQueryParams, formatScenarioQuery} from "../lib/scenario/link.js";
-import {findOverridableScenarioEntry} from "../lib/scenario/overrides/targets.js";
-import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/text/currency.js";
-import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/text/format.js";
-import {getErrorMessage} from "../lib/text/parse.js";
+import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
+import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {
+  appendQueryParameters,
+  extractPageSpecificQueryParams,
+  formatScenarioQuery
+} from "../lib/inputs/scenario/link.js";
+import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
+import type {Explanation} from "../lib/model/base/explanation.js";
+import {explain} from "../lib/model/plan/explain.js";
+import type {Plan} from "../lib/model/plan/plan.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {createOverrideEditor} from "./override-editor.js";
-import type {ScenarioStore} from "./scenario/store.js";
+import type {ScenarioStore} from "./state/store.js";
 
 /**
  * The plans on this page, for looking up the formula of a clicked number. The key is the `data-plan` attribute around

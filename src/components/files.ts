@@ -1,8 +1,8 @@
 // Handles files in the browser: downloads, file pickers, reading uploads and copying to the clipboard.
 
 import {html} from "htl";
-import type {Scenario} from "../lib/scenario/fields.js";
-import {decodeTextFile, findFileTooLargeError, isGzip, MAX_FILE_BYTES} from "../lib/text/files.js";
+import {decodeTextFile, findFileTooLargeError, isGzip, MAX_FILE_BYTES} from "../lib/common/text/files.js";
+import type {Scenario} from "../lib/inputs/scenario/fields.js";
 
 const REVOKE_MS = 10_000;
 

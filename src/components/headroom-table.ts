@@ -1,9 +1,9 @@
 // Renders the table of resources that run out first, with their current and forecast usage.
 
 import {html} from "htl";
-import {formatForecastDate} from "../lib/growth/dates.js";
-import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../lib/growth/headroom/table.js";
-import type {Plan} from "../lib/plan/plan.js";
+import {formatForecastDate} from "../lib/analyses/growth/dates.js";
+import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../lib/analyses/growth/headroom/table.js";
+import type {Plan} from "../lib/model/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 
 /** The utilization at which a usage bar is full: 170% of the usable capacity. */

@@ -1,23 +1,23 @@
 // Creates the controls for settings that hold a single value: a checkbox, a select or a text box.
 
+import {upperFirst} from "../lib/common/text/format.js";
 import {
   type FieldDefinition,
   formatFieldLabelWithUnit,
   getAutoOrNoneKeyword,
   getFieldElementId
-} from "../lib/scenario/field-kinds.js";
-import {type FieldKey, scenarioFields} from "../lib/scenario/fields.js";
+} from "../lib/inputs/scenario/field-kinds.js";
+import {type FieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {
   type FormOption,
   formatNumberCell,
   type ScenarioChanges,
   type ScenarioFormContext,
   toFormOptions
-} from "../lib/scenario/forms/form.js";
-import {formatFieldAsEditableText, getOptionLabel} from "../lib/scenario/link.js";
-import {describeAllowedValues, parseFieldText} from "../lib/scenario/parse.js";
-import {listProviderVersionOptions} from "../lib/scenario/scenario.js";
-import {upperFirst} from "../lib/text/format.js";
+} from "../lib/inputs/scenario/forms/form.js";
+import {formatFieldAsEditableText, getOptionLabel} from "../lib/inputs/scenario/link.js";
+import {describeAllowedValues, parseFieldText} from "../lib/inputs/scenario/parse.js";
+import {listProviderVersionOptions} from "../lib/inputs/scenario/scenario.js";
 import {type ElementChild, el} from "./dom.js";
 
 /** A labeled form control for one scenario setting. Its `show` method displays the setting's current value. */

@@ -1,20 +1,20 @@
 // Compares the regional layouts in a table, with bars for each layout's TCO and blast radius.
 
 import {max} from "d3-array";
-import {formatTcoLabel} from "../lib/cost/cost.js";
 import type {
   BlastRadiusAndRecoveryTime,
   ClusterLayoutComparison,
   LayoutCostAndBlastRadius
-} from "../lib/queries/layout-forecast.js";
-import type {OverviewPageDetails} from "../lib/queries/overview-details.js";
-import {convertDollarAmountsInText, formatUsdInCurrency} from "../lib/text/currency.js";
-import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
+} from "../lib/analyses/queries/layout-forecast.js";
+import type {OverviewPageDetails} from "../lib/analyses/queries/overview-details.js";
+import {convertDollarAmountsInText, formatUsdInCurrency} from "../lib/common/text/currency.js";
+import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/common/text/format.js";
+import {formatTcoLabel} from "../lib/model/cost/cost.js";
 import {renderMoneyDeltaFromBaseline} from "./delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "./dom.js";
-import type {BackgroundCalculationResult} from "./live-plan.js";
 import {renderInlineStackedBar} from "./meter.js";
 import {createScenarioChangeButton} from "./scenario.js";
+import type {BackgroundCalculationResult} from "./state/live-plan.js";
 import {makeFocusableWhenScrollable} from "./table.js";
 
 /** The maximum number of regions, and of management clusters per region, to draw in a layout's icon. */

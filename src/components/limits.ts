@@ -2,9 +2,9 @@
 
 import * as Plot from "@observablehq/plot";
 import {html} from "htl";
-import {getLimitSubjectDisplayName} from "../lib/catalog/vocabulary.js";
-import type {EvaluatedCapacityLimit} from "../lib/sizing/base/limits.js";
-import {formatList, formatPercent} from "../lib/text/format.js";
+import {formatList, formatPercent} from "../lib/common/text/format.js";
+import {getLimitSubjectDisplayName} from "../lib/inputs/catalog/vocabulary.js";
+import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "./chart.js";
 
 /** Formats a capacity limit's chart label, adding in parentheses the component that the limit applies to, if any. */

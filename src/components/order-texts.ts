@@ -1,7 +1,7 @@
 // Loads the item descriptions of the order list.
 
 import {FileAttachment} from "observablehq:stdlib";
-import type {OperationsTables} from "../lib/catalog/tables.js";
+import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
 
 export function loadPurchaseOrderDescriptions(): Promise<OperationsTables["orders"]> {
   return FileAttachment("../data/orders.json").json();

@@ -1,11 +1,11 @@
 // Builds the controls in an explanation that replace a limit, model parameter, price or quota with the user's value.
 
-import {formatNumberCell} from "../lib/scenario/forms/form.js";
-import type {OverridableScenarioEntry} from "../lib/scenario/overrides/targets.js";
-import {describeOverrideBounds} from "../lib/scenario/overrides/validate.js";
-import {parseLocalizedNumber} from "../lib/text/numbers.js";
+import {parseLocalizedNumber} from "../lib/common/text/numbers.js";
+import {formatNumberCell} from "../lib/inputs/scenario/forms/form.js";
+import type {OverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
+import {describeOverrideBounds} from "../lib/inputs/scenario/overrides/validate.js";
 import {createButton, el} from "./dom.js";
-import type {ScenarioStore} from "./scenario/store.js";
+import type {ScenarioStore} from "./state/store.js";
 
 /** Creates a button that opens a form for overriding one built-in value, plus a Reset button if it is overridden. */
 export function createOverrideEditor(target: OverridableScenarioEntry, store: ScenarioStore): HTMLElement {

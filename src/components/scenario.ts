@@ -1,27 +1,27 @@
 // Connects a page to its scenario: assembles the inputs, and lets cells read and change what the user has set.
 
 import {Generators} from "observablehq:stdlib";
-import {priceBookLabels} from "../lib/catalog/price-books.js";
-import type {Catalog} from "../lib/catalog/tables.js";
-import {listScenarioSettingsForPrintout} from "../lib/compare/assumptions.js";
-import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
-import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/scenario/link.js";
-import {initialExampleScenario} from "../lib/scenario/scale-tiers.js";
-import {completeScenario, resolvePriceBookId} from "../lib/scenario/scenario.js";
+import {listScenarioSettingsForPrintout} from "../lib/analyses/compare/assumptions.js";
+import {priceBookLabels} from "../lib/inputs/catalog/price-books.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {FieldKey, ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/inputs/scenario/link.js";
+import {initialExampleScenario} from "../lib/inputs/scenario/scale-tiers.js";
+import {completeScenario, resolvePriceBookId} from "../lib/inputs/scenario/scenario.js";
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, dimStaleResultElements, el} from "./dom.js";
 import {enableOverrideEditingInFormulaPanel} from "./explain.js";
 import {clearLoadFailure, reportLoadFailure} from "./load-failure.js";
-import {fetchPriceBook, loadCatalogWithPrices} from "./prices.js";
 import {createScenarioInputBar} from "./scenario/bar.js";
 import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
-import {type ScenarioChanges, ScenarioStore} from "./scenario/store.js";
-import {formatShareUrl, readScenarioFromUrl, writeScenarioToUrl} from "./scenario/url.js";
-import {writeBrowserStorage} from "./storage.js";
-import {getTodayIsoDate} from "./today.js";
-import {onBeforeUrlChange} from "./url-parameters.js";
+import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
+import {writeBrowserStorage} from "./state/storage.js";
+import {type ScenarioChanges, ScenarioStore} from "./state/store.js";
+import {getTodayIsoDate} from "./state/today.js";
+import {formatShareUrl, readScenarioFromUrl, writeScenarioToUrl} from "./state/url.js";
+import {onBeforeUrlChange} from "./state/url-parameters.js";
 
 export type {ScenarioChanges};
 
@@ -185,7 +185,7 @@ async function checkSimulationParameters(tables: Catalog, input: ScenarioInput):
   const query = location.search;
   if (!/[?&]u\./.test(query)) return [];
 
-  const {listSimulationQueryProblems} = await import("../lib/risk/link.js");
+  const {listSimulationQueryProblems} = await import("../lib/analyses/risk/link.js");
   return listSimulationQueryProblems(query, input, await loadCatalogWithPrices(tables, input));
 }
 

@@ -3,7 +3,7 @@
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {SearchEntry, SearchIndex} from "../data/search-index.js";
-import {createSearchFunction} from "../lib/text/search.js";
+import {createSearchFunction} from "../lib/common/text/search.js";
 import {getSiteRootUrl} from "./explain.js";
 import {openFieldEditor} from "./scenario.js";
 

@@ -1,7 +1,7 @@
 // Runs on every page. It carries the scenario across links, opens the search, reveals the section in the URL, preserves
 // the focus and reports data that failed to load.
 
-import {insertNonBreakingCharacters} from "../lib/text/unbroken.js";
+import {insertNonBreakingCharacters} from "../lib/common/text/unbroken.js";
 import {watchForLoadFailures} from "./load-failure.js";
 import {getReconciliationKey} from "./patch.js";
 

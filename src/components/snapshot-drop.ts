@@ -1,7 +1,7 @@
 // Lets users drop a health check snapshot on the Overview. The code that reads it loads with the first drop.
 
 import {FileAttachment} from "observablehq:stdlib";
-import type {Catalog} from "../lib/catalog/tables.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {el} from "./dom.js";
 
 /**

@@ -2,7 +2,14 @@
 
 import {sort} from "d3-array";
 import {html} from "htl";
-import type {Catalog} from "../lib/catalog/tables.js";
+import {formatCount, formatList} from "../lib/common/text/format.js";
+import {formatTruncatedList} from "../lib/common/text/message-template.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {formatScenarioFile} from "../lib/inputs/scenario/file.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
+import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {inferScenarioFromHealthCheckFiles} from "../lib/operations/detected-scenario.js";
 import {
   detectMeasurementFileFormat,
@@ -12,16 +19,9 @@ import {
 import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
 import type {NamedTextFile} from "../lib/operations/health-check/snapshot-history.js";
 import type {HealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
-import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {formatScenarioFile} from "../lib/scenario/file.js";
-import {formatScenarioQuery, parseScenarioQuery} from "../lib/scenario/link.js";
-import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
-import {formatCount, formatList} from "../lib/text/format.js";
-import {formatTruncatedList} from "../lib/text/message-template.js";
-import {getErrorMessage} from "../lib/text/parse.js";
 import {readUploadedText} from "./files.js";
 import {changeScenario, replaceScenarioAndResetBaseline, type ScenarioChanges} from "./scenario.js";
-import {readBrowserStorage, writeBrowserStorage} from "./storage.js";
+import {readBrowserStorage, writeBrowserStorage} from "./state/storage.js";
 
 const STORAGE_KEY = "measured";
 /**

@@ -1,14 +1,14 @@
 // Renders accessible tables, and the clickable numbers that open an explanation.
 
 import {html} from "htl";
-import type {LowPlanHigh} from "../lib/engine/estimates.js";
+import type {LowPlanHigh} from "../lib/common/engine/estimates.js";
 import {
   type ColumnDefinitions,
   getPlannedCellValue,
   isLowPlanHighCell,
   keyColumnsByTitle
-} from "../lib/text/columns.js";
-import {formatNumber} from "../lib/text/format.js";
+} from "../lib/common/text/columns.js";
+import {formatNumber} from "../lib/common/text/format.js";
 
 /**
  * Renders a number as a button that opens its formula and sources, or "–" if there is no value. `path` is the dotted

@@ -1,8 +1,8 @@
 // Renders the VM limit of Prism Central or vCenter, and the switch that adds the instances to the cost.
 
-import type {Plan} from "../lib/plan/plan.js";
-import {canPriceVmManagers} from "../lib/scenario/vm-managers.js";
-import {formatNumber} from "../lib/text/format.js";
+import {formatNumber} from "../lib/common/text/format.js";
+import {canPriceVmManagers} from "../lib/inputs/scenario/vm-managers.js";
+import type {Plan} from "../lib/model/plan/plan.js";
 import {createSegmentedControl, el} from "./dom.js";
 import {changeScenario} from "./scenario.js";
 import {renderExplainableNumber} from "./table.js";

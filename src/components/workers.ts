@@ -2,7 +2,7 @@
 
 import {FileAttachment} from "observablehq:stdlib";
 import {builtInPriceBookFiles} from "./price-files.js";
-import {WebWorkerRequestQueue} from "./worker-queue.js";
+import {WebWorkerRequestQueue} from "./workers/worker-queue.js";
 
 const dataUrls = {
   catalog: FileAttachment("../data/catalog.json").href,
@@ -16,12 +16,12 @@ const dataUrls = {
 const urgentChannels = ["budget-money", "forecast", "baseline", "map"];
 
 /**
- * Creates a request queue for a Web Worker that runs the queries in src/lib/queries/protocol.ts. The Web Worker starts
+ * Creates a request queue for a Web Worker that runs the queries in analyses/queries/protocol.ts. The Web Worker starts
  * with the first request, unless it is preloaded.
  */
 export function createWebWorkerRequestQueue(): WebWorkerRequestQueue {
   return new WebWorkerRequestQueue(() => {
-    const worker = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
+    const worker = new Worker(import.meta.resolve("./workers/draws-worker.js"), {type: "module"});
     worker.postMessage(dataUrls);
     return worker;
   }, urgentChannels);

@@ -2,7 +2,7 @@
 // that the CLI does not parse and validate data/ on every start.
 
 import {readFileSync} from "node:fs";
-import type {LoadedDataTables} from "../lib/catalog/load.js";
+import type {LoadedDataTables} from "../lib/inputs/catalog/load.js";
 import type * as tables from "./tables.js";
 
 /** Loads the precompiled catalog. The reference and operations tables are read only if a command uses them. */

@@ -1,7 +1,7 @@
 // Provides the catalog and price books to the library. In the published package, scripts/bundle.ts replaces this module
 // with the same values as inline JSON, and refers to both exports by name.
 
-import {type PriceBook, type PriceBookId, priceBookIds} from "../lib/catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../lib/inputs/catalog/price-books.js";
 import {loadBuiltInPriceBook, loadBuiltInTables} from "./tables.js";
 
 export const {catalog} = await loadBuiltInTables();

@@ -1,9 +1,6 @@
 // Precomputes the scale map of the example that the site opens with, so that a first visit need not wait for workers.
 
-import type {Catalog} from "../lib/catalog/tables.js";
-import {projectMonthlyFleets} from "../lib/growth/growth-path.js";
-import {initialExampleScenario} from "../lib/scenario/scale-tiers.js";
-import {completeScenario} from "../lib/scenario/scenario.js";
+import {projectMonthlyFleets} from "../lib/analyses/growth/growth-path.js";
 import {
   getScenarioKeyIgnoringFleetSize,
   type PrecomputedScaleMap,
@@ -11,10 +8,13 @@ import {
   type ScaleMapFleetSize,
   type ScaleMapPlanSummary,
   withoutFleetSize
-} from "../lib/sweep/fleet-summary.js";
-import {createManagementClusterCountClassifier, getScaleMapCellStyleKey} from "../lib/sweep/map-areas.js";
-import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../lib/sweep/map-axes.js";
-import {fillScaleMapGrid, getFleetSizeKey} from "../lib/sweep/map-grid.js";
+} from "../lib/analyses/sweep/fleet-summary.js";
+import {createManagementClusterCountClassifier, getScaleMapCellStyleKey} from "../lib/analyses/sweep/map-areas.js";
+import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../lib/analyses/sweep/map-axes.js";
+import {fillScaleMapGrid, getFleetSizeKey} from "../lib/analyses/sweep/map-grid.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {initialExampleScenario} from "../lib/inputs/scenario/scale-tiers.js";
+import {completeScenario} from "../lib/inputs/scenario/scenario.js";
 
 /** The example's fleet sizes do not depend on its start date. A fixed date keeps the build reproducible. */
 const ARBITRARY_DATE = "2000-01-01";

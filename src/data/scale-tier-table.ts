@@ -2,13 +2,13 @@
 
 import * as aq from "arquero";
 import {z} from "zod";
-import {buildBom} from "../lib/bom/bom.js";
-import type {Catalog} from "../lib/catalog/tables.js";
-import {scalingGuideTierIds} from "../lib/catalog/vocabulary.js";
-import {type Plan, plan} from "../lib/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../lib/plan/summary.js";
-import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
-import {findNumericPerformanceTarget} from "../lib/sizing/demand/targets.js";
+import {buildBom} from "../lib/analyses/bom/bom.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {scalingGuideTierIds} from "../lib/inputs/catalog/vocabulary.js";
+import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
+import {findNumericPerformanceTarget} from "../lib/model/demand/targets.js";
+import {type Plan, plan} from "../lib/model/plan/plan.js";
+import {describeInfeasibilityOrExceededLimit} from "../lib/model/plan/summary.js";
 
 const methods = ["demand", "guide"] as const;
 

@@ -1,18 +1,18 @@
 // Builds the Zod schema and the published JSON Schema of a scenario file from the table of settings.
 
 import {z} from "zod";
-import {type FieldDefinition, getAutoOrNoneKeyword} from "../lib/scenario/field-kinds.js";
-import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../lib/scenario/fields.js";
-import {scenarioSchemaId} from "../lib/scenario/file.js";
-import {CURRENT_DEFAULTS_VERSION} from "../lib/scenario/legacy-defaults.js";
+import {MAX_NAME_LENGTH} from "../lib/common/text/parse.js";
+import {type FieldDefinition, getAutoOrNoneKeyword} from "../lib/inputs/scenario/field-kinds.js";
+import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {scenarioSchemaId} from "../lib/inputs/scenario/file.js";
+import {CURRENT_DEFAULTS_VERSION} from "../lib/inputs/scenario/legacy-defaults.js";
 import {
   allowedControlPlaneReplicaCounts,
   clusterProfileFieldMaximums,
   describeAllowedValues,
   validateFieldValue
-} from "../lib/scenario/parse.js";
-import {findConflictBetweenScenarioFields, formatFieldValidationError} from "../lib/scenario/scenario.js";
-import {MAX_NAME_LENGTH} from "../lib/text/parse.js";
+} from "../lib/inputs/scenario/parse.js";
+import {findConflictBetweenScenarioFields, formatFieldValidationError} from "../lib/inputs/scenario/scenario.js";
 
 const regionSchema = z.strictObject({
   name: z.string().min(1).max(MAX_NAME_LENGTH).describe("Region name. It must not contain , : or @"),

@@ -5,12 +5,12 @@ import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
 import {resolveMovedSection} from "../components/redirects.js";
 import {sitePages} from "../components/site-pages.js";
-import type {LoadedDataTables} from "../lib/catalog/load.js";
-import {predictedLoadMetricDefinitions} from "../lib/catalog/vocabulary.js";
+import {formatQuantity, formatUpToTenDecimals} from "../lib/common/text/format.js";
+import type {SearchDocument, SearchSynonymsAndStopWords} from "../lib/common/text/search.js";
+import type {LoadedDataTables} from "../lib/inputs/catalog/load.js";
+import {predictedLoadMetricDefinitions} from "../lib/inputs/catalog/vocabulary.js";
+import {type FieldKey, fieldKeys, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/optional-files.js";
-import {type FieldKey, fieldKeys, scenarioFields} from "../lib/scenario/fields.js";
-import {formatQuantity, formatUpToTenDecimals} from "../lib/text/format.js";
-import type {SearchDocument, SearchSynonymsAndStopWords} from "../lib/text/search.js";
 import {readDataFile} from "./read-data.js";
 
 /** One result that the site's search can show. */

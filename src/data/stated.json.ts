@@ -1,6 +1,6 @@
 // Writes the audit of the totals printed in the NKP scaling guide as JSON for the site.
 
-import {recomputeScalingGuideTotals} from "../lib/catalog/stated-totals.js";
+import {recomputeScalingGuideTotals} from "../lib/inputs/catalog/stated-totals.js";
 import {writeDataFile} from "./data-files.js";
 import {loadBuiltInTables} from "./tables.js";
 

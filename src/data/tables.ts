@@ -1,10 +1,10 @@
 // Loads and validates the tables in data/ for the site's loaders and the CLI. The compiled CLI uses compiled-tables.ts
 // instead, which must export the same names.
 
-import {type LoadedDataTables, loadCatalog, loadConfigTables} from "../lib/catalog/load.js";
-import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
-import {loadPriceBook} from "../lib/catalog/price-tables.js";
-import type {Catalog, DeploymentConfigTables} from "../lib/catalog/tables.js";
+import {type LoadedDataTables, loadCatalog, loadConfigTables} from "../lib/inputs/catalog/load.js";
+import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
+import {loadPriceBook} from "../lib/inputs/catalog/price-tables.js";
+import type {Catalog, DeploymentConfigTables} from "../lib/inputs/catalog/tables.js";
 import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
 import {listDataTemplates, readDataFile} from "./read-data.js";
 

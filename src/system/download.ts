@@ -1,6 +1,6 @@
 // Downloads JSON or line-based text over HTTP, with an idle timeout and retries.
 
-import {getErrorMessage} from "../lib/text/parse.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
 
 /** The timeout, retry and progress reporting options of a download. */
 export interface DownloadOptions {

@@ -2,9 +2,9 @@
 
 import {max} from "d3-array";
 import {csvParseRows} from "d3-dsv";
-import type {CloudWithPublicPriceList} from "../lib/catalog/price-books.js";
-import type {CommitmentTerm} from "../lib/catalog/vocabulary.js";
 import type {CloudListPrice, PriceListClient, PriceListRequest} from "../lib/cli/environment.js";
+import type {CloudWithPublicPriceList} from "../lib/inputs/catalog/price-books.js";
+import type {CommitmentTerm} from "../lib/inputs/catalog/vocabulary.js";
 import {downloadJson, downloadTextByLine} from "./download.js";
 
 /** The client for each cloud's public pricing API. Each client expects the response format that its cloud documents. */

@@ -2,11 +2,11 @@
 
 import {closeSync, fstatSync, openSync, readSync} from "node:fs";
 import {gunzipSync} from "node:zlib";
-import type {DecodedTableText} from "../lib/text/files.js";
-import {decodeTextFile, findFileTooLargeError, isGzip, MAX_FILE_BYTES} from "../lib/text/files.js";
-import {getErrorMessage} from "../lib/text/parse.js";
-import {decodeTableFile} from "../lib/text/table-file.js";
-import type {TableParseOptions} from "../lib/text/tables.js";
+import type {DecodedTableText} from "../lib/common/text/files.js";
+import {decodeTextFile, findFileTooLargeError, isGzip, MAX_FILE_BYTES} from "../lib/common/text/files.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
+import {decodeTableFile} from "../lib/common/text/table-file.js";
+import type {TableParseOptions} from "../lib/common/text/tables.js";
 import {describeFileError} from "./file-failure.js";
 
 /**

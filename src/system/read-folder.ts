@@ -2,7 +2,7 @@
 
 import {type Dirent, existsSync, readdirSync} from "node:fs";
 import {join} from "node:path";
-import {getErrorMessage} from "../lib/text/parse.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
 import {describeFileError} from "./file-failure.js";
 import {readInputFile} from "./read-file.js";
 

@@ -1,7 +1,7 @@
 // Runs in a worker thread, and plans the batches of a sweep that the main thread requests.
 
 import {type MessagePort, parentPort, workerData} from "node:worker_threads";
-import {type SweepFormat, type SweepRunInputs, type SweepShard, streamSweepOutput} from "../lib/sweep/rows.js";
+import {type SweepFormat, type SweepRunInputs, type SweepShard, streamSweepOutput} from "../lib/analyses/sweep/rows.js";
 
 /** The message that asks a worker thread to plan one batch of a sweep's scenarios. The thread replies on `port`. */
 export interface SweepBatchRequest {

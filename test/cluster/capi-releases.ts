@@ -10,7 +10,7 @@ import {
   waitUntilCrdsEstablished
 } from "../../lab/cluster-api.js";
 import {prepareGoModule, runGoCommand} from "../../lab/go-programs.js";
-import {catalog} from "../library.js";
+import {catalog} from "../support/library.js";
 import type {Node} from "./node.js";
 
 /** The providers in a Cluster API release. `manager` is the name that the lab uses for the controller. */

@@ -1,6 +1,6 @@
 import {inject} from "vitest";
 import {buildGoProgram} from "../../lab/go-programs.js";
-import {recoveryTests} from "../etcd-recovery.js";
+import {recoveryTests} from "../support/etcd-recovery.js";
 
 recoveryTests("v3.6", Boolean(inject("leftOut")), async () => ({
   etcd: await buildGoProgram("etcd"),

@@ -17,7 +17,7 @@ import {formatEnvsubstPlaceholder} from "../../src/lib/operations/config/context
 import {listControllersWithPlannedSettings} from "../../src/lib/operations/config/controllers/settings.js";
 import {generateConfigFiles} from "../../src/lib/operations/config/files.js";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
-import {fleetContextFor} from "../fleet-context.js";
+import {fleetContextFor} from "../support/fleet-context.js";
 import {generatedObjects} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
 

@@ -1,12 +1,12 @@
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
-import type {InfrastructureProviderId} from "../../src/lib/catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../src/lib/inputs/catalog/vocabulary.js";
+import {providers} from "../../src/lib/inputs/scenario/fields.js";
+import {findLatestCompatibleProviderVersion} from "../../src/lib/inputs/scenario/scenario.js";
 import type {TargetComponentVersions} from "../../src/lib/operations/config/context.js";
-import {providers} from "../../src/lib/scenario/fields.js";
-import {findLatestCompatibleProviderVersion} from "../../src/lib/scenario/scenario.js";
-import {everyFile, fleetContextFor} from "../fleet-context.js";
-import {sampleCases} from "../tries.js";
+import {everyFile, fleetContextFor} from "../support/fleet-context.js";
+import {sampleCases} from "../support/tries.js";
 import {startControlPlane} from "./control-plane.js";
 import {type GeneratedObject, generatedObjects} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";

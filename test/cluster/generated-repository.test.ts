@@ -7,7 +7,7 @@ import {parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
-import {everyFile, fleetContextFor} from "../fleet-context.js";
+import {everyFile, fleetContextFor} from "../support/fleet-context.js";
 import {startControlPlane} from "./control-plane.js";
 import {runKustomize, writeRepository} from "./write-repository.js";
 

@@ -5,11 +5,11 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {type LabManagementCluster, startLabManagementCluster} from "../../lab/cluster-api.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {createWorkloadClusters, installClusterClass, readFleetAvailability} from "../../lab/workload-clusters.js";
+import {findLargestManagementClusterDemand, plan} from "../../src/lib/model/plan/plan.js";
 import type {ClusterRemediation} from "../../src/lib/operations/cluster-assessment.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../src/lib/operations/health-check/snapshot.js";
-import {findLargestManagementClusterDemand, plan} from "../../src/lib/plan/plan.js";
-import {headroom} from "../headroom.js";
-import {catalog, verify} from "../library.js";
+import {headroom} from "../support/headroom.js";
+import {catalog, verify} from "../support/library.js";
 import {installRelease} from "./capi-releases.js";
 import {type Node, startNode} from "./node.js";
 

@@ -8,7 +8,7 @@ import {buildGoProgram} from "../../lab/go-programs.js";
 import {openWorkspace} from "../../lab/processes.js";
 import {formatEnvsubstPlaceholder} from "../../src/lib/operations/config/context.js";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
-import {everyFile, fleetContextFor} from "../fleet-context.js";
+import {everyFile, fleetContextFor} from "../support/fleet-context.js";
 
 const run = promisify(execFile);
 const workspace = openWorkspace(5);

@@ -6,7 +6,7 @@ import {join} from "node:path";
 import {createInterface} from "node:readline";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema} from "../../src/data/evidence/lab-schemas.js";
-import {parseDataTable} from "../../src/lib/catalog/read-table.js";
+import {parseDataTable} from "../../src/lib/inputs/catalog/read-table.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-cluster-"));
 const outputLines: string[] = [];

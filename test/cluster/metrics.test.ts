@@ -7,8 +7,8 @@ import {parse, parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../lab/processes.js";
 import {generateThanosKustomizeTree} from "../../src/lib/operations/config/monitoring/thanos.js";
-import {fleetContextFor} from "../fleet-context.js";
-import {createCertificateAuthority, queryLabels, startMetrics} from "../workload-metrics.js";
+import {fleetContextFor} from "../support/fleet-context.js";
+import {createCertificateAuthority, queryLabels, startMetrics} from "../support/workload-metrics.js";
 
 const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
 const files = new Map(generateThanosKustomizeTree(context).map(({path, text}) => [path, text]));

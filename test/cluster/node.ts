@@ -9,9 +9,9 @@ import {parse} from "yaml";
 import type {LabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram, prepareGoModule} from "../../lab/go-programs.js";
 import {waitUntil} from "../../lab/processes.js";
-import {toMinorVersion} from "../../src/lib/catalog/versions.js";
+import {toMinorVersion} from "../../src/lib/inputs/catalog/versions.js";
 import {isFlagSupportedInVersion} from "../../src/lib/operations/config/flags.js";
-import {tables} from "../config-context.js";
+import {tables} from "../support/config-context.js";
 import {capiProviders} from "./capi-releases.js";
 
 export interface Node {

@@ -8,7 +8,7 @@ import {buildGoProgram} from "../../lab/go-programs.js";
 import {goModule} from "../crds/go-module.js";
 import {CAPH_VERSION, findHetznerSource} from "../crds/hetzner-source.js";
 import {crdModules, crdsOfKind} from "../crds/upstream-crds.js";
-import {catalog} from "../library.js";
+import {catalog} from "../support/library.js";
 
 export const shippingProviders = [
   "vsphere",

@@ -8,9 +8,9 @@ import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess} from "../../lab/kubernetes.js";
 import {forEachConcurrently, openWorkspace, waitUntil} from "../../lab/processes.js";
 import type {ClusterReview} from "../../src/lib/operations/review.js";
-import {headroom} from "../headroom.js";
 import {startCommentServer} from "../site/comment-server.js";
 import {actionSteps, git, runStep} from "../site/pipelines.js";
+import {headroom} from "../support/headroom.js";
 import {startControlPlane} from "./control-plane.js";
 import {installDefinitions} from "./install-definitions.js";
 

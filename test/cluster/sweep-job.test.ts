@@ -2,7 +2,7 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {type KubernetesApiClient, type KubernetesManifest, startLabControlPlane} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {buildSweepJobManifest} from "../../src/lib/cli/sweep.js";
-import {tables} from "../config-context.js";
+import {tables} from "../support/config-context.js";
 
 const workspace = openWorkspace(10);
 const NAMESPACE = "/namespaces/default";

@@ -1,7 +1,7 @@
 // Checks that the formula text of each explanation evaluates to the value that it explains.
 
-import type {Formula} from "../../src/lib/engine/formula.js";
-import {type Explanation, getExplanationFormula} from "../../src/lib/model/explanation.js";
+import type {Formula} from "../../src/lib/common/engine/formula.js";
+import {type Explanation, getExplanationFormula} from "../../src/lib/model/base/explanation.js";
 import {openTerm, type ParsedFormula, readFormula} from "./grammar.js";
 import {hull, type Interval, point} from "./interval.js";
 

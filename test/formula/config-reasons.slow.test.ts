@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import type {ConfigSettingWithRationale} from "../../src/lib/operations/config/config-file.js";
-import {everyCase} from "../fleet-context.js";
+import {everyCase} from "../support/fleet-context.js";
 import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";
 

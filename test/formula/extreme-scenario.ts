@@ -1,11 +1,11 @@
 // Generates scenarios with extreme values, for property tests.
 
 import fc from "fast-check";
-import {onPremCostInputMinimums} from "../../src/lib/catalog/price-books.js";
-import type {FieldDefinition} from "../../src/lib/scenario/field-kinds.js";
-import {type ScenarioInput, scenarioFields} from "../../src/lib/scenario/fields.js";
-import type {onprem} from "../price-books.js";
-import {scenario} from "../scenarios.js";
+import {onPremCostInputMinimums} from "../../src/lib/inputs/catalog/price-books.js";
+import type {FieldDefinition} from "../../src/lib/inputs/scenario/field-kinds.js";
+import {type ScenarioInput, scenarioFields} from "../../src/lib/inputs/scenario/fields.js";
+import type {onprem} from "../support/price-books.js";
+import {scenario} from "../support/scenarios.js";
 
 /** Generates the minimum or maximum of each numeric field, except `machines`, which depends on the cluster count. */
 const extremes = fc.record(

@@ -1,25 +1,25 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {priceBookIds} from "../../src/lib/catalog/price-books.js";
-import {quantityInPriceTierFormula} from "../../src/lib/cost/pricing.js";
-import type {Formula} from "../../src/lib/engine/formula.js";
-import {createValueCitingScenarioField, figure} from "../../src/lib/engine/value.js";
-import {analyzeOutageImpactAndRecovery} from "../../src/lib/failure/failure.js";
-import {computeBlastRadiusPerFailureDomain} from "../../src/lib/failure/losses.js";
-import {explainForecastValue, forecastGrowth} from "../../src/lib/growth/forecast.js";
-import {computeLayoutBlastRadiusAndLatency} from "../../src/lib/layout/layouts.js";
-import {evaluateWithExplanations} from "../../src/lib/model/explanation.js";
-import {explain} from "../../src/lib/plan/explain.js";
-import {buildTraceablePlan, plan} from "../../src/lib/plan/plan.js";
-import {traceCreationAndUpgradeTimes} from "../../src/lib/rollout/rollout.js";
-import {type ScenarioInput, sizingMethodIds} from "../../src/lib/scenario/fields.js";
-import {computeTraceableWorkloadClusterSizing} from "../../src/lib/workload/workload.js";
-import {catalogWithCoordinates} from "../lib/layout/region-coordinates.js";
-import {catalog, priceBook, pricedCatalog, reference} from "../library.js";
-import {scenarioPresets} from "../presets.js";
-import {scenario} from "../scenarios.js";
-import {tries} from "../tries.js";
-import {workloadInput} from "../workload-input.js";
+import {analyzeOutageImpactAndRecovery} from "../../src/lib/analyses/failure/failure.js";
+import {computeBlastRadiusPerFailureDomain} from "../../src/lib/analyses/failure/losses.js";
+import {explainForecastValue, forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import {computeLayoutBlastRadiusAndLatency} from "../../src/lib/analyses/layout/layouts.js";
+import {computeTraceableWorkloadClusterSizing} from "../../src/lib/analyses/workload/workload.js";
+import type {Formula} from "../../src/lib/common/engine/formula.js";
+import {createValueCitingScenarioField, figure} from "../../src/lib/common/engine/value.js";
+import {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
+import {type ScenarioInput, sizingMethodIds} from "../../src/lib/inputs/scenario/fields.js";
+import {evaluateWithExplanations} from "../../src/lib/model/base/explanation.js";
+import {quantityInPriceTierFormula} from "../../src/lib/model/cost/pricing.js";
+import {explain} from "../../src/lib/model/plan/explain.js";
+import {buildTraceablePlan, plan} from "../../src/lib/model/plan/plan.js";
+import {traceCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
+import {catalogWithCoordinates} from "../lib/analyses/layout/region-coordinates.js";
+import {catalog, priceBook, pricedCatalog, reference} from "../support/library.js";
+import {scenarioPresets} from "../support/presets.js";
+import {scenario} from "../support/scenarios.js";
+import {tries} from "../support/tries.js";
+import {workloadInput} from "../support/workload-input.js";
 import {emptyFindings, textChecker} from "./check-texts.js";
 import {extremeScenario} from "./extreme-scenario.js";
 import {declarationFinder, formulaSource, listDeclaredFormulas} from "./inventory.js";
@@ -167,7 +167,7 @@ describe("explanation formulas", () => {
     expect([...findings.rules].filter((rule) => !rule.calculation && !find(rule)).map(formulaSource)).toEqual([]);
     const exercised = new Set([...findings.rules].map((rule) => find(rule)?.name));
     expect(declared.map(({name}) => name).filter((name) => !exercised.has(name))).toEqual([]);
-    expect(exercised).toContain("engine/common-formulas.ts sumFormula");
+    expect(exercised).toContain("common/engine/common-formulas.ts sumFormula");
   });
 
   test("use prose instead of arithmetic only in listed cases, such as searches, curve fits and lookups", async () => {
@@ -175,15 +175,15 @@ describe("explanation formulas", () => {
     const prose = declared.flatMap(({name, rule}) => (rule.prose ? [`${name}: ${rule.prose}`] : []));
     expect(prose.sort()).toEqual(
       [
-        "engine/apportion.ts createMinPeakLoadSplitFormula: apportioned",
-        "engine/apportion.ts createWeightedSplitFormula: apportioned",
-        "cost/pricing.ts greatCircleDistanceFormula: distance",
-        "sizing/placement/placement.ts createManagementClusterCountFormula: searched",
-        "rollout/scale-out.ts creationTimeLinearCoefficientFormula: fitted",
-        "rollout/scale-out.ts creationTimeQuadraticCoefficientFormula: fitted",
-        "sizing/nodes/node-sizes.ts createEtcdHardwareGuideVcpuFormula: looked-up",
-        "sizing/fleet/management-headroom.ts createMaxClusterCountFormula: searched",
-        "workload/figures.ts hpaScalingMinutesFormula: searched"
+        "common/engine/apportion.ts createMinPeakLoadSplitFormula: apportioned",
+        "common/engine/apportion.ts createWeightedSplitFormula: apportioned",
+        "model/cost/pricing.ts greatCircleDistanceFormula: distance",
+        "model/placement/placement.ts createManagementClusterCountFormula: searched",
+        "model/rollout/scale-out.ts creationTimeLinearCoefficientFormula: fitted",
+        "model/rollout/scale-out.ts creationTimeQuadraticCoefficientFormula: fitted",
+        "model/nodes/node-sizes.ts createEtcdHardwareGuideVcpuFormula: looked-up",
+        "model/fleet/management-headroom.ts createMaxClusterCountFormula: searched",
+        "analyses/workload/figures.ts hpaScalingMinutesFormula: searched"
       ].sort()
     );
   });

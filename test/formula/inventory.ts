@@ -2,7 +2,7 @@
 
 import {readdirSync, readFileSync} from "node:fs";
 import {fileURLToPath} from "node:url";
-import type {Formula} from "../../src/lib/engine/formula.js";
+import type {Formula} from "../../src/lib/common/engine/formula.js";
 
 /** A formula that is implemented in code rather than compiled from text. */
 export interface DeclaredFormula {
@@ -18,7 +18,7 @@ const library = fileURLToPath(new URL("../../src/lib/", import.meta.url));
 /** Lists every formula that src/lib declares in code, directly or through a factory function. */
 export async function listDeclaredFormulas(): Promise<DeclaredFormula[]> {
   const files = readdirSync(library, {recursive: true, encoding: "utf8"}).filter(
-    (file) => file.endsWith(".ts") && file !== "engine/formula.ts" // This module compiles formulas from text.
+    (file) => file.endsWith(".ts") && file !== "common/engine/formula.ts" // This module compiles formulas from text.
   );
   const found = await Promise.all(files.sort().map(findFormulasInFile));
   return found.flat();

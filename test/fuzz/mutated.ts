@@ -1,7 +1,7 @@
 // Generates random mutations of valid inputs.
 
 import fc from "fast-check";
-import {uniform} from "../distributions.js";
+import {uniform} from "../support/distributions.js";
 
 /** Fragments that often break parsers: delimiters, extreme numbers, prototype keys and long repetitions. */
 const hostile = [

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {tries} from "../tries.js";
+import {tries} from "../support/tries.js";
 import {mutated} from "./mutated.js";
 import {findReaderFault} from "./reader-fault.js";
 import {readers} from "./readers.js";

@@ -1,24 +1,24 @@
 // Lists the input parsers to fuzz, with valid sample inputs.
 
 import {readdirSync, readFileSync} from "node:fs";
-import {parseComparisonQuery} from "../../src/lib/compare/link.js";
-import {formatPriceBookCsv, loadCustomPriceBook} from "../../src/lib/cost/custom-price-book.js";
-import {parseClusterList} from "../../src/lib/lists/clusters.js";
-import {parseHostList} from "../../src/lib/lists/hosts.js";
-import {parseVendorQuote} from "../../src/lib/lists/quote.js";
+import {parseComparisonQuery} from "../../src/lib/analyses/compare/link.js";
+import {parseWorkloadClusterQuery} from "../../src/lib/analyses/workload/fields.js";
+import {parseClusterList} from "../../src/lib/inputs/lists/clusters.js";
+import {parseHostList} from "../../src/lib/inputs/lists/hosts.js";
+import {parseVendorQuote} from "../../src/lib/inputs/lists/quote.js";
+import {parseGrowthSettingsFile, parseScenarioFile} from "../../src/lib/inputs/scenario/file.js";
+import {parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {parseMilestonesTable} from "../../src/lib/inputs/scenario/milestones-table.js";
+import {formatPriceBookCsv, loadCustomPriceBook} from "../../src/lib/model/cost/custom-price-book.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
 import {validateFlagsAndServiceAccounts} from "../../src/lib/operations/config/check/check.js";
 import {parseFioResults} from "../../src/lib/operations/health-check/fio.js";
 import {parseKubernetesObjectLists, sumKubernetesObjectsByKind} from "../../src/lib/operations/health-check/objects.js";
 import {parsePrometheusResults} from "../../src/lib/operations/health-check/prometheus.js";
-import {plan} from "../../src/lib/plan/plan.js";
-import {parseGrowthSettingsFile, parseScenarioFile} from "../../src/lib/scenario/file.js";
-import {parseScenarioQuery} from "../../src/lib/scenario/link.js";
-import {parseMilestonesTable} from "../../src/lib/scenario/milestones-table.js";
-import {parseWorkloadClusterQuery} from "../../src/lib/workload/fields.js";
-import {newest, tables} from "../config-context.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {healthyResponses} from "../lib/operations/health-check/prometheus-responses.js";
-import {catalog, operations, priceBook, verify} from "../library.js";
+import {newest, tables} from "../support/config-context.js";
+import {catalog, operations, priceBook, verify} from "../support/library.js";
 
 /** A parser of user input, with texts that it accepts. */
 export interface Reader {

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {compare} from "../../src/data/evidence/compare.js";
 import {isListedAsUnpredicted} from "../../src/data/evidence/measured.js";
-import {referenceTableDefinitions, sizingTableDefinitions} from "../../src/lib/catalog/tables.js";
-import {formatPredictionError, summarizePredictionAccuracy} from "../../src/lib/compare/evidence.js";
-import {explain} from "../../src/lib/plan/explain.js";
-import {plan} from "../../src/lib/plan/plan.js";
-import {checkCoefficientsAgainstMeasuredRange} from "../../src/lib/sizing/demand/demand.js";
-import {catalog, reference} from "../library.js";
+import {formatPredictionError, summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
+import {referenceTableDefinitions, sizingTableDefinitions} from "../../src/lib/inputs/catalog/tables.js";
+import {checkCoefficientsAgainstMeasuredRange} from "../../src/lib/model/demand/demand.js";
+import {explain} from "../../src/lib/model/plan/explain.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
+import {catalog, reference} from "../support/library.js";
 
 const rows = compare(catalog, reference);
 

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {observabilityMemoryGB} from "../../src/data/evidence/systems.js";
-import {catalog, reference} from "../library.js";
+import {catalog, reference} from "../support/library.js";
 
 const rows = catalog.acmObservability;
 

@@ -1,7 +1,7 @@
 // Recomputes the cloud cost of a plan, independently of the cost model.
 
-import type {PlanBomLine} from "../../src/lib/model/bill.js";
-import type {Plan} from "../../src/lib/plan/plan.js";
+import type {PlanBomLine} from "../../src/lib/model/base/bill.js";
+import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {decimal, times, toCents, total} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
 import {findCheapestMachine, isPaidUpfront, type Machine, type MachineConstraint, unitCount} from "./machines.js";

@@ -1,6 +1,6 @@
 // Defines the results of the independent cost calculation.
 
-import type {CostCategory} from "../../src/lib/cost/pricing.js";
+import type {CostCategory} from "../../src/lib/model/cost/pricing.js";
 import type {Bounds} from "./tables.js";
 
 /** One charge, in whole cents. */

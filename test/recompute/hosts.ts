@@ -1,8 +1,8 @@
 // Recomputes the on-premises cost and host counts of a plan, independently of the cost model.
 
 import {readDataFile} from "../../src/data/read-data.js";
-import type {PlanBomLine} from "../../src/lib/model/bill.js";
-import type {Plan} from "../../src/lib/plan/plan.js";
+import type {PlanBomLine} from "../../src/lib/model/base/bill.js";
+import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {type Decimal, decimal, times, toCents} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
 import {isCritical, isDivisible, unitCount} from "./machines.js";

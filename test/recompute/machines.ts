@@ -1,7 +1,7 @@
 // Finds the cheapest cloud instance and disks for a BOM line by exhaustive search.
 
-import type {PlanBomLine} from "../../src/lib/model/bill.js";
-import type {Scenario} from "../../src/lib/scenario/fields.js";
+import type {Scenario} from "../../src/lib/inputs/scenario/fields.js";
+import type {PlanBomLine} from "../../src/lib/model/base/bill.js";
 import {type Decimal, decimal, times} from "./decimal.js";
 import {type Bound, figure, inTiers, number, type Price, type Tables} from "./tables.js";
 

@@ -1,7 +1,7 @@
 // Recomputes a plan's cost, and summarizes both that result and the cost model's for comparison.
 
-import type {PlanCostBreakdown} from "../../src/lib/cost/cost.js";
-import type {Plan} from "../../src/lib/plan/plan.js";
+import type {PlanCostBreakdown} from "../../src/lib/model/cost/cost.js";
+import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {cloud} from "./cloud.js";
 import {decimal, toCents} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";

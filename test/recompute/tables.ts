@@ -2,7 +2,7 @@
 
 import {csvParse, type DSVRowArray} from "d3";
 import {readDataFile} from "../../src/data/read-data.js";
-import type {Scenario} from "../../src/lib/scenario/fields.js";
+import type {Scenario} from "../../src/lib/inputs/scenario/fields.js";
 import {type Decimal, decimal} from "./decimal.js";
 
 /** The three estimates, in table order. */

@@ -1,7 +1,7 @@
 // Recomputes the data transfer cost of a plan, independently of the cost model.
 
-import type {Plan} from "../../src/lib/plan/plan.js";
-import type {Scenario} from "../../src/lib/scenario/fields.js";
+import type {Scenario} from "../../src/lib/inputs/scenario/fields.js";
+import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {decimal, times, toCents, total} from "./decimal.js";
 import type {Entry} from "./entry.js";
 import {type Bounds, inTiers, mapBounds, readRange, type Tables} from "./tables.js";

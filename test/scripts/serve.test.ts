@@ -3,7 +3,7 @@ import {once} from "node:events";
 import {readFileSync, rmSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {tempDirForTest} from "../temporary.js";
+import {tempDirForTest} from "../support/temporary.js";
 
 describe("npm start", () => {
   test("keeps serving while a build deletes and rewrites files", async () => {

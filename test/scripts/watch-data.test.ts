@@ -2,7 +2,7 @@ import {mkdirSync, renameSync, statSync, utimesSync, writeFileSync} from "node:f
 import {join} from "node:path";
 import {describe, expect, test, vi} from "vitest";
 import {watchDataTables} from "../../scripts/framework.js";
-import {tempDirForTest} from "../temporary.js";
+import {tempDirForTest} from "../support/temporary.js";
 
 describe("the data file watcher", () => {
   test("touches Observable data loader scripts, but not their helper modules, when a data table changes", async () => {

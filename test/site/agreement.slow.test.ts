@@ -3,8 +3,8 @@
 import {csvParse, sum} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
-import {commandOutput} from "../cli-files.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
+import {commandOutput} from "../support/cli-files.js";
 import {exportBom, visit} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
 

@@ -2,11 +2,11 @@ import {readFileSync} from "node:fs";
 import {csvParse, sum} from "d3";
 import type {Locator} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
-import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
-import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/scenario/link.js";
-import {catalog} from "../library.js";
-import {schemaProblems} from "../plan-schema.js";
-import {formatVectorPlan, vectors, withoutVersion} from "../vectors.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {catalog} from "../support/library.js";
+import {schemaProblems} from "../support/plan-schema.js";
+import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {downloadText, goTo, visit} from "./browser.js";
 import {open} from "./page-load.js";
 

@@ -5,8 +5,8 @@ import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playw
 import {inject, onTestFinished} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
 import {sitePages} from "../../src/components/site-pages.js";
-import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
-import {formatNumber, formatToAboutThreeDigits} from "../../src/lib/text/format.js";
+import {formatNumber, formatToAboutThreeDigits} from "../../src/lib/common/text/format.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {open, waitForPageLoad} from "./page-load.js";
 import {waitForPaint} from "./rendering.js";
 

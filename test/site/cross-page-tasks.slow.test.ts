@@ -2,7 +2,7 @@
 
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {formatSnapshot, lines} from "../cluster-snapshot.js";
+import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
 import {downloadText, enter, goTo, openAll, readHeadline, settingsInAddress, visit} from "./browser.js";
 import {waitForCurrentResults} from "./rendering.js";
 

@@ -3,7 +3,7 @@
 import {sum} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {formatSnapshot, lines} from "../cluster-snapshot.js";
+import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
 import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {waitForCurrentResults} from "./rendering.js";

@@ -5,7 +5,7 @@ import {sum} from "d3";
 import {describe, expect, inject, test} from "vitest";
 import {movedPages} from "../../src/components/redirects.js";
 import {sitePages} from "../../src/components/site-pages.js";
-import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {desktopViewport, explainsNumber, phoneViewport, readHeadline, resize, type Visit, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {open} from "./page-load.js";

@@ -1,11 +1,11 @@
 // Generates fleets that a platform team might really plan, and prices them.
 
 import fc from "fast-check";
-import {type Plan, plan} from "../../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
-import {resolvePriceBookId} from "../../src/lib/scenario/scenario.js";
-import {logUniformReal} from "../distributions.js";
-import {catalogs} from "../priced.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
+import {type Plan, plan} from "../../src/lib/model/plan/plan.js";
+import {logUniformReal} from "../support/distributions.js";
+import {catalogs} from "../support/priced.js";
 
 /** A scenario whose machine count follows its cluster count. */
 export interface Fleet extends ScenarioInput {

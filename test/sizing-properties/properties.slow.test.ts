@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {tries} from "../tries.js";
+import {tries} from "../support/tries.js";
 import {type Fleet, realisticFleet} from "./fleets.js";
 import {
   findFallingUtilization,

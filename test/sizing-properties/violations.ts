@@ -1,18 +1,18 @@
 // Checks the properties that every plan must have. Each function lists the ways in which a fleet's plan violates one.
 
 import {max, pairs, range, rollup} from "d3-array";
-import {forecastGrowth} from "../../src/lib/growth/forecast.js";
-import {computeCurrentRemainingCapacity} from "../../src/lib/growth/headroom/table.js";
-import {findMaxSupportedWorkloadClusters} from "../../src/lib/plan/capacity.js";
-import {listNodeUtilization} from "../../src/lib/plan/node-utilization.js";
-import type {Plan} from "../../src/lib/plan/plan.js";
-import {listInfeasibilityReasons} from "../../src/lib/plan/violation-notices.js";
-import type {Design} from "../../src/lib/sizing/design/design.js";
-import type {Evaluation} from "../../src/lib/sizing/evaluation/evaluate.js";
-import {hasCapacity} from "../../src/lib/sizing/evaluation/violations.js";
-import {evaluateFleet} from "../../src/lib/sizing/fleet/resolve-design.js";
-import {scaleScenarioToClusterCount} from "../../src/lib/sizing/placement/placement.js";
-import {catalogs} from "../priced.js";
+import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import {computeCurrentRemainingCapacity} from "../../src/lib/analyses/growth/headroom/table.js";
+import type {Design} from "../../src/lib/model/design/design.js";
+import type {Evaluation} from "../../src/lib/model/evaluation/evaluate.js";
+import {hasCapacity} from "../../src/lib/model/evaluation/violations.js";
+import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
+import {scaleScenarioToClusterCount} from "../../src/lib/model/placement/placement.js";
+import {findMaxSupportedWorkloadClusters} from "../../src/lib/model/plan/capacity.js";
+import {listNodeUtilization} from "../../src/lib/model/plan/node-utilization.js";
+import type {Plan} from "../../src/lib/model/plan/plan.js";
+import {listInfeasibilityReasons} from "../../src/lib/model/plan/violation-notices.js";
+import {catalogs} from "../support/priced.js";
 import {type Fleet, planFleet} from "./fleets.js";
 
 const hasNotice = ({notices}: Plan, code: string): boolean => notices.some((notice) => notice.code === code);
@@ -100,7 +100,7 @@ export function findWrongCapacities(fleet: Fleet): string[] {
   const planned = planFleet(fleet);
   const catalog = catalogs[planned.scenario.priceBook];
   const evaluateAt = fixDesign(planned);
-  // On purchased servers, capacity includes larger VMs. test/lib/growth/headroom.slow.test.ts checks that case.
+  // On purchased servers, capacity includes larger VMs. test/lib/analyses/growth/headroom.slow.test.ts checks that case.
   if (planned.design.servers.length) return [];
 
   const reported = [

@@ -1,8 +1,8 @@
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {describeFileError} from "../../src/system/file-failure.js";
-import {headroom} from "../headroom.js";
-import {tempDirForTest} from "../temporary.js";
+import {headroom} from "../support/headroom.js";
+import {tempDirForTest} from "../support/temporary.js";
 
 const systemError = (code: string, message: string) => Object.assign(new Error(message), {code, syscall: "open"});
 

@@ -3,7 +3,7 @@ import {join} from "node:path";
 import {gzipSync} from "node:zlib";
 import {describe, expect, test} from "vitest";
 import {readInputFile} from "../../src/system/read-file.js";
-import {tempDirForFile} from "../temporary.js";
+import {tempDirForFile} from "../support/temporary.js";
 
 const folder = tempDirForFile();
 const writeFixture = (bytes: string | Uint8Array) => {

@@ -2,7 +2,7 @@ import {existsSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync,
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
-import {tempDirForTest} from "../temporary.js";
+import {tempDirForTest} from "../support/temporary.js";
 
 const files = [
   {path: "a/b/patch.yaml", text: "a: 1\n", language: "yaml"},

@@ -4,7 +4,7 @@ import {dirname, join} from "node:path";
 import {promisify} from "node:util";
 import {describe, expect, test} from "vitest";
 import {writeLinesToFile} from "../../src/system/write-lines.js";
-import {tempDirForTest} from "../temporary.js";
+import {tempDirForTest} from "../support/temporary.js";
 
 /** Occupies the four threads of Node's I/O pool, so that file operations are delayed. */
 function busyThreads(): Promise<unknown> {

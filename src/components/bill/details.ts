@@ -3,12 +3,12 @@
 
 import * as Plot from "@observablehq/plot";
 import {sum} from "d3-array";
-import {getBomRoleDisplayName} from "../../lib/catalog/vocabulary.js";
-import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {groupIdenticalBomLines} from "../../lib/plan/roll-up.js";
-import {pickColumns} from "../../lib/text/columns.js";
-import {formatList, formatToAboutThreeDigits} from "../../lib/text/format.js";
+import {pickColumns} from "../../lib/common/text/columns.js";
+import {formatList, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
+import {getBomRoleDisplayName} from "../../lib/inputs/catalog/vocabulary.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import {groupIdenticalBomLines} from "../../lib/model/plan/roll-up.js";
+import {buildDetailedBomColumns} from "../../lib/outputs/detailed-bom.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {buildTableRow, renderExplainableNumber, renderExplainablePointEstimate, renderTable} from "../table.js";

@@ -4,7 +4,7 @@ import {buildDiskAcceptanceTest} from "../../lib/operations/health-check/disk-ac
 import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 
 /** Renders the fio command and its pass criteria. Returns "" if the cloud provider manages etcd. */

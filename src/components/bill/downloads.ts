@@ -1,18 +1,18 @@
 // Renders the BOM page's export button and the menu of its other files. The code for those files is loaded on demand.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {formatBomAsCsv} from "../../lib/export/bom.js";
-import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import type {P10P50P90} from "../../lib/risk/summary.js";
+import type {P10P50P90} from "../../lib/analyses/risk/summary.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import {formatBomAsCsv} from "../../lib/outputs/bom.js";
+import {buildDetailedBomColumns} from "../../lib/outputs/detailed-bom.js";
 import {downloadBomCsv} from "../bom-table.js";
 import {createButton} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDropdownMenu, downloadFile, formatDownloadFileName} from "../files.js";
-import {buildBomInCurrency, type PlanRenderContext} from "../live-plan.js";
 import {loadPurchaseOrderDescriptions} from "../order-texts.js";
-import {getTodayIsoDate} from "../today.js";
-import {requestGrowthForecastForExport, requestP90TcoUsd} from "../worker-queries.js";
+import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {requestGrowthForecastForExport, requestP90TcoUsd} from "../workers/worker-queries.js";
 import {computePlanWithGrowthReserve, type DisplayedBom} from "./selection.js";
 
 export function createDisplayedBomExportButton({scope, today: live}: DisplayedBom): HTMLElement {
@@ -49,7 +49,7 @@ export function createBomDownloadMenu(): HTMLElement {
       "order",
       "xlsx",
       async (plan, catalog, link) => {
-        const {buildPurchaseOrderWorkbook} = await import("../../lib/export/workbooks.js");
+        const {buildPurchaseOrderWorkbook} = await import("../../lib/outputs/workbooks.js");
         return buildPurchaseOrderWorkbook(
           link,
           buildDetailedBomColumns(plan),
@@ -58,7 +58,7 @@ export function createBomDownloadMenu(): HTMLElement {
       }
     ),
     createPlanDownloadButton("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
-      const {formatPurchaseOrderCsv} = await import("../../lib/export/order.js");
+      const {formatPurchaseOrderCsv} = await import("../../lib/outputs/order.js");
       return formatPurchaseOrderCsv(
         ...(await loadPurchaseOrderExportArgs(plan, catalog, await requestP90TcoUsd(plan.scenario)))
       );
@@ -68,7 +68,7 @@ export function createBomDownloadMenu(): HTMLElement {
       "quote",
       "xlsx",
       async (plan, catalog) => {
-        const {buildQuoteRequestWorkbook} = await import("../../lib/export/workbooks.js");
+        const {buildQuoteRequestWorkbook} = await import("../../lib/outputs/workbooks.js");
         return buildQuoteRequestWorkbook(...(await loadPurchaseOrderExportArgs(plan, catalog)));
       }
     ),
@@ -77,18 +77,18 @@ export function createBomDownloadMenu(): HTMLElement {
       "bill",
       "csv",
       async (plan, catalog, link) => {
-        const {formatDetailedBomCsv} = await import("../../lib/export/plan.js");
+        const {formatDetailedBomCsv} = await import("../../lib/outputs/plan.js");
         return formatDetailedBomCsv(plan, catalog, link, await simulateCost(plan, catalog));
       }
     ),
     createPlanDownloadButton("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
-      const {formatPlanJson} = await import("../../lib/export/plan.js");
+      const {formatPlanJson} = await import("../../lib/outputs/plan.js");
       return formatPlanJson(plan, catalog, await simulateCost(plan, catalog), getTodayIsoDate());
     })
   );
 }
 
-type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildPurchaseOrderRows>;
+type OrderArguments = Parameters<typeof import("../../lib/outputs/order.js").buildPurchaseOrderRows>;
 
 /**
  * Loads the item descriptions and computes the growth forecast for a purchase order export. Returns them with the plan
@@ -100,7 +100,7 @@ export async function loadPurchaseOrderExportArgs(
   catalog: Catalog,
   budget?: number
 ): Promise<OrderArguments> {
-  const {forecastGrowth} = await import("../../lib/growth/forecast.js");
+  const {forecastGrowth} = await import("../../lib/analyses/growth/forecast.js");
   const texts = await loadPurchaseOrderDescriptions();
   return [plan, catalog, texts, Object.assign(forecastGrowth(plan.scenario, catalog, getTodayIsoDate()), {budget})];
 }
@@ -110,7 +110,7 @@ export async function loadPurchaseOrderExportArgs(
  * uncertainty ranges that the user has set in the page's URL.
  */
 async function simulateCost(plan: Plan, catalog: Catalog): Promise<P10P50P90 | undefined> {
-  const {simulateCostPercentiles} = await import("../../lib/risk/risk.js");
-  const {parseSimulationUrlQuery} = await import("../../lib/risk/link.js");
+  const {simulateCostPercentiles} = await import("../../lib/analyses/risk/risk.js");
+  const {parseSimulationUrlQuery} = await import("../../lib/analyses/risk/link.js");
   return simulateCostPercentiles(plan, catalog, parseSimulationUrlQuery(location.search).uncertainty);
 }

@@ -1,10 +1,10 @@
 // Renders the BOM page's heading and lead paragraph, which state the totals of the table below them.
 
-import {formatMachineCount, sumBomLines} from "../../lib/bom/groups.js";
-import {getPlanHardwareTotals} from "../../lib/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../../lib/plan/summary.js";
-import {formatCurrencyAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, lowerFirst} from "../../lib/text/format.js";
+import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber, lowerFirst} from "../../lib/common/text/format.js";
+import {getPlanHardwareTotals} from "../../lib/model/plan/plan.js";
+import {describeInfeasibilityOrExceededLimit} from "../../lib/model/plan/summary.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {DisplayedBom} from "./selection.js";

@@ -1,9 +1,9 @@
 // Renders the BOM page's table and the controls that select its scope and grouping.
 
-import {explainPlanOrBomNumberAtPath} from "../../lib/bom/explain.js";
-import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/cost/existing-hosts.js";
-import {describeRegionsUsingDefaultPrices} from "../../lib/cost/notices.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/model/cost/existing-hosts.js";
+import {describeRegionsUsingDefaultPrices} from "../../lib/model/cost/notices.js";
 import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";
 import {createSegmentedControl, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";

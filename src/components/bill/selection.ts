@@ -1,13 +1,13 @@
 // Holds what the BOM page shows: the hardware required today or the hardware to reserve now, and how its rows are
 // grouped.
 
-import type {BomGrouping} from "../../lib/bom/groups.js";
-import {memoize} from "../../lib/engine/memoize.js";
-import {plan} from "../../lib/plan/plan.js";
-import type {OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
+import type {BomGrouping} from "../../lib/analyses/bom/groups.js";
+import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import type {CurrentAndBaselinePlans} from "../bom-table.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {createGeneratorFromScenarioStore} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 
 /** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
 export type BomTimeframe = "today" | "reserve";

@@ -1,9 +1,9 @@
 // Lists the servers and the networking of the first order, for a plan that buys its hardware.
 
-import {formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatLongDate} from "../../lib/text/dates.js";
+import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatLongDate} from "../../lib/common/text/dates.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 import {loadPurchaseOrderExportArgs} from "./downloads.js";
 
@@ -11,7 +11,7 @@ export async function renderServerPurchaseTable({plan, catalog, currency}: PlanR
   const regionCount = plan.cost?.hosts.length;
   if (!regionCount) return el("div", "");
 
-  const {buildPurchaseOrderRows} = await import("../../lib/export/order.js");
+  const {buildPurchaseOrderRows} = await import("../../lib/outputs/order.js");
   const orderItems = buildPurchaseOrderRows(...(await loadPurchaseOrderExportArgs(plan, catalog))).filter(
     ({list}) => list === "order"
   );

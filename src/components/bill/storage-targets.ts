@@ -4,26 +4,26 @@ import {
   findScalingGuideDiskTargets,
   listDiskRequirements,
   type ScalingGuideDiskTargets
-} from "../../lib/bom/disk-targets.js";
-import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/bom/explain.js";
-import {describeEtcdDiskTargets} from "../../lib/bom/prerequisites.js";
-import type {Catalog} from "../../lib/catalog/tables.js";
+} from "../../lib/analyses/bom/disk-targets.js";
+import {getEtcdDiskTargetExplanationPath, getPerDiskGiBExplanationPath} from "../../lib/analyses/bom/explain.js";
+import {describeEtcdDiskTargets} from "../../lib/analyses/bom/prerequisites.js";
+import {formatNumber} from "../../lib/common/text/format.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {
   getBomRoleDisplayName,
   recommendedControlPlaneSettingLabels,
   type ScalingGuideTierId
-} from "../../lib/catalog/vocabulary.js";
-import {describeInfeasibility} from "../../lib/plan/headline.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
+} from "../../lib/inputs/catalog/vocabulary.js";
+import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import {
   findNumericPerformanceTarget,
   getPlanPathOfPerformanceTarget,
   type PerformanceTarget
-} from "../../lib/sizing/demand/targets.js";
-import {formatNumber} from "../../lib/text/format.js";
+} from "../../lib/model/demand/targets.js";
+import {describeInfeasibility} from "../../lib/model/plan/headline.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const formatMaxLatency = (ms: number) => `≤ ${formatNumber(ms)} ms`;

@@ -1,7 +1,7 @@
 // Renders tables of monetary amounts. Unlike `table`, they keep their columns on a phone, because users compare amounts
 // across columns.
 
-import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
+import {type Currency, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {type ElementChild, el} from "../dom.js";
 import {collapseWithShowAllButton, makeFocusableWhenScrollable} from "../table.js";
 

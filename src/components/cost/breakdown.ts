@@ -2,20 +2,24 @@
 // drag.
 
 import {max} from "d3-array";
-import {type BomCostColumnKey, bomCostColumnKeys, PREPURCHASED_HARDWARE_BOM_LINE_ID} from "../../lib/bom/bom.js";
-import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../../lib/bom/groups.js";
-import {FLEET_WIDE_COST_GROUP_ID, roundPreservingTotal} from "../../lib/cost/cost.js";
-import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/cost/existing-hosts.js";
-import {getCostCategoryLabel} from "../../lib/cost/pricing.js";
-import {formatMessage} from "../../lib/model/messages.js";
-import {describeCostOnSharedHosts} from "../../lib/plan/headline.js";
-import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
-import {escapeDottedPathSegment, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {
+  type BomCostColumnKey,
+  bomCostColumnKeys,
+  PREPURCHASED_HARDWARE_BOM_LINE_ID
+} from "../../lib/analyses/bom/bom.js";
+import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {escapeDottedPathSegment, formatPercent, upperFirst} from "../../lib/common/text/format.js";
+import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import {FLEET_WIDE_COST_GROUP_ID, roundPreservingTotal} from "../../lib/model/cost/cost.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/model/cost/existing-hosts.js";
+import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
+import {describeCostOnSharedHosts} from "../../lib/model/plan/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {createSegmentedControl, dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {renderInlineStackedBar} from "../meter.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from "./view.js";

@@ -1,15 +1,15 @@
 // Compares on-demand prices with each commitment, per year and over the planning horizon.
 
-import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/catalog/price-books.js";
-import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
-import {formatForecastDate} from "../../lib/growth/dates.js";
-import {formatMessage} from "../../lib/model/messages.js";
-import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {roundAnnualCosts} from "../../lib/analyses/growth/annual-cost.js";
+import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
+import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import {createTableCsvExportButton} from "./export-button.js";
 import type {CostForecastForCommitmentTerm} from "./forecasts.js";

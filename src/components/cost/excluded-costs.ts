@@ -1,12 +1,12 @@
 // Renders the forms for costs that no price book covers. The user enters these amounts in USD.
 
 import {sort} from "d3-array";
-import {formatMessage} from "../../lib/model/messages.js";
-import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/scenario/price-fields.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/inputs/scenario/price-fields.js";
 import {createCostOrQuotaOverrideInput} from "../amounts.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 
 const recurringIds: readonly string[] = recurringCostItems;

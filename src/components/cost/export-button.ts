@@ -1,9 +1,9 @@
 // Exports a table of amounts as it is on screen, in the display currency.
 
-import {type CsvCell, formatCsv} from "../../lib/text/format.js";
+import {type CsvCell, formatCsv} from "../../lib/common/text/format.js";
 import {createButton} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Creates a button that downloads a table as CSV. Each row lists its cells in the order of `headings`. */
 export function createTableCsvExportButton(

@@ -1,18 +1,22 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
-import {type PriceBook, type PriceBookId, priceBookIds} from "../../lib/catalog/price-books.js";
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {type CommitmentTerm, commitmentTerms} from "../../lib/catalog/vocabulary.js";
-import type {CostForecast} from "../../lib/growth/annual-cost.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {resolvePriceBookId} from "../../lib/scenario/scenario.js";
-import {comparePriceBooks, findCheaperPurchaseTerms, switchScenarioPriceBook} from "../../lib/whatif/alternatives.js";
-import type {CostOfAddingClusters} from "../../lib/whatif/marginal-cost.js";
-import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
+import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
+import {
+  comparePriceBooks,
+  findCheaperPurchaseTerms,
+  switchScenarioPriceBook
+} from "../../lib/analyses/whatif/alternatives.js";
+import type {CostOfAddingClusters} from "../../lib/analyses/whatif/marginal-cost.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../../lib/inputs/catalog/price-books.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {type CommitmentTerm, commitmentTerms} from "../../lib/inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {isCurrentScenario} from "../scenario.js";
-import {getTodayIsoDate} from "../today.js";
-import {sendWebWorkerQuery} from "../worker-queries.js";
-import type {WebWorkerRequestQueue} from "../worker-queue.js";
+import {fetchPriceBook, loadCatalogWithPrices} from "../state/prices.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {sendWebWorkerQuery} from "../workers/worker-queries.js";
+import type {WebWorkerRequestQueue} from "../workers/worker-queue.js";
 import {createWebWorkerRequestQueue} from "../workers.js";
 
 // The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.

@@ -1,13 +1,13 @@
 // Renders the Cost page's heading, and the lead paragraph that states what the figures exclude.
 
-import {getProviderPriceBookId, priceBookLabels} from "../../lib/catalog/price-books.js";
-import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
-import {describePlanCost, hasAmortizedCost} from "../../lib/plan/headline.js";
-import {describeInfeasibilityOrExceededLimit} from "../../lib/plan/summary.js";
-import {convertDollarAmountsInText, formatUsdInCurrency, USD} from "../../lib/text/currency.js";
-import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText, formatUsdInCurrency, USD} from "../../lib/common/text/currency.js";
+import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/common/text/format.js";
+import {getProviderPriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
+import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
+import {describePlanCost, hasAmortizedCost} from "../../lib/model/plan/headline.js";
+import {describeInfeasibilityOrExceededLimit} from "../../lib/model/plan/summary.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 /**
  * Formats the Cost page's heading, such as "The management plane costs $7,673/month on-premises, including hardware".

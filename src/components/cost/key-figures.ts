@@ -1,17 +1,17 @@
 // Renders the five key cost figures. Upfront, monthly and amortized cost update immediately, while the TCO and the P90
 // budget come from workers.
 
-import type {BomCostColumnKey} from "../../lib/bom/bom.js";
-import {sumBomLines} from "../../lib/bom/groups.js";
-import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/cost/cost.js";
-import {formatForecastDate} from "../../lib/growth/dates.js";
-import {computeDepreciationInWholeUsd} from "../../lib/growth/money.js";
-import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
+import type {BomCostColumnKey} from "../../lib/analyses/bom/bom.js";
+import {sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
+import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
+import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from "./view.js";
 

@@ -1,20 +1,20 @@
 // Lists every priced line as quantity × unit price, in the display currency.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {getBomRoleDisplayName} from "../../lib/catalog/vocabulary.js";
-import {type CostLineItem, groupIdenticalCostLines, roundPreservingTotal} from "../../lib/cost/cost.js";
-import {getCostCategoryLabel} from "../../lib/cost/pricing.js";
-import {buildCostTableColumns} from "../../lib/export/cost-lines.js";
-import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/common/text/currency.js";
 import {
   formatCount,
   formatNumber,
   formatPriceWithoutSymbol,
   formatUnitPrice,
   upperFirst
-} from "../../lib/text/format.js";
+} from "../../lib/common/text/format.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {getBomRoleDisplayName} from "../../lib/inputs/catalog/vocabulary.js";
+import {type CostLineItem, groupIdenticalCostLines, roundPreservingTotal} from "../../lib/model/cost/cost.js";
+import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
+import {buildCostTableColumns} from "../../lib/outputs/cost-lines.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 import {formatPriceItemName, renderPriceSourceLink} from "./price-names.js";
 

@@ -1,7 +1,8 @@
 // Renders the price book with a field to override each price. It stays in USD, the currency of its sources.
 
-import {cloudCommitmentTermLabels, type PriceBook} from "../../lib/catalog/price-books.js";
-import type {PriceRow} from "../../lib/catalog/price-schemas.js";
+import {formatCount, formatNumber, formatUpToTenDecimals, roundToThreeDigits} from "../../lib/common/text/format.js";
+import {cloudCommitmentTermLabels, type PriceBook} from "../../lib/inputs/catalog/price-books.js";
+import type {PriceRow} from "../../lib/inputs/catalog/price-schemas.js";
 import {
   collectPriceIdsAndRegionsInUse,
   describeSuspiciousPrice,
@@ -9,13 +10,12 @@ import {
   listPriceTableEntries,
   type PriceTableEntry,
   priceTableFilterLabels
-} from "../../lib/cost/price-table.js";
-import {formatCount, formatNumber, formatUpToTenDecimals, roundToThreeDigits} from "../../lib/text/format.js";
+} from "../../lib/model/cost/price-table.js";
 import {createCostOrQuotaOverrideInput, createPriceBookImportExportButtons, formatPriceEntryName} from "../amounts.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {renderTable} from "../table.js";
-import {getTodayIsoDate} from "../today.js";
 import {formatPriceItemName, renderPriceSourceLink} from "./price-names.js";
 
 export interface PriceTableFilter {

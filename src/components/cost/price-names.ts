@@ -1,7 +1,7 @@
 // Provides readable names for the keys and sources of a price book, which the Cost page shows in their place.
 
-import type {PriceBook} from "../../lib/catalog/price-books.js";
-import type {Catalog} from "../../lib/catalog/tables.js";
+import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {el} from "../dom.js";
 
 type Names = Readonly<Record<string, string>>;

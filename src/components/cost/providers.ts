@@ -2,21 +2,21 @@
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
-import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/catalog/price-books.js";
-import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {roundAnnualCosts, tcoComponentIds} from "../../lib/growth/annual-cost.js";
+import {roundAnnualCosts, tcoComponentIds} from "../../lib/analyses/growth/annual-cost.js";
+import {describeSelfHostedVsManagedMetricsCost} from "../../lib/analyses/whatif/alternatives.js";
 import {
   type Currency,
   convertDollarAmountsInText,
   formatCurrencyWithDecimals,
   formatUsdInCurrency
-} from "../../lib/text/currency.js";
-import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/text/format.js";
-import {describeSelfHostedVsManagedMetricsCost} from "../../lib/whatif/alternatives.js";
+} from "../../lib/common/text/currency.js";
+import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/common/text/format.js";
+import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
 import {renderTcoComponentLegendLabel, tcoComponentColors} from "./tco-parts.js";

@@ -1,11 +1,11 @@
 // Previews a vendor's quote, and applies its server price once the user accepts it.
 
-import type {PriceBook} from "../../lib/catalog/price-books.js";
-import {detectInventoryFormatAndColumns, type InventoryImportLookupTables} from "../../lib/lists/list.js";
-import {parseVendorQuote} from "../../lib/lists/quote.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import type {DecodedTableText} from "../../lib/text/files.js";
-import {formatUpToTenDecimals, formatUsd} from "../../lib/text/format.js";
+import type {DecodedTableText} from "../../lib/common/text/files.js";
+import {formatUpToTenDecimals, formatUsd} from "../../lib/common/text/format.js";
+import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
+import {detectInventoryFormatAndColumns, type InventoryImportLookupTables} from "../../lib/inputs/lists/list.js";
+import {parseVendorQuote} from "../../lib/inputs/lists/quote.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {openImportPreview} from "../import-preview.js";
 import {changeScenario} from "../scenario.js";
 

@@ -1,14 +1,14 @@
 // Shows which parameters move the cost most, with a form for their ranges.
 
 import * as Plot from "@observablehq/plot";
-import type {OutcomeSensitivity} from "../../lib/risk/sensitivity.js";
-import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatUpToTenDecimals, roundToThreeDigits} from "../../lib/text/format.js";
+import type {OutcomeSensitivity} from "../../lib/analyses/risk/sensitivity.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatUpToTenDecimals, roundToThreeDigits} from "../../lib/common/text/format.js";
 import {createUncertaintyRangeInput} from "../amounts.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
 import {changeScenario} from "../scenario.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 
 const MAX_PARAMETERS = 8;

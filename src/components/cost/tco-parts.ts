@@ -1,6 +1,6 @@
 // Defines the names and colors of the TCO components, which the Cost page's tables and charts share.
 
-import type {TcoComponentId} from "../../lib/growth/annual-cost.js";
+import type {TcoComponentId} from "../../lib/analyses/growth/annual-cost.js";
 import {el} from "../dom.js";
 
 export const tcoComponentLabels: Readonly<Record<TcoComponentId, string>> = {

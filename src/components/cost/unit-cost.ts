@@ -1,11 +1,11 @@
 // Renders the average cost per workload cluster and per machine, and the marginal cost of adding clusters.
 
-import {hasAmortizedCost} from "../../lib/plan/headline.js";
-import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/text/currency.js";
-import {formatCount, formatNumber} from "../../lib/text/format.js";
-import type {CostOfAddingClusters} from "../../lib/whatif/marginal-cost.js";
+import type {CostOfAddingClusters} from "../../lib/analyses/whatif/marginal-cost.js";
+import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {hasAmortizedCost} from "../../lib/model/plan/headline.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 

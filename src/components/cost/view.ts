@@ -1,9 +1,9 @@
 // Defines the data behind the Cost page's figures that update during a slider drag.
 
-import type {Bom} from "../../lib/bom/bom.js";
-import type {CostForecast} from "../../lib/growth/annual-cost.js";
+import type {Bom} from "../../lib/analyses/bom/bom.js";
+import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
-import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../live-plan.js";
+import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 
 /**
  * The current and baseline plans for the Cost page. Their cost forecasts are `undefined` until a Web Worker returns

@@ -1,6 +1,5 @@
 // Renders the cost of each calendar year, with the cloud discount in a separate row.
 
-import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {
   type CostForecast,
   type RoundedYearlyCosts,
@@ -9,12 +8,13 @@ import {
   type TcoComponentId,
   tcoComponentIds,
   type YearlyCostsByTcoComponent
-} from "../../lib/growth/annual-cost.js";
-import {formatForecastDate} from "../../lib/growth/dates.js";
-import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatNumber} from "../../lib/text/format.js";
+} from "../../lib/analyses/growth/annual-cost.js";
+import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
+import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatNumber} from "../../lib/common/text/format.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import {createTableCsvExportButton} from "./export-button.js";
 import type {NetAndListPriceForecasts} from "./forecasts.js";

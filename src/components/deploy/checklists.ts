@@ -1,16 +1,16 @@
 // Renders the rollout plan and the checklists. The browser stores the completed steps under each scenario's name.
 
+import {upperFirst} from "../../lib/common/text/format.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {
   type ChecklistPhase,
   getChecklistStorageKey,
   parseCompletedStepIds,
   serializeCompletedStepIds
 } from "../../lib/operations/checklists/checklists.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {upperFirst} from "../../lib/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
-import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
+import {readBrowserStorage, writeBrowserStorage} from "../state/storage.js";
 import {renderExplainableNumber} from "../table.js";
 
 type Step = ChecklistPhase["steps"][number];

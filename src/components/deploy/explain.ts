@@ -1,9 +1,9 @@
 // Explains the figures on the Deploy page, whose checklists can refer to the canary management cluster.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import type {Explanation} from "../../lib/model/explanation.js";
-import {explain} from "../../lib/plan/explain.js";
-import type {Plan} from "../../lib/plan/plan.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {Explanation} from "../../lib/model/base/explanation.js";
+import {explain} from "../../lib/model/plan/explain.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 
 /**
  * Returns the formula and sources of the plan value at a dotted path. It rewrites "managementClusters.canary" to

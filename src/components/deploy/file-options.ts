@@ -1,6 +1,7 @@
 // Creates the inputs that select which configuration files are generated.
 
-import type {DeploymentConfigTables} from "../../lib/catalog/tables.js";
+import type {DeploymentConfigTables} from "../../lib/inputs/catalog/tables.js";
+import {listManagementClusterDemands, type Plan} from "../../lib/model/plan/plan.js";
 import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/optional-files.js";
 import {
   getDefaultComponentVersion,
@@ -8,9 +9,8 @@ import {
   type SelectedComponentVersions,
   type VersionSelectableComponent
 } from "../../lib/operations/config/versions.js";
-import {listManagementClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
-import {syncInputWithUrl} from "../url-parameters.js";
+import {syncInputWithUrl} from "../state/url-parameters.js";
 
 export interface ConfigGenerationFormValues {
   /** Whether to generate only the sizing overlays for an existing installation, instead of a full configuration. */

@@ -1,6 +1,7 @@
 // Shows the generated configuration files, their notices and the settings that they change.
 
 import {sort} from "d3-array";
+import {targetConfigFilesAtManagementCluster} from "../../lib/model/plan/plan.js";
 import type {ConfigFile, ConfigSettingWithRationale} from "../../lib/operations/config/config-file.js";
 import type {ConfigAndAlertGenerationInputs} from "../../lib/operations/config/context.js";
 import {generateConfigFiles} from "../../lib/operations/config/files.js";
@@ -13,7 +14,6 @@ import {
 import {generateSizingOnlyConfigFiles} from "../../lib/operations/config/sizing-overlays.js";
 import {resolveTargetComponentVersions} from "../../lib/operations/config/versions.js";
 import {zipConfigFiles} from "../../lib/operations/config/zip.js";
-import {targetConfigFilesAtManagementCluster} from "../../lib/plan/plan.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName, renderCopyableCode} from "../files.js";
 import {collapseWithShowAllButton, renderTable} from "../table.js";

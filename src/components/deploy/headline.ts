@@ -1,10 +1,10 @@
 // Renders the Deploy page's heading and lead paragraph.
 
-import type {Catalog, OperationsTables} from "../../lib/catalog/tables.js";
-import {getRowById} from "../../lib/model/catalog-lookup.js";
-import {describeInfeasibility} from "../../lib/plan/headline.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
+import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
+import {getRowById} from "../../lib/inputs/catalog/lookup.js";
+import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
+import {describeInfeasibility} from "../../lib/model/plan/headline.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {el} from "../dom.js";
 
 /** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */

@@ -1,10 +1,10 @@
 // Shows how long it takes to create and to upgrade all workload clusters.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import type {CreationBottleneckId} from "../../lib/rollout/creation.js";
-import {summarizeCreationAndUpgradeTimes} from "../../lib/rollout/headline.js";
-import {estimateCreationAndUpgradeTimes} from "../../lib/rollout/rollout.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import type {CreationBottleneckId} from "../../lib/model/rollout/creation.js";
+import {summarizeCreationAndUpgradeTimes} from "../../lib/model/rollout/headline.js";
+import {estimateCreationAndUpgradeTimes} from "../../lib/model/rollout/rollout.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 

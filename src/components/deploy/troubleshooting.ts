@@ -1,6 +1,6 @@
 // Lists common symptoms and known issues, with their fixes.
 
-import type {OperationsTables} from "../../lib/catalog/tables.js";
+import type {OperationsTables} from "../../lib/inputs/catalog/tables.js";
 import {renderTable} from "../table.js";
 
 export function renderTroubleshootingTable({troubleshooting}: OperationsTables): HTMLElement {

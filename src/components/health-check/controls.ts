@@ -1,13 +1,13 @@
 // Creates the Health check page's controls: the scenario bar, the sample toggle and the script download buttons.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
 import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
 import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
 import {downloadFile} from "../files.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {createScenarioInput} from "../scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
 /**

@@ -1,6 +1,7 @@
 // Runs a health check on the user's files or on the sample. The snapshot review code loads with the first snapshot.
 
-import type {Catalog, DeploymentConfigTables} from "../../lib/catalog/tables.js";
+import type {Catalog, DeploymentConfigTables} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {
   inferScenarioFromHealthCheckFiles,
   type ParsedHealthCheckFiles
@@ -11,10 +12,9 @@ import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js
 import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
 import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/operations/health-check/verdict.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {registerDisplayedPlan, registerReadOnlyPlan} from "../explain.js";
-import {loadPricesAndComputePlan, type PlanRenderContext} from "../live-plan.js";
-import {getTodayIsoDate} from "../today.js";
+import {loadPricesAndComputePlan, type PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 
 export interface HealthCheckPageReferenceData {
   readonly catalog: Catalog;

@@ -1,9 +1,9 @@
 // Compares what was measured with the model's load and the plan's targets.
 
+import {formatQuantity, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
+import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";
 import type {MeasuredVsPlannedMetric, MeasuredVsPlannedObjectKind} from "../../lib/operations/health-check/compare.js";
 import type {ThresholdCheckResult} from "../../lib/operations/health-check/limits.js";
-import {getNearLimitUtilizationThreshold} from "../../lib/sizing/base/limits.js";
-import {formatQuantity, formatToAboutThreeDigits} from "../../lib/text/format.js";
 import type {ElementChild} from "../dom.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";

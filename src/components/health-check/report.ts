@@ -1,9 +1,9 @@
 // Renders the body of a health check: bottlenecks, recommended actions, recent changes and measurements.
 
-import type {ResourceHeadroomRow} from "../../lib/growth/headroom/table.js";
+import type {ResourceHeadroomRow} from "../../lib/analyses/growth/headroom/table.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {splitSentences} from "../../lib/common/text/format.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {splitSentences} from "../../lib/text/format.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {renderTable} from "../table.js";

@@ -1,11 +1,11 @@
 // Renders the top of a health check: its heading, the snapshot's key figures and the assumptions behind the result.
 
 import {sum} from "d3-array";
-import {getProviderMetadata} from "../../lib/catalog/vocabulary.js";
-import type {FieldKey} from "../../lib/scenario/fields.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {formatLongDate} from "../../lib/text/dates.js";
-import {formatCount, formatNumber, splitSentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {formatLongDate} from "../../lib/common/text/dates.js";
+import {formatCount, formatNumber, splitSentences} from "../../lib/common/text/format.js";
+import {getProviderMetadata} from "../../lib/inputs/catalog/vocabulary.js";
+import type {FieldKey} from "../../lib/inputs/scenario/fields.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {openFieldEditor} from "../scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";

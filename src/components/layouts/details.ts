@@ -2,27 +2,31 @@
 // figures of every layout.
 
 import {groups} from "d3-array";
-import {memoize} from "../../lib/engine/memoize.js";
-import type {FailureScope} from "../../lib/failure/losses.js";
-import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/failure/messages.js";
+import type {FailureScope} from "../../lib/analyses/failure/losses.js";
+import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/analyses/failure/messages.js";
 import {
   buildLayoutCostTable,
   explainPlanValueInAnyLayout,
   getLayoutNameAndDescription,
   roundLayoutCostColumn
-} from "../../lib/layout/compare.js";
-import {type EvaluatedManagementLayout, planAllLayouts, planLayoutsWithVariants} from "../../lib/layout/layouts.js";
-import {getPlanHardwareTotals} from "../../lib/plan/plan.js";
-import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
-import {scheduleUpgradeStages} from "../../lib/rollout/upgrade-order.js";
-import {formatLimitUsage} from "../../lib/sizing/base/limits.js";
-import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
-import {formatTruncatedList} from "../../lib/text/message-template.js";
+} from "../../lib/analyses/layout/compare.js";
+import {
+  type EvaluatedManagementLayout,
+  planAllLayouts,
+  planLayoutsWithVariants
+} from "../../lib/analyses/layout/layouts.js";
+import type {ClusterLayoutComparison} from "../../lib/analyses/queries/layout-forecast.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
+import {formatTruncatedList} from "../../lib/common/text/message-template.js";
+import {formatLimitUsage} from "../../lib/model/base/limits.js";
+import {getPlanHardwareTotals} from "../../lib/model/plan/plan.js";
+import {scheduleUpgradeStages} from "../../lib/model/rollout/upgrade-order.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderExplainablePointEstimate, renderTable} from "../table.js";
 
 const plansByLayout = memoize(planAllLayouts);

@@ -1,16 +1,16 @@
 // Renders the failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires.
 
-import {analyzeZoneClusterAndRegionOutages} from "../../lib/failure/failure.js";
+import {analyzeZoneClusterAndRegionOutages} from "../../lib/analyses/failure/failure.js";
 import {
   describeFailureTolerance,
   explainMissingNPlusOneRedundancy,
   type FailureAnalysisRow
-} from "../../lib/failure/messages.js";
-import {groupFailuresWithIdenticalImpact} from "../../lib/layout/compare.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {formatDuration, splitSentences} from "../../lib/text/format.js";
+} from "../../lib/analyses/failure/messages.js";
+import {groupFailuresWithIdenticalImpact} from "../../lib/analyses/layout/compare.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {formatDuration, splitSentences} from "../../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 export function renderFailureAnalysisSection({plan, catalog, currency}: PlanRenderContext): HTMLElement {

@@ -1,12 +1,12 @@
 // Renders the lead paragraph below the heading of the Layouts page.
 
-import {evaluateAsNumbers} from "../../lib/engine/value.js";
-import {computeBlastRadiusPerFailureDomain} from "../../lib/failure/losses.js";
-import {describeWorstRegionFailure} from "../../lib/layout/compare.js";
-import {isInfeasible} from "../../lib/plan/headline.js";
-import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
+import {computeBlastRadiusPerFailureDomain} from "../../lib/analyses/failure/losses.js";
+import {describeWorstRegionFailure} from "../../lib/analyses/layout/compare.js";
+import type {ClusterLayoutComparison} from "../../lib/analyses/queries/layout-forecast.js";
+import {evaluateAsNumbers} from "../../lib/common/engine/value.js";
+import {isInfeasible} from "../../lib/model/plan/headline.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 
 /**
  * Renders the Layouts page's lead paragraph. It describes the worst region failure immediately, and adds the layouts'

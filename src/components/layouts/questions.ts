@@ -1,21 +1,21 @@
 // Renders the requirement questions that determine the layout. Questions that cannot change the plan are collapsed.
 
-import {analyzeZoneClusterAndRegionOutages} from "../../lib/failure/failure.js";
-import {findWorstFailure} from "../../lib/failure/messages.js";
+import {analyzeZoneClusterAndRegionOutages} from "../../lib/analyses/failure/failure.js";
+import {findWorstFailure} from "../../lib/analyses/failure/messages.js";
 import {
   doesLayoutAnswerAffectPlan,
   type ManagementLayoutRecommendation,
   recommendLayout
-} from "../../lib/layout/advice.js";
-import {formatMessage} from "../../lib/model/messages.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {type Currency, convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {formatDuration} from "../../lib/text/format.js";
-import {formatTruncatedList} from "../../lib/text/message-template.js";
-import {insertNonBreakingCharacters} from "../../lib/text/unbroken.js";
+} from "../../lib/analyses/layout/advice.js";
+import {type Currency, convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {formatDuration} from "../../lib/common/text/format.js";
+import {formatTruncatedList} from "../../lib/common/text/message-template.js";
+import {insertNonBreakingCharacters} from "../../lib/common/text/unbroken.js";
+import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 type Question = ManagementLayoutRecommendation["questions"][number];

@@ -2,17 +2,17 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, range, sort} from "d3-array";
-import {formatForecastDate, formatShortMonth} from "../../lib/growth/dates.js";
-import type {LimitUtilizationForecast} from "../../lib/growth/limits-forecast.js";
-import {plan} from "../../lib/plan/plan.js";
-import {scenarioFields} from "../../lib/scenario/fields.js";
-import {getNearLimitUtilizationThreshold} from "../../lib/sizing/base/limits.js";
-import {scaleScenarioToClusterCount} from "../../lib/sizing/placement/placement.js";
-import {formatNumber, formatPercent} from "../../lib/text/format.js";
+import {formatForecastDate, formatShortMonth} from "../../lib/analyses/growth/dates.js";
+import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
+import {formatNumber, formatPercent} from "../../lib/common/text/format.js";
+import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";
+import {scaleScenarioToClusterCount} from "../../lib/model/placement/placement.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import {formatLimitChartLabel, renderLimitUtilizationChart} from "../limits.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 
 const MAX_BARS = 7;
 

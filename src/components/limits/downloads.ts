@@ -1,14 +1,14 @@
 // Renders the Limits page's Download menu. The columns of these files are a released interface, so they stay in USD.
 
-import {limitTableColumns} from "../../lib/export/limits.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {renderCsv} from "../../lib/text/columns.js";
+import {renderCsv} from "../../lib/common/text/columns.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {limitTableColumns} from "../../lib/outputs/limits.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
-import {requestGrowthSimulation} from "../worker-queries.js";
+import {requestGrowthSimulation} from "../workers/worker-queries.js";
 import {computeMonthlyGrowthForecastSync} from "./forecast.js";
 
-const loadExports = () => import("../../lib/export/growth.js");
+const loadExports = () => import("../../lib/outputs/growth.js");
 
 export function createLimitsDownloadMenu(input: ScenarioInput): HTMLElement {
   return createDownloadMenu(

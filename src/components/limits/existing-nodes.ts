@@ -1,10 +1,10 @@
 // Answers how many workload clusters the nodes of an existing management cluster support.
 
-import {checkExistingNodeCapacity} from "../../lib/growth/existing-node-check.js";
-import {plan} from "../../lib/plan/plan.js";
+import {checkExistingNodeCapacity} from "../../lib/analyses/growth/existing-node-check.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {el} from "../dom.js";
 import {renderRemainingCapacityTable} from "../headroom-table.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 const nodeFields = {
   controlPlanes: {label: "Control plane nodes", initial: 3, max: 99},

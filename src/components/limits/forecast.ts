@@ -1,14 +1,14 @@
 // Gives the Limits page its forecast: a summary from a worker, and the whole forecast for explanations and files.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {memoize} from "../../lib/engine/memoize.js";
-import {explainForecastValue, forecastGrowth, type GrowthForecast} from "../../lib/growth/forecast.js";
-import type {LimitUtilizationForecast} from "../../lib/growth/limits-forecast.js";
-import type {Explanation} from "../../lib/model/explanation.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {getTodayIsoDate} from "../today.js";
-import {sendWebWorkerQuery} from "../worker-queries.js";
+import {explainForecastValue, forecastGrowth, type GrowthForecast} from "../../lib/analyses/growth/forecast.js";
+import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import type {Explanation} from "../../lib/model/base/explanation.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {sendWebWorkerQuery} from "../workers/worker-queries.js";
 import {createWebWorkerRequestQueue} from "../workers.js";
 
 const queue = createWebWorkerRequestQueue();

@@ -1,18 +1,18 @@
 // Renders the Limits page's heading and lead paragraph.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
-import type {Plan} from "../../lib/plan/plan.js";
+import {formatCount, formatPercent, formatToAboutThreeDigits, lowerFirst} from "../../lib/common/text/format.js";
+import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {
   type EvaluatedCapacityLimit,
   formatLimitUsage,
   summarizeMostUtilizedLimit
-} from "../../lib/sizing/base/limits.js";
-import {formatCount, formatPercent, formatToAboutThreeDigits, lowerFirst} from "../../lib/text/format.js";
-import {toSentenceCase} from "../../lib/text/sentence-case.js";
+} from "../../lib/model/base/limits.js";
+import {buildQuotaTableRows} from "../../lib/model/plan/open-quotas.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 /** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central, 60% used". */
 export function formatLimitsPageHeading({plan, catalog}: PlanRenderContext): string {

@@ -1,13 +1,13 @@
 // Renders the table of all limits. Today's figures update immediately, and the two forecast columns come from a worker.
 
-import {capacityLimitSeverityLabels} from "../../lib/catalog/vocabulary.js";
-import {formatShortMonth} from "../../lib/growth/dates.js";
-import type {LimitCrossingDates, LimitUtilizationForecast} from "../../lib/growth/limits-forecast.js";
-import type {EvaluatedCapacityLimit} from "../../lib/sizing/base/limits.js";
-import {formatCount, formatPercent, formatToAboutThreeDigits, upperFirst} from "../../lib/text/format.js";
+import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
+import type {LimitCrossingDates, LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
+import {formatCount, formatPercent, formatToAboutThreeDigits, upperFirst} from "../../lib/common/text/format.js";
+import {capacityLimitSeverityLabels} from "../../lib/inputs/catalog/vocabulary.js";
+import type {EvaluatedCapacityLimit} from "../../lib/model/base/limits.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const INITIAL_ROW_COUNT = 7;

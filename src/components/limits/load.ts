@@ -1,14 +1,14 @@
 // Renders the estimated load on the largest management cluster and on each of its controllers.
 
+import {formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import {
   type CapiControllerManagerId,
   predictedLoadMetricDefinitions,
   predictedLoadMetricKeys
-} from "../../lib/catalog/vocabulary.js";
-import {findLargestManagementClusterDemand} from "../../lib/plan/plan.js";
-import {formatToAboutThreeDigits} from "../../lib/text/format.js";
+} from "../../lib/inputs/catalog/vocabulary.js";
+import {findLargestManagementClusterDemand} from "../../lib/model/plan/plan.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 export function renderManagementClusterLoadTable({plan}: PlanRenderContext): HTMLElement {

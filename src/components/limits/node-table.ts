@@ -1,9 +1,9 @@
 // Renders the table that compares the load on each node pool with the nodes on the BOM.
 
-import {listNodeUtilization, type NodeUtilization} from "../../lib/plan/node-utilization.js";
-import {formatPercent, formatQuantity, formatToAboutThreeDigits, upperFirst} from "../../lib/text/format.js";
+import {formatPercent, formatQuantity, formatToAboutThreeDigits, upperFirst} from "../../lib/common/text/format.js";
+import {listNodeUtilization, type NodeUtilization} from "../../lib/model/plan/node-utilization.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 /**

@@ -2,16 +2,16 @@
 // limits.
 
 import {sort} from "d3-array";
-import type {OperationsPageTables} from "../../lib/catalog/tables.js";
-import {quotaTableColumns} from "../../lib/export/limits.js";
+import {renderCsv} from "../../lib/common/text/columns.js";
+import type {OperationsPageTables} from "../../lib/inputs/catalog/tables.js";
+import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/model/plan/open-quotas.js";
 import {checkProviderLimits} from "../../lib/operations/checklists/provider-checks.js";
-import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/plan/open-quotas.js";
-import {renderCsv} from "../../lib/text/columns.js";
+import {quotaTableColumns} from "../../lib/outputs/limits.js";
 import {createCostOrQuotaOverrideInput} from "../amounts.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {openFieldEditor} from "../scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 
 export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HTMLElement {

@@ -1,9 +1,9 @@
 // States how likely the growing fleet is to exceed a limit.
 
-import type {FleetGrowthMonteCarloResults} from "../../lib/risk/growth-risk.js";
-import {describeLikeliestLimitBreach} from "../../lib/risk/summary.js";
+import type {FleetGrowthMonteCarloResults} from "../../lib/analyses/risk/growth-risk.js";
+import {describeLikeliestLimitBreach} from "../../lib/analyses/risk/summary.js";
 import {el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 
 export function renderLimitBreachRiskParagraph({
   value,

@@ -1,16 +1,16 @@
 // Renders the forecast as tables: the order schedule, the fleet by month, and the capacity without expansion.
 
-import {formatShortMonth} from "../../lib/growth/dates.js";
-import type {LimitUtilizationForecast, MonthlyLimitUtilization} from "../../lib/growth/limits-forecast.js";
-import {isDueWithinOneMonth} from "../../lib/growth/purchases.js";
-import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {toSentenceCase} from "../../lib/text/sentence-case.js";
+import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
+import type {LimitUtilizationForecast, MonthlyLimitUtilization} from "../../lib/analyses/growth/limits-forecast.js";
+import {isDueWithinOneMonth} from "../../lib/analyses/growth/purchases.js";
+import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {renderRemainingCapacityTable} from "../headroom-table.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
 import {openFieldEditor} from "../scenario.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
-import {getTodayIsoDate} from "../today.js";
 
 export function renderPurchaseScheduleTable({
   value: {orders, months},

@@ -1,10 +1,10 @@
 // Renders the buttons that print and download the decision memo.
 
-import {buildDecisionMemoSpreadsheetRows, formatDecisionMemoCsv} from "../../lib/export/memo.js";
+import {buildDecisionMemoSpreadsheetRows, formatDecisionMemoCsv} from "../../lib/outputs/memo.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
-import {requestP90TcoUsd} from "../worker-queries.js";
+import {requestP90TcoUsd} from "../workers/worker-queries.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 export function createMemoDownloadButtons(
@@ -15,9 +15,9 @@ export function createMemoDownloadButtons(
   const cells = async () =>
     buildDecisionMemoSpreadsheetRows(memo, rationale.value, catalog, await requestP90TcoUsd(input));
   const workbook = async () =>
-    (await import("../../lib/export/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
+    (await import("../../lib/outputs/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
   const comparison = async () =>
-    (await import("../../lib/export/compare.js")).formatPlanComparisonCsv(memo.options, catalog);
+    (await import("../../lib/outputs/compare.js")).formatPlanComparisonCsv(memo.options, catalog);
 
   return el(
     "div",

@@ -1,21 +1,21 @@
 // Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {shortlistLayoutScenarios} from "../../lib/compare/compare.js";
-import {comparedScenarioLetters} from "../../lib/compare/comparison.js";
-import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/compare/memo.js";
-import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/compare/options.js";
-import {withExplicitStartDate} from "../../lib/growth/fleet.js";
-import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {type BackgroundCalculationResult, loadPricesAndComputePlan} from "../live-plan.js";
+import {shortlistLayoutScenarios} from "../../lib/analyses/compare/compare.js";
+import {comparedScenarioLetters} from "../../lib/analyses/compare/comparison.js";
+import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/analyses/compare/memo.js";
+import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/analyses/compare/options.js";
+import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
+import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {reportLoadFailure} from "../load-failure.js";
-import {memoizeAsync} from "../memoize-async.js";
 import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
-import type {ScenarioStore} from "../scenario/store.js";
 import {changeScenario, createGeneratorFromScenarioStore} from "../scenario.js";
-import {getTodayIsoDate} from "../today.js";
-import {setUrlParameter} from "../url-parameters.js";
+import {type BackgroundCalculationResult, loadPricesAndComputePlan} from "../state/live-plan.js";
+import {memoizeAsync} from "../state/memoize-async.js";
+import type {ScenarioStore} from "../state/store.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {setUrlParameter} from "../state/url-parameters.js";
 
 export interface DecisionMemoState {
   readonly memo: DecisionMemo;

@@ -1,15 +1,15 @@
 // Renders the tables that compare the options of the decision memo, with signed deltas from the baseline.
 
-import {explainPlanOrBomNumberAtPath} from "../../lib/bom/explain.js";
-import {formatDeltaWithPercent} from "../../lib/compare/compare.js";
+import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
+import {formatDeltaWithPercent} from "../../lib/analyses/compare/compare.js";
 import {
   buildDecisionMemoTable,
   buildOutageComparisonRows,
   compareBomTierCosts,
   type DecisionMemoTableRow
-} from "../../lib/compare/option-rows.js";
-import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
-import {formatNumber} from "../../lib/text/format.js";
+} from "../../lib/analyses/compare/option-rows.js";
+import {type Currency, formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {formatNumber} from "../../lib/common/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
 import {isCurrentScenario} from "../scenario.js";

@@ -1,21 +1,21 @@
 // Renders the controls that choose which scenarios the decision memo compares with the baseline.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
-import {withExplicitStartDate} from "../../lib/growth/fleet.js";
-import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import type {SavedScenario} from "../../lib/scenario/file.js";
+import {MAX_COMPARED_SCENARIOS} from "../../lib/analyses/compare/comparison.js";
+import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
+import {formatCount} from "../../lib/common/text/format.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import type {SavedScenario} from "../../lib/inputs/scenario/file.js";
 import {
   type AlternativeScenarioInterpretation,
   formatScenarioQuery,
   parseSavedScenarioQuery
-} from "../../lib/scenario/link.js";
-import {formatCount} from "../../lib/text/format.js";
+} from "../../lib/inputs/scenario/link.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
-import {readBrowserStorage, readSavedScenarios, writeBrowserStorage, writeSavedScenarios} from "../storage.js";
-import {getTodayIsoDate} from "../today.js";
+import {readBrowserStorage, readSavedScenarios, writeBrowserStorage, writeSavedScenarios} from "../state/storage.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {type DecisionMemoState, isLayoutComparisonEnabled, setLayoutComparisonEnabled} from "./follow-memo.js";
 
 /** A scenario from browser storage or from the URL that the user can add to the decision memo's comparison. */

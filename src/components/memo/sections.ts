@@ -1,17 +1,17 @@
 // Renders the memo sections that describe the selected option: diagram, BOM, action plan, open issues and assumptions.
 
-import {buildArchitectureDiagram} from "../../lib/bom/architecture.js";
-import {describePrerequisites} from "../../lib/bom/prerequisites.js";
-import {renderArchitectureSvg} from "../../lib/export/architecture-svg.js";
-import {formatActionDeadline} from "../../lib/growth/actions.js";
-import {describeServersToOrder} from "../../lib/plan/headline.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {toSentenceCase} from "../../lib/text/sentence-case.js";
+import {buildArchitectureDiagram} from "../../lib/analyses/bom/architecture.js";
+import {describePrerequisites} from "../../lib/analyses/bom/prerequisites.js";
+import {formatActionDeadline} from "../../lib/analyses/growth/actions.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
+import {describeServersToOrder} from "../../lib/model/plan/headline.js";
+import {renderArchitectureSvg} from "../../lib/outputs/architecture-svg.js";
 import {renderAssumptionList} from "../assumptions.js";
 import {COST_ROUNDING_NOTE, renderBomTable} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {buildBomInCurrency, type PlanRenderContext} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
+import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 

@@ -1,21 +1,21 @@
 // Renders the top of the decision memo: its title, summary, key figures and rationale.
 
-import {formatMachineCount, sumBomLines} from "../../lib/bom/groups.js";
-import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/compare/comparison.js";
-import {summarizeSelectedPlan} from "../../lib/compare/memo.js";
-import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {formatForecastDate} from "../../lib/growth/dates.js";
-import {formatMessage} from "../../lib/model/messages.js";
-import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatLongDate} from "../../lib/text/dates.js";
-import {formatNumber} from "../../lib/text/format.js";
+import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
+import {summarizeSelectedPlan} from "../../lib/analyses/compare/memo.js";
+import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
+import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatLongDate} from "../../lib/common/text/dates.js";
+import {formatNumber} from "../../lib/common/text/format.js";
+import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {syncInputWithUrl} from "../state/url-parameters.js";
 import {renderExplainableNumber} from "../table.js";
-import {getTodayIsoDate} from "../today.js";
-import {syncInputWithUrl} from "../url-parameters.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 export function renderMemoDocumentTitle({plan, catalog}: PlanRenderContext): HTMLElement {

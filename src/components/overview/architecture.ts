@@ -8,17 +8,17 @@ import {
   formatClusterCardTitle,
   type ManagementClusterDiagramCard,
   type RegionBlastRadius
-} from "../../lib/bom/architecture.js";
-import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/bom/bom.js";
-import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/bom/groups.js";
-import {isOmittedByNkpInstaller} from "../../lib/bom/installer-support.js";
-import {getBomTierToggleState, switchableBomTierIds} from "../../lib/bom/switches.js";
-import {memoize} from "../../lib/engine/memoize.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
-import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
-import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
-import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/tiers/registry.js";
+} from "../../lib/analyses/bom/architecture.js";
+import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/analyses/bom/bom.js";
+import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
+import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
+import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
+import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
+import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
 import {renderDeltaFromBaseline} from "../delta.js";
 import {
   createButton,
@@ -30,9 +30,9 @@ import {
 } from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../live-plan.js";
 import {patchChildren} from "../patch.js";
 import {changeScenario} from "../scenario.js";
+import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 
 /**
  * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against
@@ -107,7 +107,7 @@ function renderHeading({live: {plan}, bom}: Diagram, architecture: ArchitectureD
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = createSegmentedControl("Sizing method", methods, basis, (next) => changeScenario({basis: next}));
   const download = async () => {
-    const {renderArchitectureSvg} = await import("../../lib/export/architecture-svg.js");
+    const {renderArchitectureSvg} = await import("../../lib/outputs/architecture-svg.js");
     downloadFile(
       formatDownloadFileName("architecture", plan.scenario, "svg"),
       renderArchitectureSvg(architecture, plan),

@@ -1,12 +1,12 @@
 // Renders the Overview's forecast section.
 
-import {hasExistingHostInventory} from "../../lib/cost/existing-hosts.js";
-import type {OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
-import {listExistingNodeGroups} from "../../lib/sizing/nodes/existing-nodes.js";
+import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
+import {hasExistingHostInventory} from "../../lib/model/cost/existing-hosts.js";
+import {listExistingNodeGroups} from "../../lib/model/nodes/existing-nodes.js";
 import {renderCapacityChart, renderGrowthActionList} from "../capacity-chart.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 
 /** Renders the capacity chart with the action plan below it, or a placeholder until the forecast is available. */
 export function renderCapacityForecastSection(

@@ -1,14 +1,14 @@
 // Renders the paragraph below the Overview's heading.
 
+import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import {
   describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
   describePlanUnderOtherSizingMethod
-} from "../../lib/plan/summary.js";
-import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
+} from "../../lib/model/plan/summary.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {changeScenario, isCurrentScenario, isScenarioSettled, waitUntilScenarioSettles} from "../scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
 /**
  * Renders the Overview's lead paragraph, which says what constrains the plan. For NKP, it also compares Headroom's

@@ -1,14 +1,14 @@
 // Renders the Overview's key figures. Most update on every frame, but the runway and the TCO wait for the forecast.
 
-import {formatMachineCount, sumBomLines} from "../../lib/bom/groups.js";
-import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
-import {countMonthsUntil, formatShortMonth} from "../../lib/growth/dates.js";
-import {computeDepreciationInWholeUsd} from "../../lib/growth/money.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import type {OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
-import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatCount, formatNumber} from "../../lib/text/format.js";
+import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {countMonthsUntil, formatShortMonth} from "../../lib/analyses/growth/dates.js";
+import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
+import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
+import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
+import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {
   buildCurrentAndBaselineBoms,
   type CurrentAndBaselinePlans,
@@ -17,7 +17,7 @@ import {
 import {renderDeltaFromBaseline, renderDeltaLoadingPlaceholder, renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
 /**

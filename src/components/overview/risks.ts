@@ -1,12 +1,12 @@
 // Renders the Overview's list of risks and assumptions.
 
-import {noticeCodesDuplicatingForecastActions} from "../../lib/plan/notices.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {splitSentences} from "../../lib/text/format.js";
+import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {splitSentences} from "../../lib/common/text/format.js";
+import {noticeCodesDuplicatingForecastActions} from "../../lib/model/plan/notices.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {collapseWithShowAllButton} from "../table.js";
 
 /**

@@ -1,12 +1,12 @@
 // Renders the row below the Overview's key figures that offers lower-cost designs.
 
-import type {ClusterLayoutComparison} from "../../lib/queries/layout-forecast.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
-import {listCostSavings} from "../../lib/queries/savings.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import type {ClusterLayoutComparison} from "../../lib/analyses/queries/layout-forecast.js";
+import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
+import {listCostSavings} from "../../lib/analyses/queries/savings.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
 import {createScenarioChangeButton, isCurrentScenario} from "../scenario.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 
 /** Renders a button for each lower-cost design. The row is always present, so that the page does not jump. */
 export function renderCostSavings(

@@ -1,12 +1,12 @@
 // Renders the Overview's table of the resources that reach their capacity first.
 
-import {formatShortMonth} from "../../lib/growth/dates.js";
-import {formatResourceHeadroomRow} from "../../lib/growth/headroom/table.js";
-import type {OverviewPageDetails} from "../../lib/queries/overview-details.js";
-import {formatPercent} from "../../lib/text/format.js";
+import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
+import {formatResourceHeadroomRow} from "../../lib/analyses/growth/headroom/table.js";
+import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
+import {formatPercent} from "../../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {BackgroundCalculationResult} from "../live-plan.js";
 import {renderInlineStackedBar} from "../meter.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 
 /** Renders each resource's current utilization, and the fleet size and date at which it runs out. */

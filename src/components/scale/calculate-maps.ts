@@ -1,7 +1,11 @@
 // Calculates the whole map and its close-up, coarse first and then with more detail in each step.
 
-import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
-import type {PrecomputedScaleMap, ScaleMapFleetSize, ScaleMapPlanSummary} from "../../lib/sweep/fleet-summary.js";
+import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
+import type {
+  PrecomputedScaleMap,
+  ScaleMapFleetSize,
+  ScaleMapPlanSummary
+} from "../../lib/analyses/sweep/fleet-summary.js";
 import {
   createCostBandClassifier,
   createManagementClusterCountClassifier,
@@ -10,16 +14,16 @@ import {
   type ScaleMapClassifier,
   type ScaleMapColorMode,
   type ScaleMapLegendCategory
-} from "../../lib/sweep/map-areas.js";
-import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../lib/sweep/map-axes.js";
+} from "../../lib/analyses/sweep/map-areas.js";
+import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../lib/analyses/sweep/map-axes.js";
 import {
   fillScaleMapGrid,
   getFleetSizeKey,
   listCoarseGridFleetSizes,
   type ScaleMapCellPosition
-} from "../../lib/sweep/map-grid.js";
-import type {PlanRenderContext} from "../live-plan.js";
-import {getTodayIsoDate} from "../today.js";
+} from "../../lib/analyses/sweep/map-grid.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {getPlanSummaryCache} from "./fleet-planner.js";
 
 export interface ScaleMapCell extends ScaleMapCellPosition {

@@ -1,21 +1,21 @@
 // Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {memoize} from "../../lib/engine/memoize.js";
-import {type MonthlyManagementPlaneSize, projectMonthlyFleets} from "../../lib/growth/growth-path.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {completeScenario} from "../../lib/scenario/scenario.js";
+import {type MonthlyManagementPlaneSize, projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
 import {
   getScenarioKeyIgnoringFleetSize,
   type PrecomputedScaleMap,
   type ScaleMapFleetSize,
   type ScaleMapPlanSummary,
   withoutFleetSize
-} from "../../lib/sweep/fleet-summary.js";
-import {getFleetSizeKey} from "../../lib/sweep/map-grid.js";
-import type {PlanRenderContext} from "../live-plan.js";
-import {getTodayIsoDate} from "../today.js";
-import {sendWebWorkerQuery} from "../worker-queries.js";
+} from "../../lib/analyses/sweep/fleet-summary.js";
+import {getFleetSizeKey} from "../../lib/analyses/sweep/map-grid.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {sendWebWorkerQuery} from "../workers/worker-queries.js";
 import {scaleMapWebWorkerQueues} from "../workers.js";
 
 /**

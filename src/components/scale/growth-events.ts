@@ -1,22 +1,22 @@
 // Renders the Scale map page's heading and the list of changes along the growth path.
 
-import {formatShortMonth} from "../../lib/growth/dates.js";
+import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
 import {
   buildGrowthTimeline,
   describeNextRequiredChange,
   type GrowthTimelineEntry,
   type MonthlyManagementPlaneSize
-} from "../../lib/growth/growth-path.js";
+} from "../../lib/analyses/growth/growth-path.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {
   describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
   describeManagementClusterCount
-} from "../../lib/plan/summary.js";
-import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
+} from "../../lib/model/plan/summary.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {formatClusterAndMachineCounts} from "./readout.js";
 
 export type MonthlySizingForecastResult = BackgroundCalculationResult<readonly MonthlyManagementPlaneSize[]>;

@@ -1,9 +1,9 @@
 // Converts between fleets, cells and pixels for one map at one width.
 
 import * as Plot from "@observablehq/plot";
-import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
-import type {ScaleMapAxes} from "../../lib/sweep/map-axes.js";
-import type {ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
+import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
+import type {ScaleMapAxes} from "../../lib/analyses/sweep/map-axes.js";
+import type {ScaleMapCellPosition} from "../../lib/analyses/sweep/map-grid.js";
 
 export type ScaleMapZoomLevel = "whole" | "close-up";
 

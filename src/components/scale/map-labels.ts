@@ -1,9 +1,9 @@
 // Places the names of the scale tiers and the labels of the areas on a map, clear of each other and of the growth path.
 
 import {groups, mean, sort} from "d3-array";
-import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
-import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
-import {findMapCell} from "../../lib/sweep/map-grid.js";
+import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
+import {findMapCell} from "../../lib/analyses/sweep/map-grid.js";
+import type {ScalingGuideTierRow} from "../../lib/inputs/catalog/schemas.js";
 import type {ScaleMapCell} from "./calculate-maps.js";
 import {
   boxContainsPoint,

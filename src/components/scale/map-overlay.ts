@@ -3,9 +3,13 @@
 
 import {pairs} from "d3-array";
 import {svg} from "htl";
-import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
-import type {ScaleMapAxes} from "../../lib/sweep/map-axes.js";
-import {getFleetSizeAtGridPoint, getFleetSizeKey, type ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
+import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
+import type {ScaleMapAxes} from "../../lib/analyses/sweep/map-axes.js";
+import {
+  getFleetSizeAtGridPoint,
+  getFleetSizeKey,
+  type ScaleMapCellPosition
+} from "../../lib/analyses/sweep/map-grid.js";
 import {
   boxContainsPoint,
   convertFleetSizeToPixel,

@@ -3,8 +3,8 @@
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
 import {svg} from "htl";
-import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
-import {formatNumber} from "../../lib/text/format.js";
+import {formatNumber} from "../../lib/common/text/format.js";
+import type {ScalingGuideTierRow} from "../../lib/inputs/catalog/schemas.js";
 import type {ScaleMapCell} from "./calculate-maps.js";
 import type {ScaleMapPalette} from "./legend.js";
 import {convertFleetSizeToPixel, type PixelBox, type ScaleMapGeometry} from "./map-frame.js";

@@ -2,13 +2,13 @@
 // a fleet.
 
 import {svg} from "htl";
-import type {ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
 import {
   findMapCell,
   getFleetSizeAtGridPoint,
   isValidMapCell,
   type ScaleMapCellPosition
-} from "../../lib/sweep/map-grid.js";
+} from "../../lib/analyses/sweep/map-grid.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {ScaleMapGrid} from "./calculate-maps.js";

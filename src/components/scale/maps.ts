@@ -1,17 +1,17 @@
 // Coordinates the two maps, their legend and the readout. The elements last as long as the page, so a slider drag only
 // moves the fleet across them. The cells are recalculated once the scenario has stopped changing.
 
-import {formatPlansByFleetSizeCsv} from "../../lib/export/scale-map.js";
-import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
-import type {PrecomputedScaleMap, ScaleMapFleetSize} from "../../lib/sweep/fleet-summary.js";
-import type {ScaleMapColorMode} from "../../lib/sweep/map-areas.js";
-import {formatCount} from "../../lib/text/format.js";
-import {getErrorMessage} from "../../lib/text/parse.js";
+import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
+import type {PrecomputedScaleMap, ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
+import type {ScaleMapColorMode} from "../../lib/analyses/sweep/map-areas.js";
+import {formatCount} from "../../lib/common/text/format.js";
+import {getErrorMessage} from "../../lib/common/text/parse.js";
+import {formatPlansByFleetSizeCsv} from "../../lib/outputs/scale-map.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {changeScenario, waitUntilScenarioSettles} from "../scenario.js";
-import {getTodayIsoDate} from "../today.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {
   type CalculatedScaleMaps,
   calculateScaleMaps,

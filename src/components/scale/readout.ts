@@ -1,13 +1,23 @@
 // Renders the figures of the current fleet, or of the fleet under the map's cursor. They always come from an exact plan
 // for that fleet.
 
-import {plan} from "../../lib/plan/plan.js";
-import {type ScaleMapFleetSize, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
-import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, formatPercent, formatScaleTierName, lowerFirst} from "../../lib/text/format.js";
+import {
+  type ScaleMapFleetSize,
+  summarizePlanForScaleMap,
+  withoutFleetSize
+} from "../../lib/analyses/sweep/fleet-summary.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {
+  formatCount,
+  formatNumber,
+  formatPercent,
+  formatScaleTierName,
+  lowerFirst
+} from "../../lib/common/text/format.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "../delta.js";
 import {type ElementChild, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
 export function formatClusterAndMachineCounts({clusters, machines}: ScaleMapFleetSize): string {

@@ -2,23 +2,23 @@
 // data loader.
 
 import type {ScaleTierCostRow} from "../../data/scale-tier-table.js";
-import {explainPlanOrBomNumberAtPath, getTotalDiskGiBExplanationPath} from "../../lib/bom/explain.js";
-import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {plan} from "../../lib/plan/plan.js";
-import {type ScenarioInput, scenarioFields} from "../../lib/scenario/fields.js";
-import {getOptionLabel} from "../../lib/scenario/link.js";
-import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
-import {type ScaleTierPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
-import {completeScenario} from "../../lib/scenario/scenario.js";
-import {getScaleTierRow} from "../../lib/sizing/base/guide.js";
-import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
-import {type Currency, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, upperFirst} from "../../lib/text/format.js";
+import {explainPlanOrBomNumberAtPath, getTotalDiskGiBExplanationPath} from "../../lib/analyses/bom/explain.js";
+import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber, upperFirst} from "../../lib/common/text/format.js";
+import type {ScalingGuideTierRow} from "../../lib/inputs/catalog/schemas.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {getOptionLabel} from "../../lib/inputs/scenario/link.js";
+import {getInfrastructureOption} from "../../lib/inputs/scenario/runs-on.js";
+import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
+import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
+import {getScaleTierRow} from "../../lib/model/base/guide.js";
+import {resolvePlatformId} from "../../lib/model/demand/platform.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
-import type {PlanRenderContext} from "../live-plan.js";
 import {replaceScenarioAndResetBaseline} from "../scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 
 interface TierColumn {

@@ -1,12 +1,16 @@
 // Keeps the scenarios that the decision memo compares in the page's URL, so that links carry them along.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
-import {formatComparisonQuery, type ParsedComparisonQuery, parseComparisonQuery} from "../../lib/compare/link.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {formatScenarioQuery} from "../../lib/scenario/link.js";
-import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
-import {setUrlParameter} from "../url-parameters.js";
+import {MAX_COMPARED_SCENARIOS} from "../../lib/analyses/compare/comparison.js";
+import {
+  formatComparisonQuery,
+  type ParsedComparisonQuery,
+  parseComparisonQuery
+} from "../../lib/analyses/compare/link.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {readBrowserStorage, writeBrowserStorage} from "../state/storage.js";
+import {setUrlParameter} from "../state/url-parameters.js";
 
 const PARAMETER = "d.with";
 const listeners = new Set<() => void>();

@@ -1,20 +1,20 @@
 // Builds the input bar at the top of every page: scale tier presets, two fleet sliders and shortcuts to the settings.
 
-import type {FleetSizeSliderMode} from "../../lib/plan/design-zones.js";
-import {type FieldKey, type Scenario, scenarioFields} from "../../lib/scenario/fields.js";
-import {describeGrowth} from "../../lib/scenario/forms/growth-model.js";
-import {getOptionLabel} from "../../lib/scenario/link.js";
-import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
-import {applyScenarioPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
-import {completeScenario, getDefaultMachineCount} from "../../lib/scenario/scenario.js";
-import {findScaleTier} from "../../lib/sizing/base/guide.js";
-import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
-import {formatCount, formatToAboutThreeDigits} from "../../lib/text/format.js";
+import {formatCount, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {describeGrowth} from "../../lib/inputs/scenario/forms/growth-model.js";
+import {getOptionLabel} from "../../lib/inputs/scenario/link.js";
+import {getInfrastructureOption} from "../../lib/inputs/scenario/runs-on.js";
+import {applyScenarioPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
+import {completeScenario, getDefaultMachineCount} from "../../lib/inputs/scenario/scenario.js";
+import {findScaleTier} from "../../lib/model/base/guide.js";
+import {resolvePlatformId} from "../../lib/model/demand/platform.js";
+import type {FleetSizeSliderMode} from "../../lib/model/plan/design-zones.js";
 import {createButton, createSegmentedControl, el, setText} from "../dom.js";
 import {reportLoadFailure} from "../load-failure.js";
-import {requestManagementClusterCountRanges} from "../worker-queries.js";
+import type {ScenarioStore} from "../state/store.js";
+import {requestManagementClusterCountRanges} from "../workers/worker-queries.js";
 import {createFleetSizeSlider, type FleetSizeSlider} from "./slider.js";
-import type {ScenarioStore} from "./store.js";
 
 /**
  * Creates the input bar and keeps it in sync with the store. `settings` is the button that opens the Settings drawer.

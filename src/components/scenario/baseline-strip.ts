@@ -1,12 +1,12 @@
 // Builds the strip below the input bar, which names the baseline and lists the settings that differ from it.
 
-import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
-import {omitSettingsInheritedFromExample} from "../../lib/scenario/scale-tiers.js";
-import {completeScenario} from "../../lib/scenario/scenario.js";
-import {formatCount} from "../../lib/text/format.js";
+import {formatCount} from "../../lib/common/text/format.js";
+import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
+import {omitSettingsInheritedFromExample} from "../../lib/inputs/scenario/scale-tiers.js";
+import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {createButton, el, setText} from "../dom.js";
+import type {ScenarioStore} from "../state/store.js";
 import {createOverridesPopover} from "./override-list.js";
-import type {ScenarioStore} from "./store.js";
 
 const HINTS = {
   example: "Drag a slider to try a what-if, or start a plan for your own fleet.",

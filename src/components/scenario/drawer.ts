@@ -1,10 +1,10 @@
 // Builds the Settings drawer, which opens next to the results. Its contents load when it first opens.
 
-import {getFieldElementId} from "../../lib/scenario/field-kinds.js";
-import {type FieldKey, scenarioFields} from "../../lib/scenario/fields.js";
+import {getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
+import {type FieldKey, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {createButton, el} from "../dom.js";
 import type {SettingsPanel} from "../settings/panel.js";
-import type {ScenarioStore} from "./store.js";
+import type {ScenarioStore} from "../state/store.js";
 
 /** The Settings drawer's element, together with the button that opens and closes it. */
 export interface SettingsDrawer {

@@ -1,11 +1,11 @@
 // Builds the File menu and the Share button in the site header.
 
-import {withExplicitStartDate} from "../../lib/growth/fleet.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
-import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/scenario/link.js";
-import {completeScenario, pickNonDefaultFields} from "../../lib/scenario/scenario.js";
-import {getErrorMessage} from "../../lib/text/parse.js";
+import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
+import {getErrorMessage} from "../../lib/common/text/parse.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {formatScenarioFile, parseScenarioFile} from "../../lib/inputs/scenario/file.js";
+import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {completeScenario, pickNonDefaultFields} from "../../lib/inputs/scenario/scenario.js";
 import {createButton} from "../dom.js";
 import {
   createDropdownMenu,
@@ -14,11 +14,11 @@ import {
   formatDownloadFileName,
   readUploadedText
 } from "../files.js";
-import {readBrowserStorage, saveScenarioInBrowser} from "../storage.js";
-import {getTodayIsoDate} from "../today.js";
+import {readBrowserStorage, saveScenarioInBrowser} from "../state/storage.js";
+import type {ScenarioStore} from "../state/store.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {formatShareUrl} from "../state/url.js";
 import {addComparedScenario} from "./alternatives.js";
-import type {ScenarioStore} from "./store.js";
-import {formatShareUrl} from "./url.js";
 
 /**
  * Creates the File menu. The `load` callback must open a scenario as the new baseline and report any parsing errors.

@@ -1,15 +1,15 @@
 // Lists the scenario's overridden limits and model parameters below the input bar, each with a Reset button.
 // It also marks the overrides that have no effect on the plan.
 
+import {formatCount} from "../../lib/common/text/format.js";
 import {
   describeIneffectiveOverride,
   describeOverrides,
   isWorkloadClusterParameter
-} from "../../lib/scenario/overrides/describe.js";
-import {isWithdrawnOverride} from "../../lib/scenario/overrides/withdrawn.js";
-import {formatCount} from "../../lib/text/format.js";
+} from "../../lib/inputs/scenario/overrides/describe.js";
+import {isWithdrawnOverride} from "../../lib/inputs/scenario/overrides/withdrawn.js";
 import {createButton, el} from "../dom.js";
-import type {ScenarioStore} from "./store.js";
+import type {ScenarioStore} from "../state/store.js";
 
 /**
  * Creates a button that shows how many built-in values the user has overridden, and opens a list of them. The button is
@@ -75,7 +75,7 @@ export function createOverridesPopover(store: ScenarioStore): HTMLElement {
     if (!notes.size) return;
 
     const input = store.value;
-    const ids = await import("../worker-queries.js")
+    const ids = await import("../workers/worker-queries.js")
       .then(({requestIneffectiveOverrides}) => requestIneffectiveOverrides(input))
       .catch(() => []); // If the check fails, no override is marked until the next change repeats it.
     if (input === store.value) markIneffective(ids);

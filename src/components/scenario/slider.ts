@@ -1,10 +1,10 @@
 // Builds a fleet slider: a number box and a track that marks the baseline and the sizes at which the design changes.
 
-import type {ManagementClusterCountBreakpoint} from "../../lib/plan/design-zones.js";
-import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/field-kinds.js";
-import {scenarioFields} from "../../lib/scenario/fields.js";
-import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
-import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
+import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/common/text/format.js";
+import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
+import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {computeSliderRange, type SliderRange} from "../../lib/inputs/scenario/slider-range.js";
+import type {ManagementClusterCountBreakpoint} from "../../lib/model/plan/design-zones.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {createValidatedTextBox} from "../inputs.js";
 

@@ -1,13 +1,13 @@
 // Defines the selects that set several fields at once: provider, platform, control plane type and growth model.
 
-import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
-import {type Scenario, scenarioFields} from "../../lib/scenario/fields.js";
-import type {FormOption, ScenarioChanges} from "../../lib/scenario/forms/form.js";
-import {type GrowthModel, getGrowthModel, growthModelLabels} from "../../lib/scenario/forms/growth-model.js";
-import {getOptionLabel} from "../../lib/scenario/link.js";
-import {getInfrastructureOption, infrastructureOptions} from "../../lib/scenario/runs-on.js";
-import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
-import {upperFirst} from "../../lib/text/format.js";
+import {upperFirst} from "../../lib/common/text/format.js";
+import {hostedFlavours, platformIds} from "../../lib/inputs/catalog/vocabulary.js";
+import {type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import type {FormOption, ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
+import {type GrowthModel, getGrowthModel, growthModelLabels} from "../../lib/inputs/scenario/forms/growth-model.js";
+import {getOptionLabel} from "../../lib/inputs/scenario/link.js";
+import {getInfrastructureOption, infrastructureOptions} from "../../lib/inputs/scenario/runs-on.js";
+import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import type {ScenarioDropdownDefinition} from "../inputs.js";
 
 /**

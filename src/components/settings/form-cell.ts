@@ -5,7 +5,7 @@ import {
   type FormOption,
   joinCheckedValues,
   splitCheckedValues
-} from "../../lib/scenario/forms/form.js";
+} from "../../lib/inputs/scenario/forms/form.js";
 import {el} from "../dom.js";
 import {setSelectOptions} from "../inputs.js";
 

@@ -1,13 +1,13 @@
 // Renders the form of a structured setting. Invalid rows stay as typed, and the plan keeps the last valid value.
 
+import {upperFirst} from "../../lib/common/text/format.js";
 import {
   type FormCellAddress,
   FormError,
   type FormRowValues,
   type ScenarioFormContext,
   type SettingFormDefinition
-} from "../../lib/scenario/forms/form.js";
-import {upperFirst} from "../../lib/text/format.js";
+} from "../../lib/inputs/scenario/forms/form.js";
 import {createButton, el} from "../dom.js";
 import {
   createErrorMessageElement,

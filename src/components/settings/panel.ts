@@ -1,20 +1,20 @@
 // Builds the contents of the Settings drawer: the common inputs first, and the rest in collapsed groups.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {describeSettingValue} from "../../lib/scenario/describe-changes.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {describeSettingValue} from "../../lib/inputs/scenario/describe-changes.js";
 import {
   type FieldGroup,
   type FieldKey,
   fieldGroupNames,
   listFieldsInGroup,
   scenarioFields
-} from "../../lib/scenario/fields.js";
-import {nameNumberPairFormsBySetting} from "../../lib/scenario/forms/amount-forms.js";
-import {fleetFormsBySetting} from "../../lib/scenario/forms/fleet-forms.js";
-import type {ScenarioFormContext, SettingFormDefinition} from "../../lib/scenario/forms/form.js";
-import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.js";
-import {unitPickerFormsBySetting} from "../../lib/scenario/forms/unit-forms.js";
-import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/scenario/scenario.js";
+} from "../../lib/inputs/scenario/fields.js";
+import {nameNumberPairFormsBySetting} from "../../lib/inputs/scenario/forms/amount-forms.js";
+import {fleetFormsBySetting} from "../../lib/inputs/scenario/forms/fleet-forms.js";
+import type {ScenarioFormContext, SettingFormDefinition} from "../../lib/inputs/scenario/forms/form.js";
+import {explainWhySettingHasNoEffect} from "../../lib/inputs/scenario/forms/relevance.js";
+import {unitPickerFormsBySetting} from "../../lib/inputs/scenario/forms/unit-forms.js";
+import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {createButton, el} from "../dom.js";
 import {
   createScenarioDropdown,
@@ -24,8 +24,8 @@ import {
   type ScenarioFieldControl
 } from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
-import {loadCatalogWithPrices} from "../prices.js";
-import type {ScenarioStore} from "../scenario/store.js";
+import {loadCatalogWithPrices} from "../state/prices.js";
+import type {ScenarioStore} from "../state/store.js";
 import {multiSettingDropdownsByField, needsSeparateNkpEditionInput} from "./combined-selects.js";
 import {createMultiValueSettingEditor} from "./form-editor.js";
 

@@ -2,13 +2,13 @@
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
-import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
 import {
   formatPredictionError,
   type MeasuredVsPredictedValue,
   summarizePredictionAccuracy
-} from "../../lib/compare/evidence.js";
-import {formatToAboutThreeDigits, splitSentences} from "../../lib/text/format.js";
+} from "../../lib/analyses/compare/evidence.js";
+import {formatToAboutThreeDigits, splitSentences} from "../../lib/common/text/format.js";
+import type {Catalog, ReferenceTables} from "../../lib/inputs/catalog/tables.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";

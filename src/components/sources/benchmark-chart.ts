@@ -2,10 +2,10 @@
 
 import * as Plot from "@observablehq/plot";
 import {greatest, ticks} from "d3-array";
-import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
-import type {MeasuredVsPredictedValue} from "../../lib/compare/evidence.js";
-import {plan} from "../../lib/plan/plan.js";
-import {formatCount, formatToAboutThreeDigits} from "../../lib/text/format.js";
+import type {MeasuredVsPredictedValue} from "../../lib/analyses/compare/evidence.js";
+import {formatCount, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
+import type {Catalog, ReferenceTables} from "../../lib/inputs/catalog/tables.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {renderChart} from "../chart.js";
 
 const API_SERVER = "API server";

@@ -1,29 +1,29 @@
 // Shows the guide's design next to the calculated sizing, with the cost of each and the reasons for the gap.
 
-import {buildBom} from "../../lib/bom/bom.js";
-import {type BomGroup, type BomTotals, describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
-import type {MeasuredVsPredictedValue} from "../../lib/compare/evidence.js";
+import {buildBom} from "../../lib/analyses/bom/bom.js";
+import {type BomGroup, type BomTotals, describeBomLineSizes, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import type {MeasuredVsPredictedValue} from "../../lib/analyses/compare/evidence.js";
 import {
   compareWithScalingGuide,
   type ScalingGuideComparison,
   type ScalingGuideComparisonRow
-} from "../../lib/compare/guide-comparison.js";
-import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
-import type {ScalingGuideDifferenceReason} from "../../lib/compare/guide-reasons.js";
-import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {formatScalingGuideComparisonCsv} from "../../lib/export/guide-comparison.js";
-import type {OverviewPageGrowthForecast} from "../../lib/queries/overview.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/text/currency.js";
-import {formatCount, formatNumber} from "../../lib/text/format.js";
+} from "../../lib/analyses/compare/guide-comparison.js";
+import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/analyses/compare/guide-designs.js";
+import type {ScalingGuideDifferenceReason} from "../../lib/analyses/compare/guide-reasons.js";
+import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {formatTcoLabel} from "../../lib/model/cost/cost.js";
+import {formatScalingGuideComparisonCsv} from "../../lib/outputs/guide-comparison.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
-import {getTodayIsoDate} from "../today.js";
-import {sendWebWorkerQuery} from "../worker-queries.js";
+import {sendWebWorkerQuery} from "../workers/worker-queries.js";
 import {createWebWorkerRequestQueue} from "../workers.js";
 
 type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewPageGrowthForecast>> | undefined;

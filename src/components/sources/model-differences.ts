@@ -1,9 +1,9 @@
 // Lists where the model departs from its source documents, and the sizing of the guide that it does not use.
 
-import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
-import {formatScaleTierName} from "../../lib/text/format.js";
+import {formatScaleTierName} from "../../lib/common/text/format.js";
+import type {Catalog, ReferenceTables} from "../../lib/inputs/catalog/tables.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {renderSourceDocumentLinks} from "./source-list.js";
 

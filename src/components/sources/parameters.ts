@@ -1,10 +1,10 @@
 // Shows the model's parameters, and whether a plan stays within the sizes at which they were measured.
 
 import {sort} from "d3-array";
-import {checkCoefficientsAgainstMeasuredRange} from "../../lib/sizing/demand/demand.js";
-import {formatCount, formatToAboutThreeDigits, formatUpToTenDecimals} from "../../lib/text/format.js";
+import {formatCount, formatToAboutThreeDigits, formatUpToTenDecimals} from "../../lib/common/text/format.js";
+import {checkCoefficientsAgainstMeasuredRange} from "../../lib/model/demand/demand.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {renderSourceDocumentLinks} from "./source-list.js";
 

@@ -1,8 +1,8 @@
 // Lets the user browse every data table of the model.
 
 import {sort} from "d3-array";
-import type {Catalog, OperationsPageTables, ReferenceTables} from "../../lib/catalog/tables.js";
-import {formatCount, formatUpToTenDecimals} from "../../lib/text/format.js";
+import {formatCount, formatUpToTenDecimals} from "../../lib/common/text/format.js";
+import type {Catalog, OperationsPageTables, ReferenceTables} from "../../lib/inputs/catalog/tables.js";
 import {getDataColumnLabel, getDataTableLabel} from "../data-labels.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";

@@ -1,6 +1,6 @@
 // Lists the source documents, and links to them by title.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
 

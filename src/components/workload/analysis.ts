@@ -1,18 +1,18 @@
 // Sizes the selected workload cluster, and registers the explanations of its figures.
 
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {splitSentences} from "../../lib/text/format.js";
-import type {WorkloadClusterDataTables} from "../../lib/workload/figures.js";
-import {findProfileOrLargest, withProfileNodeCount} from "../../lib/workload/profiles.js";
+import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
+import {findProfileOrLargest, withProfileNodeCount} from "../../lib/analyses/workload/profiles.js";
 import {
   explainWorkloadClusterValue,
   listUntestedScaleWarnings,
   sizeWorkloadCluster,
   summarizeWorkloadCluster,
   type WorkloadClusterSizing
-} from "../../lib/workload/workload.js";
+} from "../../lib/analyses/workload/workload.js";
+import {splitSentences} from "../../lib/common/text/format.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {registerDisplayedPlan} from "../explain.js";
-import type {PlanRenderContext} from "../live-plan.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 import type {WorkloadClusterFormValue} from "./form.js";
 
 export interface WorkloadClusterSizingReport extends WorkloadClusterSizing {

@@ -1,22 +1,22 @@
 // Creates the form for the settings of one workload cluster. The URL stores them next to the scenario.
 
 import {
-  type FieldDefinition,
-  formatFieldLabelWithUnit,
-  getAutoOrNoneKeyword,
-  getFieldElementId
-} from "../../lib/scenario/field-kinds.js";
-import {describeAllowedValues, parseFieldText} from "../../lib/scenario/parse.js";
-import {
   formatWorkloadClusterQuery,
   type PartialWorkloadClusterSettings,
   parseWorkloadClusterQuery,
   type WorkloadClusterFieldKey,
   workloadClusterFieldDefinitions,
   workloadClusterFieldKeys
-} from "../../lib/workload/fields.js";
+} from "../../lib/analyses/workload/fields.js";
+import {
+  type FieldDefinition,
+  formatFieldLabelWithUnit,
+  getAutoOrNoneKeyword,
+  getFieldElementId
+} from "../../lib/inputs/scenario/field-kinds.js";
+import {describeAllowedValues, parseFieldText} from "../../lib/inputs/scenario/parse.js";
 import {el} from "../dom.js";
-import {replaceUrlParameters, setUrlParameter} from "../url-parameters.js";
+import {replaceUrlParameters, setUrlParameter} from "../state/url-parameters.js";
 
 const PROFILE_PARAMETER = "k.profile";
 

@@ -1,13 +1,13 @@
 // Lets the user choose which cluster profile the page describes.
 
-import type {Scenario} from "../../lib/scenario/fields.js";
-import {formatCount} from "../../lib/text/format.js";
 import {
   AVERAGE_CLUSTER_PROFILE_NAME,
   countProfileNodes,
   findProfileOrLargest,
   hasExplicitNodeCount
-} from "../../lib/workload/profiles.js";
+} from "../../lib/analyses/workload/profiles.js";
+import {formatCount} from "../../lib/common/text/format.js";
+import type {Scenario} from "../../lib/inputs/scenario/fields.js";
 import {createSegmentedControl, el} from "../dom.js";
 import type {WorkloadClusterFormValue} from "./form.js";
 

@@ -1,7 +1,7 @@
 // Renders the chart and the tables of the Workload cluster page.
 
-import {formatPercent} from "../../lib/text/format.js";
-import type {WorkloadClusterDataTables} from "../../lib/workload/figures.js";
+import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
+import {formatPercent} from "../../lib/common/text/format.js";
 import {dimElementWhenStale} from "../dom.js";
 import {renderLimitUtilizationChart} from "../limits.js";
 import {isCurrentScenario} from "../scenario.js";

@@ -1,20 +1,23 @@
 // Pairs each measurement from this project's Cluster API benchmark with the model's prediction.
 
 import {max, mean, min} from "d3-array";
-import type {Catalog} from "../../lib/catalog/tables.js";
 import {
   maxFormula,
   sumFormula,
   sumOfProductsFormula,
   variadicProductFormula
-} from "../../lib/engine/common-formulas.js";
-import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/engine/estimates.js";
-import {plan} from "../../lib/plan/plan.js";
-import {cpuBoundCreationMinutesFormula, workersOverContentionThresholdFormula} from "../../lib/rollout/creation.js";
-import {controllerRestartApiCallsFormula} from "../../lib/sizing/demand/controllers.js";
-import {etcdMemoryFormula, type ManagementClusterDemand} from "../../lib/sizing/demand/demand.js";
-import {initialReconcileSecondsFormula} from "../../lib/sizing/placement/recovery-time.js";
-import {formatCount} from "../../lib/text/format.js";
+} from "../../lib/common/engine/common-formulas.js";
+import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/common/engine/estimates.js";
+import {formatCount} from "../../lib/common/text/format.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {controllerRestartApiCallsFormula} from "../../lib/model/demand/controllers.js";
+import {etcdMemoryFormula, type ManagementClusterDemand} from "../../lib/model/demand/demand.js";
+import {initialReconcileSecondsFormula} from "../../lib/model/placement/recovery-time.js";
+import {plan} from "../../lib/model/plan/plan.js";
+import {
+  cpuBoundCreationMinutesFormula,
+  workersOverContentionThresholdFormula
+} from "../../lib/model/rollout/creation.js";
 import {labFleetToScenario} from "./lab-fleet.js";
 import type {CapiMeasurementRow, CapiRunRow} from "./lab-schemas.js";
 import {

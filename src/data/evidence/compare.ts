@@ -1,8 +1,8 @@
 // Compares the model's predictions with every benchmark and field report.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import type {MeasuredVsPredictedValue} from "../../lib/compare/evidence.js";
-import {renderMessage} from "../../lib/text/message-template.js";
+import type {MeasuredVsPredictedValue} from "../../lib/analyses/compare/evidence.js";
+import {renderMessage} from "../../lib/common/text/message-template.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {capiBenchmarks} from "./cluster-api.js";
 import {type Measured, requireDefined} from "./measured.js";
 import {

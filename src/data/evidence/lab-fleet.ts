@@ -1,6 +1,6 @@
 // Describes a fleet that the lab measured as a scenario, so that the model can predict its load.
 
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {CapiRunRow} from "./lab-schemas.js";
 
 /** A lab fleet is described by its object counts and by the number of API versions that its CRDs serve. */

@@ -10,7 +10,7 @@ import {
   nonNegativeNumberCellSchema,
   nullableCellSchema,
   textCellSchema
-} from "../../lib/catalog/read-table.js";
+} from "../../lib/inputs/catalog/read-table.js";
 
 /**
  * A run measures a fleet in one of these states, in order: idle after creation, being created, restarting a manager,

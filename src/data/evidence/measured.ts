@@ -1,13 +1,13 @@
 // Provides the types and helpers for comparing measurements with predictions.
 
-import type {Catalog} from "../../lib/catalog/tables.js";
-import type {CapiControllerManagerId} from "../../lib/catalog/vocabulary.js";
-import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/engine/estimates.js";
-import type {Formula} from "../../lib/engine/formula.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {getLoadCoefficientRow} from "../../lib/sizing/base/context.js";
-import type {ManagementClusterDemand} from "../../lib/sizing/demand/demand.js";
-import type {MessageParams} from "../../lib/text/message-template.js";
+import {buildLowLikelyHigh, createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/common/engine/estimates.js";
+import type {Formula} from "../../lib/common/engine/formula.js";
+import type {MessageParams} from "../../lib/common/text/message-template.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {CapiControllerManagerId} from "../../lib/inputs/catalog/vocabulary.js";
+import {getLoadCoefficientRow} from "../../lib/model/base/context.js";
+import type {ManagementClusterDemand} from "../../lib/model/demand/demand.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import type {Reference} from "./tables.js";
 
 /** A measurement of a real system, with the model's prediction. */

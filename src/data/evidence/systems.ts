@@ -1,21 +1,21 @@
 // Pairs measurements of etcd, Prometheus, ACM, Metal3 and other systems with the model's predictions.
 
 import {extent, sum} from "d3-array";
-import type {Catalog} from "../../lib/catalog/tables.js";
-import type {AuxiliaryControllerId, CapiControllerManagerId} from "../../lib/catalog/vocabulary.js";
-import {variadicProductFormula} from "../../lib/engine/common-formulas.js";
-import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/engine/estimates.js";
-import {plan} from "../../lib/plan/plan.js";
-import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {parseScenarioQuery} from "../../lib/scenario/link.js";
-import {getCapacityLimitRow} from "../../lib/sizing/base/context.js";
+import {variadicProductFormula} from "../../lib/common/engine/common-formulas.js";
+import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../lib/common/engine/estimates.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {AuxiliaryControllerId, CapiControllerManagerId} from "../../lib/inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {parseScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {getCapacityLimitRow} from "../../lib/model/base/context.js";
 import {
   etcdMemoryFormula,
   type ManagementClusterDemand,
   metricSeriesMemoryGBFormula,
   prometheusDiskGBFormula
-} from "../../lib/sizing/demand/demand.js";
-import {formatCount, formatNumber} from "../../lib/text/format.js";
+} from "../../lib/model/demand/demand.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {constant, demandIn, findController, type Measured, predict, requireDefined} from "./measured.js";
 import type {FieldReport, Reference} from "./tables.js";
 import {predictMetricsStackGiB, predictUnshardedStoreGB} from "./thanos.js";

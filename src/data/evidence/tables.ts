@@ -13,8 +13,8 @@ import {
   signedNumberCellSchema,
   textCellSchema,
   yesNoCellSchema
-} from "../../lib/catalog/read-table.js";
-import {referenceTableDefinitions, type ReferenceTables as Shown} from "../../lib/catalog/tables.js";
+} from "../../lib/inputs/catalog/read-table.js";
+import {referenceTableDefinitions, type ReferenceTables as Shown} from "../../lib/inputs/catalog/tables.js";
 import {readDataFile} from "../read-data.js";
 import {
   capiMeasurementRowSchema,

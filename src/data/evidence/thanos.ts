@@ -1,27 +1,27 @@
 // Compares the Thanos sizing formulas with the results of `npm run measure -- thanos`.
 
-import {costAssumptionRowSchema} from "../../lib/catalog/price-schemas.js";
-import {parseDataTable} from "../../lib/catalog/read-table.js";
-import type {Catalog} from "../../lib/catalog/tables.js";
-import {sumFormula, variadicProductFormula} from "../../lib/engine/common-formulas.js";
-import type {LowLikelyHigh} from "../../lib/engine/estimates.js";
-import {getModelParameterRow, getRowById} from "../../lib/model/catalog-lookup.js";
-import type {Plan} from "../../lib/plan/plan.js";
-import {metricSeriesMemoryGBFormula} from "../../lib/sizing/demand/demand.js";
-import {formatCount, formatNumber} from "../../lib/text/format.js";
+import {sumFormula, variadicProductFormula} from "../../lib/common/engine/common-formulas.js";
+import type {LowLikelyHigh} from "../../lib/common/engine/estimates.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {getModelParameterRow, getRowById} from "../../lib/inputs/catalog/lookup.js";
+import {costAssumptionRowSchema} from "../../lib/inputs/catalog/price-schemas.js";
+import {parseDataTable} from "../../lib/inputs/catalog/read-table.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {
   compactorScratchDiskGBFormula,
   downsampledToRawSizeRatioFormula,
   rawBlockGBFormula,
   seriesChurnFactorFormula
-} from "../../lib/tiers/thanos-blocks.js";
+} from "../../lib/inputs/tiers/thanos-blocks.js";
 import {
   compactionMemoryMBFormula,
   indexHeaderMemoryMBFormula,
   queryCpuSecondsFormula,
   queryMemoryMBFormula,
   totalIndexHeaderSizeMBFormula
-} from "../../lib/tiers/thanos-components.js";
+} from "../../lib/inputs/tiers/thanos-components.js";
+import {metricSeriesMemoryGBFormula} from "../../lib/model/demand/demand.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import {readDataFile} from "../read-data.js";
 import {constant, isListedAsUnpredicted, type Measured, predict, requireDefined} from "./measured.js";
 import type {Reference} from "./tables.js";

@@ -1,7 +1,7 @@
 // Writes one price book as JSON for the site. Framework passes the book's ID as --book.
 
 import {parseArgs} from "node:util";
-import {priceBookIds} from "../../lib/catalog/price-books.js";
+import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import {writeDataFile} from "../data-files.js";
 import {loadBuiltInPriceBook} from "../tables.js";
 

@@ -1,11 +1,6 @@
 // Parses and validates the command line: the command name, positional arguments, flags and flag combinations.
 
-import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
-import type {ImportableScenarioFieldKey} from "../lists/lists.js";
-import {fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../scenario/fields.js";
-import {modernizeLegacyFlagName, toLegacyFlagName, toLegacyFlagValue} from "../scenario/flag-names.js";
-import {parseFieldText} from "../scenario/parse.js";
-import {findInfrastructureOptionByName} from "../scenario/runs-on.js";
+import {MAX_COMPARED_SCENARIOS} from "../analyses/compare/comparison.js";
 import {
   findTooManyScenariosError,
   isSweepListOrRange,
@@ -13,10 +8,15 @@ import {
   parseSweepAxis,
   REGION_COUNT_CLI_FLAG,
   type SweepAxis
-} from "../sweep/grid.js";
-import {formatList} from "../text/format.js";
-import {unwrapParseResult, withErrorPrefix} from "../text/parse.js";
-import {suggestClosestName} from "../text/suggest.js";
+} from "../analyses/sweep/grid.js";
+import {formatList} from "../common/text/format.js";
+import {unwrapParseResult, withErrorPrefix} from "../common/text/parse.js";
+import {suggestClosestName} from "../common/text/suggest.js";
+import type {ImportableScenarioFieldKey} from "../inputs/lists/lists.js";
+import {fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../inputs/scenario/fields.js";
+import {modernizeLegacyFlagName, toLegacyFlagName, toLegacyFlagValue} from "../inputs/scenario/flag-names.js";
+import {parseFieldText} from "../inputs/scenario/parse.js";
+import {findInfrastructureOptionByName} from "../inputs/scenario/runs-on.js";
 import {
   type CliFlagDefinition,
   type CliFlagKey,

@@ -1,8 +1,14 @@
 // Reads the usage snapshots that --cluster names, and derives a scenario from the running cluster.
 
-import type {Catalog} from "../catalog/tables.js";
-import {specifiesGrowth} from "../growth/fleet.js";
-import {formatMessage} from "../model/messages.js";
+import {specifiesGrowth} from "../analyses/growth/fleet.js";
+import {formatList} from "../common/text/format.js";
+import {getErrorMessage} from "../common/text/parse.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {fieldKeys, type ScenarioInput, scenarioFields} from "../inputs/scenario/fields.js";
+import {isFieldSpecificToGrowthMode} from "../inputs/scenario/growth-fields.js";
+import {serializeFieldValue} from "../inputs/scenario/link.js";
+import {completeScenario} from "../inputs/scenario/scenario.js";
 import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {inferScenarioFromSnapshot} from "../operations/health-check/snapshot.js";
 import {
@@ -16,12 +22,6 @@ import {
   fitMetricTrendsToSnapshots,
   toLinearGrowthSettings
 } from "../operations/observed-growth.js";
-import {fieldKeys, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
-import {isFieldSpecificToGrowthMode} from "../scenario/growth-fields.js";
-import {serializeFieldValue} from "../scenario/link.js";
-import {completeScenario} from "../scenario/scenario.js";
-import {formatList} from "../text/format.js";
-import {getErrorMessage} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 

@@ -1,8 +1,12 @@
 // Implements `headroom config`, which generates configuration files, diffs them, or validates component flags.
 
-import type {DeploymentConfigTables} from "../catalog/tables.js";
-import {buildExportedGrowthForecast, formatActionWithDeadlineAndReason} from "../growth/actions.js";
-import {specifiesGrowth} from "../growth/fleet.js";
+import {buildExportedGrowthForecast, formatActionWithDeadlineAndReason} from "../analyses/growth/actions.js";
+import {specifiesGrowth} from "../analyses/growth/fleet.js";
+import {formatCount} from "../common/text/format.js";
+import {withErrorPrefix} from "../common/text/parse.js";
+import type {DeploymentConfigTables} from "../inputs/catalog/tables.js";
+import {applyOverrides} from "../inputs/scenario/overrides/apply.js";
+import {listManagementClusterDemands, plan, targetConfigFilesAtManagementCluster} from "../model/plan/plan.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
@@ -29,10 +33,6 @@ import {
   type SelectedComponentVersions,
   VERSION_SELECTABLE_COMPONENTS
 } from "../operations/config/versions.js";
-import {listManagementClusterDemands, plan, targetConfigFilesAtManagementCluster} from "../plan/plan.js";
-import {applyOverrides} from "../scenario/overrides/apply.js";
-import {formatCount} from "../text/format.js";
-import {withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";

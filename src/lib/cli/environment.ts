@@ -1,16 +1,16 @@
 // Declares what CLI commands return, and the interface through which they reach files, the network and the clock.
 // src/cli.ts implements that interface, which keeps src/lib free of I/O.
 
-import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../catalog/price-books.js";
-import type {InstanceTypeRow} from "../catalog/price-schemas.js";
-import type {DeploymentConfigTables, OperationsTables} from "../catalog/tables.js";
-import type {CommitmentTerm} from "../catalog/vocabulary.js";
-import type {InventoryImportLookupTables} from "../lists/list.js";
+import type {SweepFormat, SweepOutputStream, SweepRunInputs} from "../analyses/sweep/rows.js";
+import type {DecodedTableText} from "../common/text/files.js";
+import type {TableParseOptions} from "../common/text/tables.js";
+import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../inputs/catalog/price-books.js";
+import type {InstanceTypeRow} from "../inputs/catalog/price-schemas.js";
+import type {DeploymentConfigTables, OperationsTables} from "../inputs/catalog/tables.js";
+import type {CommitmentTerm} from "../inputs/catalog/vocabulary.js";
+import type {InventoryImportLookupTables} from "../inputs/lists/list.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
 import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
-import type {SweepFormat, SweepOutputStream, SweepRunInputs} from "../sweep/rows.js";
-import type {DecodedTableText} from "../text/files.js";
-import type {TableParseOptions} from "../text/tables.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {ExitCode} from "./exit-codes.js";
 

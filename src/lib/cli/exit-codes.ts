@@ -1,16 +1,16 @@
 // Defines the CLI's exit codes, and evaluates the conditions of --fail-on.
 
 import {greatest} from "d3-array";
-import type {Catalog} from "../catalog/tables.js";
-import type {PlanCostBreakdown} from "../cost/cost.js";
-import type {LowPlanHigh} from "../engine/estimates.js";
-import {formatMessage} from "../model/messages.js";
-import {isLimitAtLeastAsSevereAs} from "../plan/capacity.js";
-import {buildQuotaTableRows} from "../plan/open-quotas.js";
-import type {Plan} from "../plan/plan.js";
-import {describeBlockingPlacement} from "../plan/violation-notices.js";
-import {formatLimitUsage} from "../sizing/base/limits.js";
-import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
+import type {LowPlanHigh} from "../common/engine/estimates.js";
+import {escapeMarkdown, formatCount, formatUsd} from "../common/text/format.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {formatLimitUsage} from "../model/base/limits.js";
+import type {PlanCostBreakdown} from "../model/cost/cost.js";
+import {isLimitAtLeastAsSevereAs} from "../model/plan/capacity.js";
+import {buildQuotaTableRows} from "../model/plan/open-quotas.js";
+import type {Plan} from "../model/plan/plan.js";
+import {describeBlockingPlacement} from "../model/plan/violation-notices.js";
 import type {FailOnConditions} from "./flags.js";
 
 /** The exit code for each way a command can end. The codes must not change; data/text/help.txt documents them. */

@@ -1,18 +1,23 @@
 // Defines the CLI's commands and every flag that is not a scenario setting, each with its parser and help text.
 
-import {cloudsWithPublicPriceList} from "../catalog/price-books.js";
-import {capacityLimitSeverities, type LimitSeverity} from "../catalog/vocabulary.js";
-import {parseColumnMapping} from "../lists/fields.js";
-import type {ParameterDistribution} from "../risk/distributions.js";
-import {parseSimulationSetting} from "../risk/link.js";
-import {parseDistribution} from "../risk/overrides.js";
-import type {DistributionOverridesByParameterId} from "../risk/parameters.js";
-import {scenarioFields} from "../scenario/fields.js";
-import {parseFieldText} from "../scenario/parse.js";
-import {parseSweepShard, sweepFormats} from "../sweep/rows.js";
-import {parsePartialDate} from "../text/dates.js";
-import {parseLocalizedNumber} from "../text/numbers.js";
-import {findChoiceByIdOrLabel, splitCommaSeparatedList, throwInvalidValue, unwrapParseResult} from "../text/parse.js";
+import type {ParameterDistribution} from "../analyses/risk/distributions.js";
+import {parseSimulationSetting} from "../analyses/risk/link.js";
+import {parseDistribution} from "../analyses/risk/overrides.js";
+import type {DistributionOverridesByParameterId} from "../analyses/risk/parameters.js";
+import {parseSweepShard, sweepFormats} from "../analyses/sweep/rows.js";
+import {parsePartialDate} from "../common/text/dates.js";
+import {parseLocalizedNumber} from "../common/text/numbers.js";
+import {
+  findChoiceByIdOrLabel,
+  splitCommaSeparatedList,
+  throwInvalidValue,
+  unwrapParseResult
+} from "../common/text/parse.js";
+import {cloudsWithPublicPriceList} from "../inputs/catalog/price-books.js";
+import {capacityLimitSeverities, type LimitSeverity} from "../inputs/catalog/vocabulary.js";
+import {parseColumnMapping} from "../inputs/lists/fields.js";
+import {scenarioFields} from "../inputs/scenario/fields.js";
+import {parseFieldText} from "../inputs/scenario/parse.js";
 
 export const cliCommandNames = "plan compare layouts explain risk grow sweep config verify cluster prices serve".split(
   " "

@@ -1,6 +1,23 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
-import type {Catalog} from "../catalog/tables.js";
+import {
+  defaultFleetSizeToFirstMilestone,
+  type GrowthForecastInputs,
+  specifiesGrowth
+} from "../analyses/growth/fleet.js";
+import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
+import {forecastRemainingCapacity} from "../analyses/growth/headroom/table.js";
+import {addIdleCostToPercentiles} from "../analyses/growth/limit-timelines.js";
+import {simulateP90Budget} from "../analyses/risk/budget.js";
+import {listGrowthRateParameters, simulateGrowthRisk} from "../analyses/risk/growth-risk.js";
+import {listUncertainModelParameters} from "../analyses/risk/parameters.js";
+import {formatList} from "../common/text/format.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {toFlagName} from "../inputs/scenario/fields.js";
+import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../inputs/scenario/growth-fields.js";
+import {formatScenarioQuery} from "../inputs/scenario/link.js";
+import {listExistingNodeGroups} from "../model/nodes/existing-nodes.js";
+import {type Plan, plan} from "../model/plan/plan.js";
 import {
   buildForecastJson,
   formatForecastCsv,
@@ -8,20 +25,7 @@ import {
   formatForecastRiskReport,
   formatPaymentsCsv,
   formatPurchasesCsv
-} from "../export/growth.js";
-import {defaultFleetSizeToFirstMilestone, type GrowthForecastInputs, specifiesGrowth} from "../growth/fleet.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import {forecastRemainingCapacity} from "../growth/headroom/table.js";
-import {addIdleCostToPercentiles} from "../growth/limit-timelines.js";
-import {type Plan, plan} from "../plan/plan.js";
-import {simulateP90Budget} from "../risk/budget.js";
-import {listGrowthRateParameters, simulateGrowthRisk} from "../risk/growth-risk.js";
-import {listUncertainModelParameters} from "../risk/parameters.js";
-import {toFlagName} from "../scenario/fields.js";
-import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../scenario/growth-fields.js";
-import {formatScenarioQuery} from "../scenario/link.js";
-import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
-import {formatList} from "../text/format.js";
+} from "../outputs/growth.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeTriggeredFailOnConditions} from "./exit-codes.js";
@@ -111,6 +115,6 @@ export async function printWhetherExistingNodesSuffice(
   if (!listExistingNodeGroups(scenario).length) return;
 
   const forecast = knownForecast ?? (specifiesGrowth(scenario) ? forecastGrowth(scenario, catalog, today) : undefined);
-  const {checkExistingNodeCapacity: nodesVerdict} = await import("../growth/existing-node-check.js");
+  const {checkExistingNodeCapacity: nodesVerdict} = await import("../analyses/growth/existing-node-check.js");
   log(nodesVerdict(currentPlan, catalog, forecast && forecastRemainingCapacity(forecast)).sentence);
 }

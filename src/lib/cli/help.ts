@@ -1,16 +1,15 @@
 // Builds the help text from data/text/help.txt, the flag table and the scenario fields.
 
-import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
-import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
-import {renderTextTemplate} from "../operations/config/template-renderer.js";
-import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
-import {defaultSimulationSettings} from "../risk/parameters.js";
+import {MAX_COMPARED_SCENARIOS} from "../analyses/compare/comparison.js";
+import {defaultSimulationSettings} from "../analyses/risk/parameters.js";
+import {formatList, joinParagraphs} from "../common/text/format.js";
+import {formatTitledSection, preventLineBreaks, wrapText} from "../common/text/terminal.js";
 import {
   type ChoiceField,
   type FieldDefinition,
   getAutoOrNoneKeyword,
   type NumberField
-} from "../scenario/field-kinds.js";
+} from "../inputs/scenario/field-kinds.js";
 import {
   type FieldKey,
   fieldGroupNames,
@@ -18,11 +17,12 @@ import {
   listFieldsInGroup,
   scenarioFields,
   toFlagName
-} from "../scenario/fields.js";
-import {modernizeLegacyFlagName, modernizeLegacyFlagValue} from "../scenario/flag-names.js";
-import {infrastructureOptions} from "../scenario/runs-on.js";
-import {formatList, joinParagraphs} from "../text/format.js";
-import {formatTitledSection, preventLineBreaks, wrapText} from "../text/terminal.js";
+} from "../inputs/scenario/fields.js";
+import {modernizeLegacyFlagName, modernizeLegacyFlagValue} from "../inputs/scenario/flag-names.js";
+import {infrastructureOptions} from "../inputs/scenario/runs-on.js";
+import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
+import {renderTextTemplate} from "../operations/config/template-renderer.js";
+import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
 import {
   type CliFlagDefinition,
   type CliFlagKey,

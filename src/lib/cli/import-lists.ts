@@ -1,14 +1,14 @@
 // Imports the files that list flags such as --classes name, and prints how each file was interpreted.
 
-import {normalizeColumnHeading} from "../lists/column-mapping.js";
-import {describeInventoryFormatAndColumns} from "../lists/list.js";
+import {getErrorMessage} from "../common/text/parse.js";
+import {normalizeColumnHeading} from "../inputs/lists/column-mapping.js";
+import {describeInventoryFormatAndColumns} from "../inputs/lists/list.js";
 import {
   getTableParseOptionsForField,
   type ImportableScenarioFieldKey,
   importScenarioFieldFromFile
-} from "../lists/lists.js";
-import type {ScenarioInput} from "../scenario/fields.js";
-import {getErrorMessage} from "../text/parse.js";
+} from "../inputs/lists/lists.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 

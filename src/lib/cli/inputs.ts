@@ -1,25 +1,29 @@
 // Resolves a command's inputs. It merges snapshots, scenario files and flags into one scenario, and loads price books.
 
-import {type PriceBook, type PriceBookId, priceBookIds} from "../catalog/price-books.js";
-import type {Catalog} from "../catalog/tables.js";
-import {loadCustomPriceBook} from "../cost/custom-price-book.js";
-import {findSuspiciousPrices} from "../cost/price-table.js";
-import {getOverridablePriceIds} from "../cost/pricing.js";
-import {memoize} from "../engine/memoize.js";
-import type {InventoryImportOptions} from "../lists/list.js";
+import {findDistributionOverrideProblem} from "../analyses/risk/overrides.js";
+import {
+  defaultSimulationSettings,
+  type SimulationSettings,
+  type UncertainModelParameter
+} from "../analyses/risk/parameters.js";
+import {memoize} from "../common/engine/memoize.js";
+import {formatList, truncateErrorMessageList} from "../common/text/format.js";
+import {getErrorMessage} from "../common/text/parse.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../inputs/catalog/price-books.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {InventoryImportOptions} from "../inputs/lists/list.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
+import {type ParsedGrowthSettingsFile, parseGrowthSettingsFile, parseScenarioFile} from "../inputs/scenario/file.js";
+import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../inputs/scenario/legacy-defaults.js";
+import {applyOverrides} from "../inputs/scenario/overrides/apply.js";
+import {findOverrideProblem} from "../inputs/scenario/overrides/validate.js";
+import {formatNameNumberPairs} from "../inputs/scenario/parse.js";
+import {completeScenario, findConflictBetweenScenarioFields, resolvePriceBookId} from "../inputs/scenario/scenario.js";
+import {loadCustomPriceBook} from "../model/cost/custom-price-book.js";
+import {findSuspiciousPrices} from "../model/cost/price-table.js";
+import {getOverridablePriceIds} from "../model/cost/pricing.js";
+import {findUnknownQuotaName} from "../model/plan/open-quotas.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
-import {findUnknownQuotaName} from "../plan/open-quotas.js";
-import {findDistributionOverrideProblem} from "../risk/overrides.js";
-import {defaultSimulationSettings, type SimulationSettings, type UncertainModelParameter} from "../risk/parameters.js";
-import type {ScenarioInput} from "../scenario/fields.js";
-import {type ParsedGrowthSettingsFile, parseGrowthSettingsFile, parseScenarioFile} from "../scenario/file.js";
-import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../scenario/legacy-defaults.js";
-import {applyOverrides} from "../scenario/overrides/apply.js";
-import {findOverrideProblem} from "../scenario/overrides/validate.js";
-import {formatNameNumberPairs} from "../scenario/parse.js";
-import {completeScenario, findConflictBetweenScenarioFields, resolvePriceBookId} from "../scenario/scenario.js";
-import {formatList, truncateErrorMessageList} from "../text/format.js";
-import {getErrorMessage} from "../text/parse.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 import {printOverrideNotices} from "./override-notices.js";
@@ -252,8 +256,8 @@ async function readCustomBook(
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {readTable: table, log} = files;
-  const {buildPriceTableParseOptions, parseVendorQuote} = await import("../lists/quote.js");
-  const {describeInventoryFormatAndColumns} = await import("../lists/list.js");
+  const {buildPriceTableParseOptions, parseVendorQuote} = await import("../inputs/lists/quote.js");
+  const {describeInventoryFormatAndColumns} = await import("../inputs/lists/list.js");
   const {text, notes} = await table(file, buildPriceTableParseOptions(files.loadOperationsTables(), options));
 
   const quote = parseVendorQuote(text, builtIn, files.loadOperationsTables(), options);

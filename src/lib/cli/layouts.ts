@@ -1,22 +1,33 @@
 // Formats the output of `headroom layouts`.
 
-import type {Catalog} from "../catalog/tables.js";
-import {countMaxClustersDown} from "../failure/messages.js";
-import {recommendLayout} from "../layout/advice.js";
-import {buildLayoutCostTable, describeAmortizedVsPaidCost, getLayoutNameAndDescription} from "../layout/compare.js";
-import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../layout/layouts.js";
-import {scheduleUpgradeStages} from "../rollout/upgrade-order.js";
-import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
-import {formatFlag} from "../scenario/flag-names.js";
-import {serializeFieldValue} from "../scenario/link.js";
-import {formatCount, formatList, formatNumber, formatTwoDecimals, joinParagraphs, upperFirst} from "../text/format.js";
+import {countMaxClustersDown} from "../analyses/failure/messages.js";
+import {recommendLayout} from "../analyses/layout/advice.js";
+import {
+  buildLayoutCostTable,
+  describeAmortizedVsPaidCost,
+  getLayoutNameAndDescription
+} from "../analyses/layout/compare.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../analyses/layout/layouts.js";
+import {
+  formatCount,
+  formatList,
+  formatNumber,
+  formatTwoDecimals,
+  joinParagraphs,
+  upperFirst
+} from "../common/text/format.js";
 import {
   formatBulletList,
   formatTerminalTable,
   formatTitledSection,
   preventLineBreaks,
   wrapText
-} from "../text/terminal.js";
+} from "../common/text/terminal.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {FieldKey, ScenarioInput} from "../inputs/scenario/fields.js";
+import {formatFlag} from "../inputs/scenario/flag-names.js";
+import {serializeFieldValue} from "../inputs/scenario/link.js";
+import {scheduleUpgradeStages} from "../model/rollout/upgrade-order.js";
 import {formatJsonOutput} from "./environment.js";
 
 const layoutNames = {

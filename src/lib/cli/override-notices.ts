@@ -1,9 +1,9 @@
 // Tells the user on standard error about overrides that are withdrawn or make no difference to the plan.
 
-import type {Catalog} from "../catalog/tables.js";
-import type {ScenarioInput} from "../scenario/fields.js";
-import {describeIneffectiveOverride} from "../scenario/overrides/describe.js";
-import {listWithdrawnOverrideNotices} from "../scenario/overrides/withdrawn.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
+import {describeIneffectiveOverride} from "../inputs/scenario/overrides/describe.js";
+import {listWithdrawnOverrideNotices} from "../inputs/scenario/overrides/withdrawn.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 
@@ -24,7 +24,7 @@ export async function printOverrideNotices(input: ScenarioInput, call: NoticeCon
   for (const notice of listWithdrawnOverrideNotices(input.overrides)) call.files.log(`${prefix}${notice}.`);
   if (!PLAN_COMMANDS.includes(call.command.name)) return;
 
-  const {findIneffectiveOverrides} = await import("../growth/override-effects.js");
+  const {findIneffectiveOverrides} = await import("../analyses/growth/override-effects.js");
   for (const id of findIneffectiveOverrides(input, await call.loadPricedCatalog(input), call.today))
     call.files.log(`${prefix}Override ${id} ${describeIneffectiveOverride(id)}.`);
 }

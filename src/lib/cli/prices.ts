@@ -1,11 +1,11 @@
 // Implements `headroom prices`, which downloads current instance prices and writes them as a custom price book.
 
 import {sort} from "d3-array";
-import type {PriceBook} from "../catalog/price-books.js";
-import type {PriceRow} from "../catalog/price-schemas.js";
-import {formatPriceBookCsv} from "../cost/custom-price-book.js";
-import {formatCount, formatList, formatPercent} from "../text/format.js";
-import {throwInvalidValue} from "../text/parse.js";
+import {formatCount, formatList, formatPercent} from "../common/text/format.js";
+import {throwInvalidValue} from "../common/text/parse.js";
+import type {PriceBook} from "../inputs/catalog/price-books.js";
+import type {PriceRow} from "../inputs/catalog/price-schemas.js";
+import {formatPriceBookCsv} from "../model/cost/custom-price-book.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {CliEnvironment, CloudListPrice, PartialCommandResult} from "./environment.js";
 

@@ -1,10 +1,10 @@
 // Parses --set, which overrides limits and model parameters. It accepts the same IDs as --uncertain.
 
-import type {NameToNumberMap} from "../scenario/field-kinds.js";
-import {findFieldKey, type ScenarioInput, scenarioFields} from "../scenario/fields.js";
-import {toLegacyFlagValue} from "../scenario/flag-names.js";
-import {parseFieldText, validateFieldValue} from "../scenario/parse.js";
-import {quoteForMessage, splitCommaSeparatedList, unwrapParseResult, withErrorPrefix} from "../text/parse.js";
+import {quoteForMessage, splitCommaSeparatedList, unwrapParseResult, withErrorPrefix} from "../common/text/parse.js";
+import type {NameToNumberMap} from "../inputs/scenario/field-kinds.js";
+import {findFieldKey, type ScenarioInput, scenarioFields} from "../inputs/scenario/fields.js";
+import {toLegacyFlagValue} from "../inputs/scenario/flag-names.js";
+import {parseFieldText, validateFieldValue} from "../inputs/scenario/parse.js";
 
 /**
  * Returns `input` with the ID=VALUE overrides of one --set flag added, such as limit/prism-vms=25000. An ID that names

@@ -1,18 +1,18 @@
 // Implements `headroom sweep`, which plans every combination of inputs, either locally or as a Kubernetes Job.
 
-import {getDeploymentConfigParameterValue} from "../catalog/flags.js";
-import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
-import type {DeploymentConfigTables} from "../catalog/tables.js";
+import {countSweepScenarios, createSweepGrid, type SweepGrid} from "../analyses/sweep/grid.js";
+import {listFixedSweepFields, type SweepFormat, UNSHARDED_SWEEP} from "../analyses/sweep/rows.js";
+import {formatCount} from "../common/text/format.js";
+import {parseLocalizedNumber} from "../common/text/numbers.js";
+import {throwInvalidValue, unwrapParseResult, withErrorPrefix} from "../common/text/parse.js";
+import {getDeploymentConfigParameterValue} from "../inputs/catalog/flags.js";
+import type {PriceBook, PriceBookId} from "../inputs/catalog/price-books.js";
+import type {DeploymentConfigTables} from "../inputs/catalog/tables.js";
+import {type ScenarioInput, toFlagName} from "../inputs/scenario/fields.js";
+import {serializeFieldValue} from "../inputs/scenario/link.js";
+import {findOverrideProblem} from "../inputs/scenario/overrides/validate.js";
+import {resolvePriceBookId} from "../inputs/scenario/scenario.js";
 import {renderKubernetesObjectsByTemplateId, toYaml} from "../operations/config/template-renderer.js";
-import {type ScenarioInput, toFlagName} from "../scenario/fields.js";
-import {serializeFieldValue} from "../scenario/link.js";
-import {findOverrideProblem} from "../scenario/overrides/validate.js";
-import {resolvePriceBookId} from "../scenario/scenario.js";
-import {countSweepScenarios, createSweepGrid, type SweepGrid} from "../sweep/grid.js";
-import {listFixedSweepFields, type SweepFormat, UNSHARDED_SWEEP} from "../sweep/rows.js";
-import {formatCount} from "../text/format.js";
-import {parseLocalizedNumber} from "../text/numbers.js";
-import {throwInvalidValue, unwrapParseResult, withErrorPrefix} from "../text/parse.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
 import {type CliInvocation, readScenarioFileIfGiven} from "./inputs.js";

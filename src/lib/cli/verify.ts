@@ -1,6 +1,10 @@
 // Implements `headroom verify`, the health check that compares a running cluster's measurements with the plan.
 
-import {formatMessage} from "../model/messages.js";
+import {escapeMarkdown, joinParagraphs} from "../common/text/format.js";
+import {withErrorPrefix} from "../common/text/parse.js";
+import {wrapText} from "../common/text/terminal.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import {plan} from "../model/plan/plan.js";
 import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.js";
 import {runHealthCheck} from "../operations/health-check/measurements.js";
@@ -19,10 +23,6 @@ import {
 } from "../operations/health-check/verdict.js";
 import {reviewRunningCluster} from "../operations/review.js";
 import {formatClusterReview} from "../operations/review-report.js";
-import {plan} from "../plan/plan.js";
-import {escapeMarkdown, joinParagraphs} from "../text/format.js";
-import {withErrorPrefix} from "../text/parse.js";
-import {wrapText} from "../text/terminal.js";
 import {formatFlagAsTyped} from "./arguments.js";
 import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeTriggeredFailOnConditions, formatFailOnResultMarkdown, getExitCode} from "./exit-codes.js";

@@ -1,12 +1,12 @@
 // Describes what changed in a management cluster between two snapshots.
 
 import {greatest, sum} from "d3-array";
-import type {Catalog} from "../catalog/tables.js";
-import {checkExistingNodeCapacity, describeDifferingNodePools} from "../growth/existing-node-check.js";
-import {formatMessage} from "../model/messages.js";
-import {plan} from "../plan/plan.js";
-import {formatPercent, roundToThreeDigits} from "../text/format.js";
-import type {MessageParams} from "../text/message-template.js";
+import {checkExistingNodeCapacity, describeDifferingNodePools} from "../analyses/growth/existing-node-check.js";
+import {formatPercent, roundToThreeDigits} from "../common/text/format.js";
+import type {MessageParams} from "../common/text/message-template.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {plan} from "../model/plan/plan.js";
 import {
   BYTES_PER_GIBIBYTE,
   computeNodeCountAndMeanSizeByRole,

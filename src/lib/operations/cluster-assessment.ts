@@ -1,28 +1,28 @@
 // Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs.
 
 import {sort} from "d3-array";
-import {getBundledScriptOrManifest, getDeploymentConfigParameterValue} from "../catalog/flags.js";
-import type {Catalog, DeploymentConfigTables} from "../catalog/tables.js";
-import {compareVersions, toMinorVersion} from "../catalog/versions.js";
-import type {CapiControllerId} from "../catalog/vocabulary.js";
 import {
   checkExistingNodeCapacity,
   describeEtcdQuotaAlarm,
   nodePoolResourceLimits,
   recommendNodeUpgrades
-} from "../growth/existing-node-check.js";
-import type {ResourceHeadroomRow} from "../growth/headroom/table.js";
-import {getRowById} from "../model/catalog-lookup.js";
-import {formatMessage} from "../model/messages.js";
-import {type Plan, plan as planOf} from "../plan/plan.js";
-import {capiVersions} from "../scenario/fields.js";
-import {type EvaluatedCapacityLimit, formatLimitUsage} from "../sizing/base/limits.js";
-import {getControllerManagerComponentId} from "../sizing/demand/controllers.js";
-import {PLATFORMS_FILE} from "../sizing/demand/platform.js";
-import {findNumericPerformanceTarget} from "../sizing/demand/targets.js";
-import {type ExistingNodeGroup, listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
-import {formatLongDate} from "../text/dates.js";
-import {formatPercent} from "../text/format.js";
+} from "../analyses/growth/existing-node-check.js";
+import type {ResourceHeadroomRow} from "../analyses/growth/headroom/table.js";
+import {formatLongDate} from "../common/text/dates.js";
+import {formatPercent} from "../common/text/format.js";
+import {getBundledScriptOrManifest, getDeploymentConfigParameterValue} from "../inputs/catalog/flags.js";
+import {getRowById} from "../inputs/catalog/lookup.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog, DeploymentConfigTables} from "../inputs/catalog/tables.js";
+import {compareVersions, toMinorVersion} from "../inputs/catalog/versions.js";
+import type {CapiControllerId} from "../inputs/catalog/vocabulary.js";
+import {capiVersions} from "../inputs/scenario/fields.js";
+import {type EvaluatedCapacityLimit, formatLimitUsage} from "../model/base/limits.js";
+import {getControllerManagerComponentId} from "../model/demand/controllers.js";
+import {PLATFORMS_FILE} from "../model/demand/platform.js";
+import {findNumericPerformanceTarget} from "../model/demand/targets.js";
+import {type ExistingNodeGroup, listExistingNodeGroups} from "../model/nodes/existing-nodes.js";
+import {type Plan, plan as planOf} from "../model/plan/plan.js";
 import {parseDurationSeconds} from "./config/check/values.js";
 import {type ConfigSettingWithRationale, setScriptVariables} from "./config/config-file.js";
 import type {ConfigGenerationInputs} from "./config/context.js";

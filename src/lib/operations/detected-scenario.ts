@@ -1,7 +1,7 @@
 // Derives the settings that describe a running management cluster from the files that were collected there.
 
-import type {Catalog} from "../catalog/tables.js";
-import type {ScenarioInput} from "../scenario/fields.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import type {ParsedHealthCheckFiles} from "./health-check/measurements.js";
 import {inferScenarioFromPrometheusResults, inferScenarioFromSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckDefinitions} from "./health-check/tables.js";

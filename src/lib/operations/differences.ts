@@ -1,15 +1,15 @@
 // Describes how a running management cluster differs from the baseline plan that it was deployed from.
 
-import type {Catalog} from "../catalog/tables.js";
-import {metricKeysMeasurableWithoutPrometheus} from "../catalog/vocabulary.js";
-import {toNumberBranchingOnSamples} from "../engine/value.js";
-import {describeDifferingNodePools} from "../growth/existing-node-check.js";
-import {formatMessage} from "../model/messages.js";
-import {findLargestManagementClusterDemand, type Plan, plan} from "../plan/plan.js";
-import {formatFieldForDisplay} from "../scenario/link.js";
-import {findNumericPerformanceTarget} from "../sizing/demand/targets.js";
-import {roundToThreeDigits} from "../text/format.js";
-import type {MessageParams} from "../text/message-template.js";
+import {describeDifferingNodePools} from "../analyses/growth/existing-node-check.js";
+import {toNumberBranchingOnSamples} from "../common/engine/value.js";
+import {roundToThreeDigits} from "../common/text/format.js";
+import type {MessageParams} from "../common/text/message-template.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {metricKeysMeasurableWithoutPrometheus} from "../inputs/catalog/vocabulary.js";
+import {formatFieldForDisplay} from "../inputs/scenario/link.js";
+import {findNumericPerformanceTarget} from "../model/demand/targets.js";
+import {findLargestManagementClusterDemand, type Plan, plan} from "../model/plan/plan.js";
 import {compareMeasurementsWithPlan} from "./health-check/compare.js";
 import {listPlannedNodeGroups} from "./health-check/limits.js";
 import {

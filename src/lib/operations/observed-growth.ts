@@ -1,12 +1,12 @@
 // Estimates the growth rate of a running management cluster from its snapshots.
 
 import {median, pairs, sum} from "d3-array";
-import type {LowLikelyHigh} from "../engine/estimates.js";
-import {addMonths} from "../growth/dates.js";
-import {getRowById} from "../model/catalog-lookup.js";
-import {formatMessage} from "../model/messages.js";
-import {formatLongDate} from "../text/dates.js";
-import {roundToThreeDigits} from "../text/format.js";
+import {addMonths} from "../analyses/growth/dates.js";
+import type {LowLikelyHigh} from "../common/engine/estimates.js";
+import {formatLongDate} from "../common/text/dates.js";
+import {roundToThreeDigits} from "../common/text/format.js";
+import {getRowById} from "../inputs/catalog/lookup.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
 import {computeHealthCheckQueryReadings, findReadingValueByQueryId} from "./health-check/limits.js";
 import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckDefinitions} from "./health-check/tables.js";

@@ -1,7 +1,7 @@
 // Formats the review of a running management cluster as text or Markdown.
 
-import {formatFirstBottlenecksReport} from "../export/growth.js";
-import {escapeMarkdown, formatAlignedTable, joinParagraphs} from "../text/format.js";
+import {escapeMarkdown, formatAlignedTable, joinParagraphs} from "../common/text/format.js";
+import {formatFirstBottlenecksReport} from "../outputs/growth.js";
 import {type ClusterReview, formatGrowthTrendTableRow, formatReasonAsSentence} from "./review.js";
 
 /** The maximum number of recommended actions in the Markdown report, which is meant for a pull request comment. */

@@ -2,19 +2,18 @@
 // when.
 
 import {sort} from "d3-array";
-import type {Catalog, DeploymentConfigTables} from "../catalog/tables.js";
-import type {LowLikelyHigh} from "../engine/estimates.js";
-import {type ActionPlanStep, buildActionPlan, formatActionDeadline} from "../growth/actions.js";
-import {addMonths, countMonthsUntil, formatForecastDate, getFirstDayOfNextMonth} from "../growth/dates.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import {getFleetCapacityCalculator} from "../growth/headroom/search.js";
-import type {ResourceHeadroomRow} from "../growth/headroom/table.js";
-import {forecastRemainingCapacity} from "../growth/headroom/table.js";
-import {formatMessage} from "../model/messages.js";
-import type {Plan} from "../plan/plan.js";
-import type {EvaluatedCapacityLimit} from "../sizing/base/limits.js";
-import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
-import {formatToAboutThreeDigits, upperFirst} from "../text/format.js";
+import {type ActionPlanStep, buildActionPlan, formatActionDeadline} from "../analyses/growth/actions.js";
+import {addMonths, countMonthsUntil, formatForecastDate, getFirstDayOfNextMonth} from "../analyses/growth/dates.js";
+import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
+import {getFleetCapacityCalculator} from "../analyses/growth/headroom/search.js";
+import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../analyses/growth/headroom/table.js";
+import type {LowLikelyHigh} from "../common/engine/estimates.js";
+import {formatToAboutThreeDigits, upperFirst} from "../common/text/format.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog, DeploymentConfigTables} from "../inputs/catalog/tables.js";
+import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
+import {listExistingNodeGroups} from "../model/nodes/existing-nodes.js";
+import type {Plan} from "../model/plan/plan.js";
 import {describeChangesBetweenSnapshots} from "./changes.js";
 import {assessRunningCluster, type ClusterCapacityAssessment, type ClusterRemediation} from "./cluster-assessment.js";
 import {describeDriftFromDeployedPlan} from "./differences.js";

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {commandLine} from "../../cli-files.js";
+import {commandLine} from "../../support/cli-files.js";
 
 const parse = (line: string, isTerminal = false) => parseArguments(line.split(" "), {isTerminal});
 

@@ -1,6 +1,6 @@
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {commandOutput} from "../../cli-files.js";
+import {commandOutput} from "../../support/cli-files.js";
 
 const xl = [
   "--clusters 1800 --machines 45000 --regions us-west,us-east,eu",

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {commandLine} from "../../cli-files.js";
-import {formatSnapshot, lines} from "../../cluster-snapshot.js";
+import {commandLine} from "../../support/cli-files.js";
+import {formatSnapshot, lines} from "../../support/cluster-snapshot.js";
 
 /** Runs `headroom plan` on a cluster snapshot and returns its diagnostic messages. */
 async function collectMessages(rows: readonly string[], ...flags: string[]): Promise<string[]> {

@@ -3,9 +3,9 @@ import type {CliEnvironment} from "../../../src/lib/cli/environment.js";
 import type {ConfigFile} from "../../../src/lib/operations/config/config-file.js";
 import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
 import {formatGeneratedConfigSummary} from "../../../src/lib/operations/config/notices.js";
-import {commandLine} from "../../cli-files.js";
-import {etcdVersions, kubernetesVersions} from "../../config-context.js";
-import {pricedContextFor} from "../../priced-context.js";
+import {commandLine} from "../../support/cli-files.js";
+import {etcdVersions, kubernetesVersions} from "../../support/config-context.js";
+import {pricedContextFor} from "../../support/priced-context.js";
 
 const headroom = (args: string, files: Partial<CliEnvironment> = {}) => commandLine(args, {}, files);
 

@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {runCliCommand} from "../../../src/lib/cli/run.js";
-import type {DecodedTableText} from "../../../src/lib/text/files.js";
-import {cliFiles} from "../../cli-files.js";
-import {catalog, priceBook} from "../../library.js";
+import type {DecodedTableText} from "../../../src/lib/common/text/files.js";
+import {cliFiles} from "../../support/cli-files.js";
+import {catalog, priceBook} from "../../support/library.js";
 
 const {host, ...onprem} = await priceBook("onprem");
 const server = {label: "Server", low: 40_000, likely: 43_750, high: 48_000};

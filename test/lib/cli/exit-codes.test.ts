@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {describeCostLimitFailure, getExitCode} from "../../../src/lib/cli/exit-codes.js";
-import {helpText} from "../../help.js";
+import {helpText} from "../../support/help.js";
 
 describe("exit codes", () => {
   test("are documented identically in the help and in docs/cli.md", () => {

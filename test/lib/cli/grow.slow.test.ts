@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {commandLine, commandOutput} from "../../cli-files.js";
+import {commandLine, commandOutput} from "../../support/cli-files.js";
 
 describe("headroom grow", () => {
   test("combines growth settings from flags and files, with flags taking precedence", async () => {

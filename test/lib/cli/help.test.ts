@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {cliCommandNames, cliFlagDefinitions} from "../../../src/lib/cli/flags.js";
-import {fieldKeys, toFlagName} from "../../../src/lib/scenario/fields.js";
-import {modernizeLegacyFlagName} from "../../../src/lib/scenario/flag-names.js";
-import {commandHelp} from "../../help.js";
+import {fieldKeys, toFlagName} from "../../../src/lib/inputs/scenario/fields.js";
+import {modernizeLegacyFlagName} from "../../../src/lib/inputs/scenario/flag-names.js";
+import {commandHelp} from "../../support/help.js";
 
 const longLines = (text: string) => text.split("\n").filter((line) => line.length > 100);
 const listedFlags = (text: string) => [...text.matchAll(/^ {2}--([a-z-]+)/gm)].map(([, flag]) => flag);

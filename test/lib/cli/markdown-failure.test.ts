@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {commandOutput} from "../../cli-files.js";
+import {commandOutput} from "../../support/cli-files.js";
 
 describe("the Markdown report of headroom compare", () => {
   const files = {"plan.json": JSON.stringify({provider: "azure", regions: [{name: "<!-- eu"}]})};

@@ -3,9 +3,9 @@ import type {AddressInfo} from "node:net";
 import {afterEach, describe, expect, test} from "vitest";
 import {loadBuiltInPriceBook} from "../../../src/data/tables.js";
 import type {CliEnvironment} from "../../../src/lib/cli/environment.js";
-import {loadCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
+import {loadCustomPriceBook} from "../../../src/lib/model/cost/custom-price-book.js";
 import {cloudPricingApiClients} from "../../../src/system/price-lists.js";
-import {commandLine} from "../../cli-files.js";
+import {commandLine} from "../../support/cli-files.js";
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => void;
 

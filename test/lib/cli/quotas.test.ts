@@ -2,10 +2,10 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {describeTriggeredFailOnConditions} from "../../../src/lib/cli/exit-codes.js";
 import {runCliCommand} from "../../../src/lib/cli/run.js";
-import {plan} from "../../../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {cliFiles} from "../../cli-files.js";
-import {catalog} from "../../library.js";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {cliFiles} from "../../support/cli-files.js";
+import {catalog} from "../../support/library.js";
 
 // The fleet has 9 control plane machines with 4 vCPU and 9 workers with 8. Its management cluster runs elsewhere.
 const azureFleet = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18} as const;

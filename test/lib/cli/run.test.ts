@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
+import {simulatePlanRisk} from "../../../src/lib/analyses/risk/risk.js";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {formatPriceBookCsv} from "../../../src/lib/cost/custom-price-book.js";
-import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
-import {fieldKeys, toFlagName} from "../../../src/lib/scenario/fields.js";
-import {modernizeLegacyFlagName} from "../../../src/lib/scenario/flag-names.js";
-import {commandOutput} from "../../cli-files.js";
-import {helpText} from "../../help.js";
-import {priceBook} from "../../library.js";
-import {aws as priced} from "../../priced.js";
+import {fieldKeys, toFlagName} from "../../../src/lib/inputs/scenario/fields.js";
+import {modernizeLegacyFlagName} from "../../../src/lib/inputs/scenario/flag-names.js";
+import {formatPriceBookCsv} from "../../../src/lib/model/cost/custom-price-book.js";
+import {commandOutput} from "../../support/cli-files.js";
+import {helpText} from "../../support/help.js";
+import {priceBook} from "../../support/library.js";
+import {aws as priced} from "../../support/priced.js";
 
 describe("headroom risk", () => {
   test("prints JSON that matches the results of simulatePlanRisk()", async () => {

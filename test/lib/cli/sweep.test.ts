@@ -1,15 +1,15 @@
 import {Job} from "kubernetes-models/batch/v1/Job";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
+import type {SweepGrid} from "../../../src/lib/analyses/sweep/grid.js";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {buildSweepJobManifest, formatSweepFlags} from "../../../src/lib/cli/sweep.js";
-import {formatPriceBookCsv} from "../../../src/lib/cost/custom-price-book.js";
+import {formatPriceBookCsv} from "../../../src/lib/model/cost/custom-price-book.js";
 import {toYaml} from "../../../src/lib/operations/config/template-renderer.js";
-import type {SweepGrid} from "../../../src/lib/sweep/grid.js";
-import {commandLine} from "../../cli-files.js";
-import {tables} from "../../config-context.js";
-import {priceBook} from "../../library.js";
-import {buildTestGrid} from "../sweep/grids.js";
+import {commandLine} from "../../support/cli-files.js";
+import {tables} from "../../support/config-context.js";
+import {priceBook} from "../../support/library.js";
+import {buildTestGrid} from "../analyses/sweep/grids.js";
 
 const sweep = (args: string, files: Record<string, string> = {}) => commandLine(`sweep ${args}`, files);
 

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {formatTerminalTable, measureDisplayWidth, wrapText} from "../../../src/lib/text/terminal.js";
-import {commandOutput} from "../../cli-files.js";
+import {formatTerminalTable, measureDisplayWidth, wrapText} from "../../../src/lib/common/text/terminal.js";
+import {commandOutput} from "../../support/cli-files.js";
 
 const longLines = (text: string) => text.split("\n").filter((line) => measureDisplayWidth(line) > 100);
 

@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {plan} from "../../../src/lib/plan/plan.js";
-import {formatToAboutThreeDigits} from "../../../src/lib/text/format.js";
-import {commandLine} from "../../cli-files.js";
-import {formatSnapshot, lines} from "../../cluster-snapshot.js";
-import {pricedCatalog} from "../../library.js";
+import {formatToAboutThreeDigits} from "../../../src/lib/common/text/format.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {commandLine} from "../../support/cli-files.js";
+import {formatSnapshot, lines} from "../../support/cluster-snapshot.js";
+import {pricedCatalog} from "../../support/library.js";
 import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {healthyResponses, vectorResponse} from "../operations/health-check/prometheus-responses.js";
 

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {explain} from "../../../src/lib/model/plan/explain.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
 import {buildScalingChecklists} from "../../../src/lib/operations/checklists/checklists.js";
 import {createChecklistPlaceholderResolver} from "../../../src/lib/operations/checklists/values.js";
-import {explain} from "../../../src/lib/plan/explain.js";
-import {plan} from "../../../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {catalog, operations} from "../../library.js";
-import {plainText} from "../../plain-text.js";
-import {scenarioPresets} from "../../presets.js";
+import {catalog, operations} from "../../support/library.js";
+import {plainText} from "../../support/plain-text.js";
+import {scenarioPresets} from "../../support/presets.js";
 
 const listGroups = (input: ScenarioInput, list = 0) =>
   buildScalingChecklists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];

@@ -1,14 +1,14 @@
 import {describe, expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
-import {loadConfigTables} from "../../../src/lib/catalog/load.js";
+import {loadConfigTables} from "../../../src/lib/inputs/catalog/load.js";
+import {capiVersions} from "../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
 import {assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
 import {isFlagSupportedInVersion} from "../../../src/lib/operations/config/flags.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
-import {plan} from "../../../src/lib/plan/plan.js";
-import {capiVersions} from "../../../src/lib/scenario/fields.js";
-import {formatSnapshot, lines} from "../../cluster-snapshot.js";
-import {catalog, library, verify} from "../../library.js";
+import {formatSnapshot, lines} from "../../support/cluster-snapshot.js";
+import {catalog, library, verify} from "../../support/library.js";
 
 const tables = {...loadConfigTables(readDataFile, listDataTemplates, library), ...verify()};
 

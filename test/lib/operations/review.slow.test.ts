@@ -1,16 +1,16 @@
 import {cumsum} from "d3-array";
 import {randomLcg, randomNormal} from "d3-random";
 import {describe, expect, test} from "vitest";
+import {addDays} from "../../../src/lib/analyses/growth/dates.js";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {runCliCommand} from "../../../src/lib/cli/run.js";
-import {addDays} from "../../../src/lib/growth/dates.js";
 import {describeChangesBetweenSnapshots} from "../../../src/lib/operations/changes.js";
 import {parseClusterSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {fitMetricTrendsToSnapshots} from "../../../src/lib/operations/observed-growth.js";
 import type {ClusterReview} from "../../../src/lib/operations/review.js";
-import {cliFiles} from "../../cli-files.js";
-import {formatSnapshot, lines, snapshotOn} from "../../cluster-snapshot.js";
-import {catalog, verify} from "../../library.js";
+import {cliFiles} from "../../support/cli-files.js";
+import {formatSnapshot, lines, snapshotOn} from "../../support/cluster-snapshot.js";
+import {catalog, verify} from "../../support/library.js";
 
 /** Returns the 15th of a month in 2026. */
 const day = (month: number) => `2026-${String(month).padStart(2, "0")}-15`;

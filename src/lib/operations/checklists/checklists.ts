@@ -1,13 +1,13 @@
 // Builds the operational checklists for a plan, and serializes the steps that the user has checked off.
 
-import type {ChecklistStepRow, checklistStepConditionIds} from "../../catalog/operations-schemas.js";
-import type {Catalog, OperationsTables} from "../../catalog/tables.js";
-import {getRowById} from "../../model/catalog-lookup.js";
-import type {Plan} from "../../plan/plan.js";
-import {usesThanos} from "../../sizing/fleet/size-fleet.js";
-import {renderMessageParts} from "../../text/message-template.js";
-import {tryParseJson} from "../../text/parse.js";
-import {excludeForwardedSeries} from "../../text/promql.js";
+import {renderMessageParts} from "../../common/text/message-template.js";
+import {tryParseJson} from "../../common/text/parse.js";
+import {excludeForwardedSeries} from "../../common/text/promql.js";
+import {getRowById} from "../../inputs/catalog/lookup.js";
+import type {ChecklistStepRow, checklistStepConditionIds} from "../../inputs/catalog/operations-schemas.js";
+import type {Catalog, OperationsTables} from "../../inputs/catalog/tables.js";
+import {usesThanos} from "../../model/fleet/size-fleet.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {createChecklistPlaceholderResolver} from "./values.js";
 
 /** One task in a checklist. */

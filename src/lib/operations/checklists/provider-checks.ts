@@ -1,17 +1,17 @@
 // Checks a plan against the limits of its infrastructure provider, Prism Central and the NKP edition.
 
+import {formatQuantity} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {
   ProviderQuotaOrLimitRow,
   quantitiesCheckedAgainstProviderLimits
-} from "../../catalog/operations-schemas.js";
-import type {NkpEditionRow} from "../../catalog/schemas.js";
-import type {Catalog, OperationsPageTables} from "../../catalog/tables.js";
-import {getProviderMetadata} from "../../catalog/vocabulary.js";
-import {formatMessage} from "../../model/messages.js";
-import {getBusiestVmManagerPath} from "../../plan/explain.js";
-import type {Plan} from "../../plan/plan.js";
-import {classifyUtilization, getNearLimitUtilizationThreshold} from "../../sizing/base/limits.js";
-import {formatQuantity} from "../../text/format.js";
+} from "../../inputs/catalog/operations-schemas.js";
+import type {NkpEditionRow} from "../../inputs/catalog/schemas.js";
+import type {Catalog, OperationsPageTables} from "../../inputs/catalog/tables.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {classifyUtilization, getNearLimitUtilizationThreshold} from "../../model/base/limits.js";
+import {getBusiestVmManagerPath} from "../../model/plan/explain.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {createPlanValueLookup, type PlanValueLookup} from "./values.js";
 
 /**

@@ -1,17 +1,21 @@
 // Resolves the placeholders in checklist steps to values from a plan.
 
-import type {Catalog, OperationsTables} from "../../catalog/tables.js";
-import type {BomComponentRole} from "../../catalog/vocabulary.js";
-import {memoize} from "../../engine/memoize.js";
-import {filterBomLinesByQuery, formatBomLineFilterQuery, isReplaceableByManagedControlPlane} from "../../model/bill.js";
-import {getRowById} from "../../model/catalog-lookup.js";
-import {getPlanValueAtPath} from "../../plan/explain.js";
-import type {Plan} from "../../plan/plan.js";
-import {toPlanV2} from "../../plan/released-plan.js";
-import {estimateCreationAndUpgradeTimes} from "../../rollout/rollout.js";
-import {findClusterctlRateLimit} from "../../sizing/placement/recovery-time.js";
-import {formatPercent} from "../../text/format.js";
-import type {MessageParamValue} from "../../text/message-template.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {formatPercent} from "../../common/text/format.js";
+import type {MessageParamValue} from "../../common/text/message-template.js";
+import {getRowById} from "../../inputs/catalog/lookup.js";
+import type {Catalog, OperationsTables} from "../../inputs/catalog/tables.js";
+import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
+import {
+  filterBomLinesByQuery,
+  formatBomLineFilterQuery,
+  isReplaceableByManagedControlPlane
+} from "../../model/base/bill.js";
+import {findClusterctlRateLimit} from "../../model/placement/recovery-time.js";
+import {getPlanValueAtPath} from "../../model/plan/explain.js";
+import type {Plan} from "../../model/plan/plan.js";
+import {toPlanV2} from "../../model/plan/released-plan.js";
+import {estimateCreationAndUpgradeTimes} from "../../model/rollout/rollout.js";
 
 /** The value of a placeholder in a checklist step. A number from the plan also has its dotted path in the plan. */
 interface StepValue {

@@ -1,8 +1,8 @@
 // Generates the backup and restore scripts for a management cluster, and their README.
 
-import {getBundledScriptOrManifest, getDeploymentConfigParameterRow} from "../../catalog/flags.js";
-import {compareVersions} from "../../catalog/versions.js";
-import {getModelParameterRow} from "../../model/catalog-lookup.js";
+import {getBundledScriptOrManifest, getDeploymentConfigParameterRow} from "../../inputs/catalog/flags.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {compareVersions} from "../../inputs/catalog/versions.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBashArray} from "./config-file.js";
 import {

@@ -1,7 +1,7 @@
 // Generates the files that create the first management cluster with Cluster API, starting from a kind cluster.
 
 import {sum} from "d3-array";
-import {usesThanos} from "../../sizing/fleet/size-fleet.js";
+import {usesThanos} from "../../model/fleet/size-fleet.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {type ClusterReplicaCounts, MANAGEMENT_CLUSTER_TEMPLATE_ID} from "./clusters/sizes.js";

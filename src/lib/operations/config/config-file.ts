@@ -1,6 +1,6 @@
 // Defines a generated configuration file and the settings that it contains.
 
-import type {ConfigurableComponentId} from "../../catalog/flags.js";
+import type {ConfigurableComponentId} from "../../inputs/catalog/flags.js";
 
 /** A generated manifest, script or document, with the settings that went into it. */
 export interface ConfigFile {

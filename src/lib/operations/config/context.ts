@@ -1,14 +1,14 @@
 // Defines the inputs for generating configuration, and derives the facts and names that several generators share.
 
 import {range} from "d3-array";
-import {getDeploymentConfigParameterValue} from "../../catalog/flags.js";
-import type {Catalog, DeploymentConfigTables, OperationsTables} from "../../catalog/tables.js";
-import type {CapiControllerId} from "../../catalog/vocabulary.js";
-import {evaluateAsNumbers} from "../../engine/value.js";
-import {findLargestManagementClusterDemand, listManagementClusterDemands, type Plan} from "../../plan/plan.js";
-import {getCapacityLimitRow, listProviderObjectKinds} from "../../sizing/base/context.js";
-import {resolvePlatformId} from "../../sizing/demand/platform.js";
-import {findCrdClosestToLimit} from "../../sizing/evaluation/object-limits.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {getDeploymentConfigParameterValue} from "../../inputs/catalog/flags.js";
+import type {Catalog, DeploymentConfigTables, OperationsTables} from "../../inputs/catalog/tables.js";
+import type {CapiControllerId} from "../../inputs/catalog/vocabulary.js";
+import {getCapacityLimitRow, listProviderObjectKinds} from "../../model/base/context.js";
+import {resolvePlatformId} from "../../model/demand/platform.js";
+import {findCrdClosestToLimit} from "../../model/evaluation/object-limits.js";
+import {findLargestManagementClusterDemand, listManagementClusterDemands, type Plan} from "../../model/plan/plan.js";
 
 /** The plan, data tables and component versions that configuration files are generated from. */
 export interface ConfigGenerationInputs {

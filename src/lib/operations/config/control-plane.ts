@@ -2,12 +2,12 @@
 // and Fairness (APF).
 
 import {sum} from "d3-array";
-import {getDeploymentConfigParameterRow, getDeploymentConfigParameterValue} from "../../catalog/flags.js";
-import type {RecommendedControlPlaneSettingId} from "../../catalog/vocabulary.js";
-import {evaluateAsNumbers} from "../../engine/value.js";
-import {getModelParameterValue} from "../../model/catalog-lookup.js";
-import type {PerformanceTarget} from "../../sizing/demand/targets.js";
-import {formatQuantity} from "../../text/format.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {formatQuantity} from "../../common/text/format.js";
+import {getDeploymentConfigParameterRow, getDeploymentConfigParameterValue} from "../../inputs/catalog/flags.js";
+import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
+import type {RecommendedControlPlaneSettingId} from "../../inputs/catalog/vocabulary.js";
+import type {PerformanceTarget} from "../../model/demand/targets.js";
 import {
   type ConfigFile,
   type ConfigSettingWithRationale,

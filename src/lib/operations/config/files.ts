@@ -1,8 +1,8 @@
 // Selects and assembles the configuration files for a plan, adds their headers, and compares them with existing files.
 
-import {appendQueryParameters, formatScenarioQuery} from "../../scenario/link.js";
-import {usesThanos} from "../../sizing/fleet/size-fleet.js";
-import {formatCount} from "../../text/format.js";
+import {formatCount} from "../../common/text/format.js";
+import {appendQueryParameters, formatScenarioQuery} from "../../inputs/scenario/link.js";
+import {usesThanos} from "../../model/fleet/size-fleet.js";
 import {generateBackupFiles} from "./backup.js";
 import {generateBootstrapFiles} from "./bootstrap.js";
 import {generateAddonFiles} from "./clusters/addons.js";

@@ -1,13 +1,13 @@
 // Looks up flags, their defaults and their allowed values in the flag catalog, by component and version.
 
 import {group} from "d3-array";
-import type {ComponentFlagRow} from "../../catalog/flag-schemas.js";
-import type {ConfigurableComponentId} from "../../catalog/flags.js";
-import type {Catalog, DeploymentConfigTables} from "../../catalog/tables.js";
-import {isVersionAtLeast, isVersionInRowRange} from "../../catalog/versions.js";
-import {memoize} from "../../engine/memoize.js";
-import {capiVersions} from "../../scenario/fields.js";
-import {isInfrastructureProviderComponent, isVersionedSeparatelyFromCapi} from "../../sizing/demand/controllers.js";
+import {memoize} from "../../common/engine/memoize.js";
+import type {ComponentFlagRow} from "../../inputs/catalog/flag-schemas.js";
+import type {ConfigurableComponentId} from "../../inputs/catalog/flags.js";
+import type {Catalog, DeploymentConfigTables} from "../../inputs/catalog/tables.js";
+import {isVersionAtLeast, isVersionInRowRange} from "../../inputs/catalog/versions.js";
+import {capiVersions} from "../../inputs/scenario/fields.js";
+import {isInfrastructureProviderComponent, isVersionedSeparatelyFromCapi} from "../../model/demand/controllers.js";
 import type {ConfigSettingWithRationale} from "./config-file.js";
 import type {ConfigGenerationInputs, TargetComponentVersions} from "./context.js";
 

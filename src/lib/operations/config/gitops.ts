@@ -1,6 +1,6 @@
 // Generates the Kustomize directory tree and the Argo CD or Flux objects that deliver the configuration from Git.
 
-import {usesThanos} from "../../sizing/fleet/size-fleet.js";
+import {usesThanos} from "../../model/fleet/size-fleet.js";
 import {resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
 import {type ConfigFile, joinYamlFiles} from "./config-file.js";
 import {

@@ -1,7 +1,7 @@
 // Selects the node pools that the NKP installer builds, and formats them for its scripts.
 
-import {isOmittedByNkpInstaller} from "../../bom/installer-support.js";
-import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../tiers/registry.js";
+import {isOmittedByNkpInstaller} from "../../analyses/bom/installer-support.js";
+import {bomTiers, getBomTierContainingRole, includesBomTier} from "../../inputs/tiers/registry.js";
 import {formatBashArray} from "./config-file.js";
 import type {ConfigGenerationInputs} from "./context.js";
 import {isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";

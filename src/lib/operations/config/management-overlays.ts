@@ -1,7 +1,7 @@
 // Generates the Kustomize overlays that turn the provider's cluster template into the management cluster on the BOM.
 // A shared base has the common patches. One overlay keeps the control plane, and one per node pool keeps the workers.
 
-import {formatCount} from "../../text/format.js";
+import {formatCount} from "../../common/text/format.js";
 import {
   buildMachineTemplatePatch,
   type ClusterTemplatePatch,

@@ -1,8 +1,8 @@
 // Converts the BOM lines of a management cluster to node pools, with the instance types and disks that were priced.
 
-import type {BomComponentRole} from "../../catalog/vocabulary.js";
-import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/bill.js";
-import {formatCount, formatNumber} from "../../text/format.js";
+import {formatCount, formatNumber} from "../../common/text/format.js";
+import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
+import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/base/bill.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {getSystemDiskSizeParameter, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
 import {type ConfigGenerationInputs, findPlatformInstaller, listLargestManagementClusterBomLines} from "./context.js";

@@ -1,12 +1,12 @@
 // Produces the warnings, notes and summary that accompany the generated configuration.
 
-import {compareVersions} from "../../catalog/versions.js";
-import {getProviderControllerId, getProviderMetadata} from "../../catalog/vocabulary.js";
-import {prependInfeasibilityReason} from "../../plan/headline.js";
-import {listManagementClusterDemands, type Plan} from "../../plan/plan.js";
-import {allowsCompactClusters} from "../../plan/topology-notices.js";
-import {formatLongDate} from "../../text/dates.js";
-import {formatCount, formatList, formatNumber} from "../../text/format.js";
+import {formatLongDate} from "../../common/text/dates.js";
+import {formatCount, formatList, formatNumber} from "../../common/text/format.js";
+import {compareVersions} from "../../inputs/catalog/versions.js";
+import {getProviderControllerId, getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {prependInfeasibilityReason} from "../../model/plan/headline.js";
+import {listManagementClusterDemands, type Plan} from "../../model/plan/plan.js";
+import {allowsCompactClusters} from "../../model/plan/topology-notices.js";
 import {findManagementClusterReplicaCounts} from "./bootstrap.js";
 import type {ConfigFile, ConfigSettingWithRationale} from "./config-file.js";
 import {

@@ -1,17 +1,17 @@
 // Determines which Cluster API controllers run for a plan, and which provider creates the workload clusters' control
 // planes.
 
-import type {ControllerDeploymentRow} from "../../catalog/flag-schemas.js";
-import type {DeploymentConfigTables} from "../../catalog/tables.js";
-import {isVersionInRowRange} from "../../catalog/versions.js";
+import type {ControllerDeploymentRow} from "../../inputs/catalog/flag-schemas.js";
+import type {DeploymentConfigTables} from "../../inputs/catalog/tables.js";
+import {isVersionInRowRange} from "../../inputs/catalog/versions.js";
 import {
   type CapiControllerId,
   type CapiControllerManagerId,
   capiControllerManagerIds,
   getProviderMetadata
-} from "../../catalog/vocabulary.js";
-import type {Scenario} from "../../scenario/fields.js";
-import {getControllerManagerComponentId, resolveComponentVersion} from "../../sizing/demand/controllers.js";
+} from "../../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {getControllerManagerComponentId, resolveComponentVersion} from "../../model/demand/controllers.js";
 import type {ConfigGenerationInputs} from "./context.js";
 import {getComponentVersion} from "./flags.js";
 

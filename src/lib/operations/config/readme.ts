@@ -1,12 +1,12 @@
 // Generates the README that explains how to deploy the generated configuration.
 
 import {sum} from "d3-array";
-import {getBundledScriptOrManifest, getDeploymentConfigParameterValue} from "../../catalog/flags.js";
-import {getProviderMetadata} from "../../catalog/vocabulary.js";
-import {prependInfeasibilityReason} from "../../plan/headline.js";
-import {describeUpgradeStages} from "../../rollout/upgrade-order.js";
-import {resolvePlatformId} from "../../sizing/demand/platform.js";
-import {escapeMarkdown, formatCount, formatList, upperFirst} from "../../text/format.js";
+import {escapeMarkdown, formatCount, formatList, upperFirst} from "../../common/text/format.js";
+import {getBundledScriptOrManifest, getDeploymentConfigParameterValue} from "../../inputs/catalog/flags.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {resolvePlatformId} from "../../model/demand/platform.js";
+import {prependInfeasibilityReason} from "../../model/plan/headline.js";
+import {describeUpgradeStages} from "../../model/rollout/upgrade-order.js";
 import {findManagementClusterReplicaCounts} from "./bootstrap.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {countClusterWorkers, listWorkloadClusterSizes} from "./clusters/sizes.js";

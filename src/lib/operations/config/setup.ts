@@ -1,8 +1,8 @@
 // Generates the scripts for the three deployment steps: variables.sh, up.sh and cluster.sh.
 
-import {getBundledScriptOrManifest} from "../../catalog/flags.js";
-import type {DeploymentConfigTables} from "../../catalog/tables.js";
-import {usesThanos} from "../../sizing/fleet/size-fleet.js";
+import {getBundledScriptOrManifest} from "../../inputs/catalog/flags.js";
+import type {DeploymentConfigTables} from "../../inputs/catalog/tables.js";
+import {usesThanos} from "../../model/fleet/size-fleet.js";
 import {listManagementClusterSizes} from "./bootstrap.js";
 import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {formatInstanceTypeSizeHint} from "./clusters/machine-sizes.js";

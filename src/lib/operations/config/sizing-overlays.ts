@@ -1,9 +1,9 @@
 // Generates the output of `config --only sizing`: the planned sizes as overlays for a stack that already exists.
 
 import {parseAllDocuments} from "yaml";
-import {getBundledScriptOrManifest} from "../../catalog/flags.js";
-import {prependInfeasibilityReason} from "../../plan/headline.js";
-import {escapeMarkdown} from "../../text/format.js";
+import {escapeMarkdown} from "../../common/text/format.js";
+import {getBundledScriptOrManifest} from "../../inputs/catalog/flags.js";
+import {prependInfeasibilityReason} from "../../model/plan/headline.js";
 import {type ConfigFile, createConfigFile} from "./config-file.js";
 import {type ConfigAndAlertGenerationInputs, hasExternalEtcd, listManagementClusterLocations} from "./context.js";
 import {generateApfManifest, generateExternalEtcdScripts, generateKubeadmPatches} from "./control-plane.js";

@@ -49,9 +49,9 @@ import {
   type ConfigurableComponentId,
   getBundledScriptOrManifest,
   getDeploymentConfigParameterRow
-} from "../../catalog/flags.js";
-import type {DeploymentConfigTables} from "../../catalog/tables.js";
-import {isVersionAtLeast} from "../../catalog/versions.js";
+} from "../../inputs/catalog/flags.js";
+import type {DeploymentConfigTables} from "../../inputs/catalog/tables.js";
+import {isVersionAtLeast} from "../../inputs/catalog/versions.js";
 import {
   type ConfigFile,
   type ConfigSettingWithRationale,

@@ -1,7 +1,7 @@
 // Formats the terminal output of `headroom config`: the written files, a folder diff, and a flag validation.
 
-import {joinParagraphs, upperFirst} from "../../text/format.js";
-import {formatTerminalTable, wrapText} from "../../text/terminal.js";
+import {joinParagraphs, upperFirst} from "../../common/text/format.js";
+import {formatTerminalTable, wrapText} from "../../common/text/terminal.js";
 import {type FlagValidationResult, formatFlagValidationCoverage} from "./check/check.js";
 import type {ConfigFile} from "./config-file.js";
 import type {ConfigFileChange} from "./files.js";

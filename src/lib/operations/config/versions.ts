@@ -1,17 +1,17 @@
 // Selects, parses and formats the component versions that configuration is generated for.
 
-import type {CapiKubernetesSupportRow} from "../../catalog/flag-schemas.js";
-import type {ConfigurableComponentId} from "../../catalog/flags.js";
-import type {DeploymentConfigTables} from "../../catalog/tables.js";
-import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
-import {getProviderMetadata} from "../../catalog/vocabulary.js";
-import {capiVersions, type Scenario} from "../../scenario/fields.js";
+import {findMatchingVersion} from "../../common/text/parse.js";
+import type {CapiKubernetesSupportRow} from "../../inputs/catalog/flag-schemas.js";
+import type {ConfigurableComponentId} from "../../inputs/catalog/flags.js";
+import type {DeploymentConfigTables} from "../../inputs/catalog/tables.js";
+import {compareVersions, toMinorVersion} from "../../inputs/catalog/versions.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {capiVersions, type Scenario} from "../../inputs/scenario/fields.js";
 import {
   getControllerManagerComponentId,
   isVersionedSeparatelyFromCapi,
   resolveComponentVersion
-} from "../../sizing/demand/controllers.js";
-import {findMatchingVersion} from "../../text/parse.js";
+} from "../../model/demand/controllers.js";
 import type {ConfigGenerationInputs, TargetComponentVersions} from "./context.js";
 import {isFlagSupportedInVersion} from "./flags.js";
 

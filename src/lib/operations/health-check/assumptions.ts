@@ -1,8 +1,8 @@
 // Reports which inputs of a running cluster's plan were assumed, so that nobody mistakes them for measurements.
 
-import {getProviderMetadata} from "../../catalog/vocabulary.js";
-import {formatMessage} from "../../model/messages.js";
-import type {Scenario, ScenarioInput} from "../../scenario/fields.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {CLUSTER_API_GROUP, type ManagementClusterSnapshot} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 

@@ -1,10 +1,10 @@
 // Compares measurements of a management cluster with the plan's estimates, limits and targets.
 
-import type {Catalog} from "../../catalog/tables.js";
-import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../engine/estimates.js";
-import {findLargestManagementClusterDemand, type Plan} from "../../plan/plan.js";
-import type {EvaluatedCapacityLimit} from "../../sizing/base/limits.js";
-import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
+import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../common/engine/estimates.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {EvaluatedCapacityLimit} from "../../model/base/limits.js";
+import type {ManagementClusterDemand} from "../../model/demand/demand.js";
+import {findLargestManagementClusterDemand, type Plan} from "../../model/plan/plan.js";
 import {
   checkMeasuredThresholds,
   computeHealthCheckQueryReadings,

@@ -1,7 +1,7 @@
 // Detects a fleet's infrastructure provider and MachinePools from a snapshot of its management cluster.
 
 import {greatest, sum} from "d3-array";
-import {type Scenario, type ScenarioInput, scenarioFields} from "../../scenario/fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
 
 /** Object counts by resource type, such as "machines.cluster.x-k8s.io". */
 type ObjectCounts = ReadonlyMap<string, number>;

@@ -1,8 +1,8 @@
 // Defines an etcd disk test that a storage team can run and evaluate without Headroom.
 
-import type {Plan} from "../../plan/plan.js";
-import {findNumericPerformanceTarget} from "../../sizing/demand/targets.js";
-import {formatNumber} from "../../text/format.js";
+import {formatNumber} from "../../common/text/format.js";
+import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {buildFioCommand} from "./fio.js";
 import type {HealthCheckDefinitions} from "./tables.js";
 

@@ -2,13 +2,13 @@
 // plan's targets.
 
 import {greatest, groups, least} from "d3-array";
-import type {FioOption} from "../../catalog/operations-schemas.js";
-import {recommendedControlPlaneSettingLabels} from "../../catalog/vocabulary.js";
-import {formatMessage} from "../../model/messages.js";
-import type {Plan} from "../../plan/plan.js";
-import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../sizing/demand/targets.js";
-import {formatList} from "../../text/format.js";
-import {findNestedObjects, isObject, withErrorPrefix} from "../../text/parse.js";
+import {formatList} from "../../common/text/format.js";
+import {findNestedObjects, isObject, withErrorPrefix} from "../../common/text/parse.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {FioOption} from "../../inputs/catalog/operations-schemas.js";
+import {recommendedControlPlaneSettingLabels} from "../../inputs/catalog/vocabulary.js";
+import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../model/demand/targets.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {checkMeasurementAgainstThreshold, type ThresholdCheckResult} from "./limits.js";
 import {coerceJsonNumber, type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckMessages} from "./tables.js";

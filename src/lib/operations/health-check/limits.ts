@@ -1,28 +1,28 @@
 // Reduces query results to measured values, and checks them against the plan's limits, targets and alert thresholds.
 
 import {greatest, least, sum} from "d3-array";
-import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
-import type {Catalog} from "../../catalog/tables.js";
-import type {CapiControllerManagerId} from "../../catalog/vocabulary.js";
-import {createExactLowLikelyHigh} from "../../engine/estimates.js";
-import {evaluateAsNumbers, figure} from "../../engine/value.js";
-import {formatMessage} from "../../model/messages.js";
-import type {Plan, TraceablePlan} from "../../plan/plan.js";
-import {createSizingContext, type SizingContext} from "../../sizing/base/context.js";
+import {createExactLowLikelyHigh} from "../../common/engine/estimates.js";
+import {evaluateAsNumbers, figure} from "../../common/engine/value.js";
+import {formatPercent} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {HealthCheckQuery} from "../../inputs/catalog/operations-schemas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {CapiControllerManagerId} from "../../inputs/catalog/vocabulary.js";
+import {createSizingContext, type SizingContext} from "../../model/base/context.js";
 import {
   type CapacityLimitUsage,
   createCapacityLimitUsage,
   type EvaluatedCapacityLimit,
   listPeakUsagePerCapacityLimit,
   pinCapacityLimitsToPlannedNodeSize
-} from "../../sizing/base/limits.js";
-import {etcdQuotaAlertMBFormula, type ManagementClusterDemand} from "../../sizing/demand/demand.js";
-import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../sizing/demand/targets.js";
-import type {NodeGroupCountAndSize} from "../../sizing/evaluation/limit-check.js";
-import {checkAllCapacityLimits} from "../../sizing/evaluation/limit-usage.js";
-import {checkObjectCountAgainstBenchmarkMax} from "../../sizing/evaluation/object-limits.js";
-import {convertExistingNodeGroupToBomLine, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
-import {formatPercent} from "../../text/format.js";
+} from "../../model/base/limits.js";
+import {etcdQuotaAlertMBFormula, type ManagementClusterDemand} from "../../model/demand/demand.js";
+import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../model/demand/targets.js";
+import type {NodeGroupCountAndSize} from "../../model/evaluation/limit-check.js";
+import {checkAllCapacityLimits} from "../../model/evaluation/limit-usage.js";
+import {checkObjectCountAgainstBenchmarkMax} from "../../model/evaluation/object-limits.js";
+import {convertExistingNodeGroupToBomLine, listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
 import type {HealthCheckMessages} from "./tables.js";
 

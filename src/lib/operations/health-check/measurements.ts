@@ -1,10 +1,10 @@
 // Reads the files that a user supplies for a health check, and checks their measurements against a plan.
 
-import {formatMessage} from "../../model/messages.js";
-import type {Plan} from "../../plan/plan.js";
-import type {ScenarioInput} from "../../scenario/fields.js";
-import {parseScenarioFile} from "../../scenario/file.js";
-import {getErrorMessage} from "../../text/parse.js";
+import {getErrorMessage} from "../../common/text/parse.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {parseScenarioFile} from "../../inputs/scenario/file.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {compareMeasurementsWithPlan, type MeasuredVsPlannedOptions} from "./compare.js";
 import {checkFioAgainstTargets, type FioResult, parseFioResults} from "./fio.js";
 import {type ParsedKubernetesObjectList, parseKubernetesObjectLists, sumKubernetesObjectsByKind} from "./objects.js";

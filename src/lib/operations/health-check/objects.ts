@@ -1,13 +1,13 @@
 // Parses lists of Cluster API objects, and totals their counts and sizes by kind.
 
 import {flatGroup, groups, sum} from "d3-array";
-import type {Catalog} from "../../catalog/tables.js";
-import type {InfrastructureProviderId} from "../../catalog/vocabulary.js";
-import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../engine/value.js";
-import type {ManagedMachineCountsByRole} from "../../sizing/base/context.js";
-import {computeEtcdFootprintBytes, getCountsByScalingUnit, listProviderObjectKinds} from "../../sizing/base/context.js";
-import {formatCount} from "../../text/format.js";
-import {findNestedObjects, isObject} from "../../text/parse.js";
+import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
+import {formatCount} from "../../common/text/format.js";
+import {findNestedObjects, isObject} from "../../common/text/parse.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {InfrastructureProviderId} from "../../inputs/catalog/vocabulary.js";
+import type {ManagedMachineCountsByRole} from "../../model/base/context.js";
+import {computeEtcdFootprintBytes, getCountsByScalingUnit, listProviderObjectKinds} from "../../model/base/context.js";
 import {convertValuesToPrometheusResults, type PrometheusResultsByQuery} from "./prometheus.js";
 import {type JsonObjectOrArray, parseJsonDocuments, trimAndValidateToolOutput} from "./result-file.js";
 

@@ -1,12 +1,12 @@
 // Builds the script that queries Prometheus for a health check, and parses the results in several formats.
 
-import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
-import type {Catalog} from "../../catalog/tables.js";
-import type {Plan} from "../../plan/plan.js";
-import {widenPromqlRangeWindows} from "../../sizing/demand/targets.js";
-import {formatCount} from "../../text/format.js";
-import {findNestedObjects, isObject} from "../../text/parse.js";
-import {addLabelMatcher, MANAGEMENT_CLUSTER_SERIES_MATCHER} from "../../text/promql.js";
+import {formatCount} from "../../common/text/format.js";
+import {findNestedObjects, isObject} from "../../common/text/parse.js";
+import {addLabelMatcher, MANAGEMENT_CLUSTER_SERIES_MATCHER} from "../../common/text/promql.js";
+import type {HealthCheckQuery} from "../../inputs/catalog/operations-schemas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {widenPromqlRangeWindows} from "../../model/demand/targets.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {type JsonObjectOrArray, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckDefinitions} from "./tables.js";
 

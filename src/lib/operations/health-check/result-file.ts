@@ -1,7 +1,7 @@
 // Reads JSON from the output files of other tools, ignoring surrounding log lines and explaining syntax errors.
 
-import {findFileTooLargeError, MAX_FILE_BYTES} from "../../text/files.js";
-import {extractJsonDocuments, getErrorMessage, isObject} from "../../text/parse.js";
+import {findFileTooLargeError, MAX_FILE_BYTES} from "../../common/text/files.js";
+import {extractJsonDocuments, getErrorMessage, isObject} from "../../common/text/parse.js";
 
 type JsonObject = Readonly<Record<string, unknown>>;
 

@@ -1,8 +1,8 @@
 // Reads snapshot files, and arranges their snapshots into the history of one management cluster.
 
 import {sort} from "d3-array";
-import {formatMessage} from "../../model/messages.js";
-import {withErrorPrefix} from "../../text/parse.js";
+import {withErrorPrefix} from "../../common/text/parse.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
 import {type ManagementClusterSnapshot, parseClusterSnapshot} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 

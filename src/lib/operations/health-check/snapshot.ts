@@ -1,15 +1,19 @@
 // Parses the snapshot that headroom-cluster.sh collects from a management cluster, and derives scenario inputs from it.
 
 import {greatest, least, sum} from "d3-array";
-import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
-import type {Catalog} from "../../catalog/tables.js";
-import {toMinorVersion} from "../../catalog/versions.js";
-import {getProviderMetadata, metricKeysMeasurableWithoutPrometheus, type PlatformId} from "../../catalog/vocabulary.js";
-import {getModelParameterRow} from "../../model/catalog-lookup.js";
-import {findLargestManagementClusterDemand, plan} from "../../plan/plan.js";
-import {capiVersions, type Scenario, type ScenarioInput, scenarioFields} from "../../scenario/fields.js";
-import {findConflictBetweenScenarioFields} from "../../scenario/scenario.js";
-import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import type {HealthCheckQuery} from "../../inputs/catalog/operations-schemas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {toMinorVersion} from "../../inputs/catalog/versions.js";
+import {
+  getProviderMetadata,
+  metricKeysMeasurableWithoutPrometheus,
+  type PlatformId
+} from "../../inputs/catalog/vocabulary.js";
+import {capiVersions, type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {findConflictBetweenScenarioFields} from "../../inputs/scenario/scenario.js";
+import type {ExistingNodeGroup} from "../../model/nodes/existing-nodes.js";
+import {findLargestManagementClusterDemand, plan} from "../../model/plan/plan.js";
 import {
   adjustScenarioForMachinePools,
   listProviderMachineResourceCounts,

@@ -1,15 +1,15 @@
 // Loads and validates the queries, rules, messages and scripts in data/verify that the health check uses.
 
 import type {z} from "zod";
-import {parseAlertThreshold} from "../../catalog/flags.js";
-import {loadDataTables} from "../../catalog/load.js";
+import {parseAlertThreshold} from "../../inputs/catalog/flags.js";
+import {loadDataTables} from "../../inputs/catalog/load.js";
 import {
   type AlertRow,
   type FioOption,
   fioOptionSchema,
   type HealthCheckQuery,
   healthCheckQuerySchema
-} from "../../catalog/operations-schemas.js";
+} from "../../inputs/catalog/operations-schemas.js";
 import {
   createRowSchemaWithCitationAndNote,
   type DataFileReader,
@@ -17,11 +17,11 @@ import {
   nonNegativeNumberCellSchema,
   optionalTextCellSchema,
   textCellSchema
-} from "../../catalog/read-table.js";
-import {messageTemplateSchema} from "../../catalog/schemas.js";
-import {type Catalog, operationsTableDefinitions} from "../../catalog/tables.js";
-import {providersByAlias} from "../../catalog/vocabulary.js";
-import {fieldKeys} from "../../scenario/fields.js";
+} from "../../inputs/catalog/read-table.js";
+import {messageTemplateSchema} from "../../inputs/catalog/schemas.js";
+import {type Catalog, operationsTableDefinitions} from "../../inputs/catalog/tables.js";
+import {providersByAlias} from "../../inputs/catalog/vocabulary.js";
+import {fieldKeys} from "../../inputs/scenario/fields.js";
 
 /** The queries, parameters, messages and scripts of the health check. Only its page and `headroom verify` load them. */
 export interface HealthCheckDefinitions {

@@ -1,15 +1,15 @@
 // Formats the terminal output of `headroom verify`: measurements of a running cluster compared with the plan.
 
+import {formatPercent, formatToAboutThreeDigits, joinParagraphs} from "../../common/text/format.js";
+import {formatTerminalTable, formatTitledSection, preventLineBreaks, wrapText} from "../../common/text/terminal.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {EvaluatedCapacityLimit} from "../../model/base/limits.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {
   formatCapacityLimitName,
   terminalLimitSeverityLabels,
   terminalLimitStatusLabels
-} from "../../export/terminal-sections.js";
-import {formatMessage} from "../../model/messages.js";
-import type {Plan} from "../../plan/plan.js";
-import type {EvaluatedCapacityLimit} from "../../sizing/base/limits.js";
-import {formatPercent, formatToAboutThreeDigits, joinParagraphs} from "../../text/format.js";
-import {formatTerminalTable, formatTitledSection, preventLineBreaks, wrapText} from "../../text/terminal.js";
+} from "../../outputs/terminal-sections.js";
 import type {MeasuredVsPlannedComparison, MeasuredVsPlannedMetric, MeasuredVsPlannedObjectKind} from "./compare.js";
 import type {ThresholdCheckResult} from "./limits.js";
 import type {HealthCheckMessages} from "./tables.js";

@@ -1,14 +1,14 @@
 // Summarizes the results of a health check, and converts measured values to scenario inputs.
 
-import {genericProviderId, providersByAlias} from "../../catalog/vocabulary.js";
-import {formatMessage} from "../../model/messages.js";
-import type {Plan} from "../../plan/plan.js";
-import {type FieldKey, type ScenarioInput, scenarioFields} from "../../scenario/fields.js";
-import {validateFieldValue} from "../../scenario/parse.js";
-import {findConflictBetweenScenarioFields} from "../../scenario/scenario.js";
-import {type EvaluatedCapacityLimit, formatLimitUsage} from "../../sizing/base/limits.js";
-import {findNumericPerformanceTarget} from "../../sizing/demand/targets.js";
-import {formatQuantity, formatToAboutThreeDigits} from "../../text/format.js";
+import {formatQuantity, formatToAboutThreeDigits} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {genericProviderId, providersByAlias} from "../../inputs/catalog/vocabulary.js";
+import {type FieldKey, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {validateFieldValue} from "../../inputs/scenario/parse.js";
+import {findConflictBetweenScenarioFields} from "../../inputs/scenario/scenario.js";
+import {type EvaluatedCapacityLimit, formatLimitUsage} from "../../model/base/limits.js";
+import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
+import type {Plan} from "../../model/plan/plan.js";
 import type {MeasuredVsPlannedComparison} from "./compare.js";
 import type {FioCheckResult} from "./fio.js";
 import {

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
+import {capiVersions} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateClusterClassFiles} from "../../../../src/lib/operations/config/clusters/cluster-class.js";
 import {listWorkloadClusterSizes} from "../../../../src/lib/operations/config/clusters/sizes.js";
 import {generateClusterTemplates} from "../../../../src/lib/operations/config/clusters/templates.js";
 import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
-import {capiVersions} from "../../../../src/lib/scenario/fields.js";
-import {everyCase, fleetContextFor, knownProviders} from "../../../fleet-context.js";
-import {tries} from "../../../tries.js";
+import {everyCase, fleetContextFor, knownProviders} from "../../../support/fleet-context.js";
+import {tries} from "../../../support/tries.js";
 
 const VARIABLE_PATTERN = /\$\{([A-Z_]+)\}/g;
 /** Substitutes variables as clusterctl would. */

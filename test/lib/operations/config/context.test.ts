@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {listWorkloadClusterNamespaces} from "../../../../src/lib/operations/config/context.js";
 import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {fleetContextFor} from "../../../fleet-context.js";
+import {fleetContextFor} from "../../../support/fleet-context.js";
 
 const listNamespaces = (input: ScenarioInput) =>
   listWorkloadClusterNamespaces(fleetContextFor({...input, platform: "argo-cd"}));

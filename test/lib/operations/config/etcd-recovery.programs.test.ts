@@ -1,6 +1,6 @@
 // Runs the shared etcd recovery tests against the installed etcd 3.4.
 
-import {recoveryTests} from "../../../etcd-recovery.js";
+import {recoveryTests} from "../../../support/etcd-recovery.js";
 
 recoveryTests("v3.4", false, async () => ({
   etcd: "/usr/bin/etcd",

@@ -1,11 +1,11 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
 import {generateSchedulerConfig} from "../../../../src/lib/operations/config/control-plane.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {contextFor} from "../../../config-context.js";
-import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
-import {manifestProblem} from "../../../manifest-problem.js";
+import {contextFor} from "../../../support/config-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../support/fleet-context.js";
+import {manifestProblem} from "../../../support/manifest-problem.js";
 
 /**
  * Detects a strategic merge patch, which is not a complete object. controllers/install.programs.test.ts checks

@@ -1,5 +1,6 @@
 import {describe, expect, test} from "vitest";
-import type {InfrastructureProviderId} from "../../../../src/lib/catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../../../src/lib/inputs/catalog/vocabulary.js";
+import {providers, type ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateFlagsAndServiceAccounts} from "../../../../src/lib/operations/config/check/check.js";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
 import type {TargetComponentVersions} from "../../../../src/lib/operations/config/context.js";
@@ -9,8 +10,7 @@ import {
   isFlagDeprecated,
   isFlagSupportedInVersion
 } from "../../../../src/lib/operations/config/flags.js";
-import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {allVersions, contextFor, flagFiles, tables} from "../../../config-context.js";
+import {allVersions, contextFor, flagFiles, tables} from "../../../support/config-context.js";
 
 const fleets: readonly ScenarioInput[] = [
   {clusters: 5, machines: 50},

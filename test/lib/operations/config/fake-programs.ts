@@ -3,10 +3,10 @@
 import {type SpawnSyncReturns, spawnSync} from "node:child_process";
 import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {writeFilesToDirectory} from "../../../../src/system/write-files.js";
-import {fleetContextFor} from "../../../fleet-context.js";
+import {fleetContextFor} from "../../../support/fleet-context.js";
 
 /**
  * The preamble of every fake program. A cluster is a folder of state files, and a kubeconfig holds the folder's

@@ -1,18 +1,18 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
+import {explain} from "../../../../src/lib/model/plan/explain.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import type {ConfigAndAlertGenerationInputs} from "../../../../src/lib/operations/config/context.js";
 import {detectExistingOptionalFileGroups, generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import {listDistinctSettings} from "../../../../src/lib/operations/config/notices.js";
 import {OPTIONAL_FILE_GROUPS} from "../../../../src/lib/operations/config/optional-files.js";
 import {resolveTargetComponentVersions} from "../../../../src/lib/operations/config/versions.js";
-import {explain} from "../../../../src/lib/plan/explain.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {parseScenarioQuery} from "../../../../src/lib/scenario/link.js";
-import {tables} from "../../../config-context.js";
-import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
-import {catalog} from "../../../library.js";
+import {tables} from "../../../support/config-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../support/fleet-context.js";
+import {catalog} from "../../../support/library.js";
 
 describe("generated file paths", () => {
   test("stay inside the output folder and are unique ignoring case", () => {

@@ -8,7 +8,7 @@ import type {ConfigFile} from "../../../../src/lib/operations/config/config-file
 import {toKubernetesSlug, toUniqueSlugs} from "../../../../src/lib/operations/config/context.js";
 import {generateGitOpsTree} from "../../../../src/lib/operations/config/gitops.js";
 import {zipConfigFiles} from "../../../../src/lib/operations/config/zip.js";
-import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../support/fleet-context.js";
 
 const textOf = (files: readonly ConfigFile[], path: string) => files.find((file) => file.path === path)?.text ?? "";
 

@@ -3,7 +3,7 @@
 import {describe, expect, test} from "vitest";
 import {buildPoolMachineTemplateFields, listNodePools} from "../../../../src/lib/operations/config/node-pools.js";
 import {crdsOfKind} from "../../../crds/upstream-crds.js";
-import {pricedContextFor} from "../../../priced-context.js";
+import {pricedContextFor} from "../../../support/priced-context.js";
 
 /** Returns the machine fields for the guide's dedicated etcd nodes, which require 5,000 IOPS. */
 function buildEtcdMachine(provider: "aws" | "azure" | "gcp" | "oci") {

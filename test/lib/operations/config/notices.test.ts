@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {listConfigNotices} from "../../../../src/lib/operations/config/notices.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {contextFor} from "../../../config-context.js";
+import {contextFor} from "../../../support/config-context.js";
 
 describe("messages about the generated configuration", () => {
   test("recommend an upgrade for an end-of-life Cluster API version", () => {

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import {providers, type ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
-import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {everyCase, everyFile, fleetContextFor, knownProviders} from "../../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor, knownProviders} from "../../../support/fleet-context.js";
 
 /** Removes code blocks and spans from Markdown, because their content is never rendered as HTML. */
 const prose = (text: string) => text.replace(/^```[\s\S]*?^```$/gm, "").replace(/`[^`\n]*`/g, "");

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {formatEnvsubstPlaceholder} from "../../../../src/lib/operations/config/context.js";
 import {buildAlertRules} from "../../../../src/lib/operations/config/monitoring/alerts.js";
 import {buildPanelQuery} from "../../../../src/lib/operations/config/monitoring/dashboard.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {everyFile, fleetContextFor} from "../../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../../support/fleet-context.js";
 
 /*
  * These tests cover mistakes that pass schema validation but fail on a real cluster. Each requirement comes from

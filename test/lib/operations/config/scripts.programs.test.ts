@@ -14,11 +14,11 @@ import {hostname, tmpdir} from "node:os";
 import {dirname, join} from "node:path";
 import {afterAll, describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateBackupFiles} from "../../../../src/lib/operations/config/backup.js";
 import {generateScaleTestScript} from "../../../../src/lib/operations/config/clusters/creation.js";
 import {generateEtcdMaintenanceScript} from "../../../../src/lib/operations/config/control-plane.js";
-import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../support/fleet-context.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-scripts-"));
 afterAll(() => rmSync(folder, {recursive: true, force: true}));

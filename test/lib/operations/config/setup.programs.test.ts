@@ -2,10 +2,10 @@ import {readdirSync, readFileSync, statSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import {providers, type ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
-import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {fleetContextFor, knownProviders} from "../../../fleet-context.js";
-import {tempDirForFile} from "../../../temporary.js";
+import {fleetContextFor, knownProviders} from "../../../support/fleet-context.js";
+import {tempDirForFile} from "../../../support/temporary.js";
 import {createFleetFolder} from "./fake-programs.js";
 
 const parent = tempDirForFile();

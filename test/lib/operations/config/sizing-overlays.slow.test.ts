@@ -3,9 +3,9 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
+import {providers, type ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateSizingOnlyConfigFiles} from "../../../../src/lib/operations/config/sizing-overlays.js";
-import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {pricedContextFor} from "../../../priced-context.js";
+import {pricedContextFor} from "../../../support/priced-context.js";
 
 interface Size {
   vcpu: number;

@@ -10,8 +10,8 @@ import {buffer} from "node:stream/consumers";
 import {promisify} from "node:util";
 import {describe, expect, onTestFinished, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {pricedContextFor} from "../../../priced-context.js";
-import {tempDirForFile} from "../../../temporary.js";
+import {pricedContextFor} from "../../../support/priced-context.js";
+import {tempDirForFile} from "../../../support/temporary.js";
 import {createFleetFolder, type FleetFolder} from "./fake-programs.js";
 
 const parent = tempDirForFile();

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {resolveTargetComponentVersions} from "../../../../src/lib/operations/config/versions.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import {kubernetesVersions, tables} from "../../../config-context.js";
-import {catalog} from "../../../library.js";
+import {kubernetesVersions, tables} from "../../../support/config-context.js";
+import {catalog} from "../../../support/library.js";
 
 const {scenario} = plan({}, catalog);
 

@@ -5,7 +5,7 @@ import {
   type ConfigAndAlertGenerationInputs,
   listManagementClusterLocations
 } from "../../../../src/lib/operations/config/context.js";
-import {everyFile, fleetContextFor} from "../../../fleet-context.js";
+import {everyFile, fleetContextFor} from "../../../support/fleet-context.js";
 
 interface Requests {
   readonly cpu?: string;

@@ -2,8 +2,8 @@ import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
 import {toClusterctlTemplateYaml, toYaml} from "../../../../src/lib/operations/config/template-renderer.js";
-import {everyFile, fleetContextFor, knownProviders} from "../../../fleet-context.js";
-import {sampleCases} from "../../../tries.js";
+import {everyFile, fleetContextFor, knownProviders} from "../../../support/fleet-context.js";
+import {sampleCases} from "../../../support/tries.js";
 
 /** Strings that are booleans, numbers, dates or null in YAML 1.1 or 1.2. Source: https://yaml.org/type. */
 const ambiguous = [

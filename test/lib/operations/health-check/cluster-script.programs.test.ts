@@ -3,7 +3,7 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
-import {tempDirForTest} from "../../../temporary.js";
+import {tempDirForTest} from "../../../support/temporary.js";
 
 const EARLIER = "the file of an earlier run";
 

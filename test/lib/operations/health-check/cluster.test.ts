@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import {formatSnapshot, lines} from "../../../cluster-snapshot.js";
-import {catalog, verify} from "../../../library.js";
+import {formatSnapshot, lines} from "../../../support/cluster-snapshot.js";
+import {catalog, verify} from "../../../support/library.js";
 
 describe("cluster snapshots", () => {
   test("are parsed into nodes, controller flags and measurements", () => {

@@ -1,4 +1,6 @@
 import {describe, expect, test} from "vitest";
+import {type ScenarioInput, sizingMethodIds} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {
@@ -6,9 +8,7 @@ import {
   formatHealthCheckVerdict,
   listHealthCheckFailures
 } from "../../../../src/lib/operations/health-check/verdict.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import {type ScenarioInput, sizingMethodIds} from "../../../../src/lib/scenario/fields.js";
-import {catalog, verify} from "../../../library.js";
+import {catalog, verify} from "../../../support/library.js";
 import {healthyResponses, vectorResponse} from "./prometheus-responses.js";
 
 const {queries} = verify();

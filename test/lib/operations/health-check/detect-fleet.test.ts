@@ -1,9 +1,9 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
-import {commandLine} from "../../../cli-files.js";
-import {formatSnapshot} from "../../../cluster-snapshot.js";
-import {catalog, verify} from "../../../library.js";
+import {commandLine} from "../../../support/cli-files.js";
+import {formatSnapshot} from "../../../support/cluster-snapshot.js";
+import {catalog, verify} from "../../../support/library.js";
 
 const fixture = (name: string) => readFileSync(`test/fixtures/snapshots/${name}.txt`, "utf8");
 const snapshot = (...lines: string[]) => formatSnapshot(["headroom-cluster 1", core("clusters", 40), ...lines]);

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {
   checkFioAgainstTargets,
   getFsyncP99LatencyMs,
   parseFioResults
 } from "../../../../src/lib/operations/health-check/fio.js";
 import {formatHealthCheckVerdict} from "../../../../src/lib/operations/health-check/verdict.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import {catalog, verify} from "../../../library.js";
+import {catalog, verify} from "../../../support/library.js";
 import {concurrentJob, fioFile, fioJob} from "./fio-results.js";
 
 const large = plan({clusters: 300, basis: "guide"}, catalog);

@@ -3,6 +3,7 @@ import {chmodSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {labFleetToScenario} from "../../../../src/data/evidence/lab-fleet.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {
@@ -13,9 +14,8 @@ import {
 } from "../../../../src/lib/operations/health-check/objects.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {applyMeasurementsToScenario} from "../../../../src/lib/operations/health-check/verdict.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import {catalog, reference, verify} from "../../../library.js";
-import {tempDirForTest} from "../../../temporary.js";
+import {catalog, reference, verify} from "../../../support/library.js";
+import {tempDirForTest} from "../../../support/temporary.js";
 import {sampleObjects, toKubectlList} from "./listed-objects.js";
 import {vectorResponse} from "./prometheus-responses.js";
 

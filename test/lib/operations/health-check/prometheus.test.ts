@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {computeHealthCheckQueryReadings} from "../../../../src/lib/operations/health-check/limits.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
-import {verify} from "../../../library.js";
+import {verify} from "../../../support/library.js";
 import {healthyResponses, vectorResponse} from "./prometheus-responses.js";
 
 const {queries} = verify();

@@ -8,6 +8,7 @@ import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
 import {describe, expect, onTestFinished, test} from "vitest";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../lab/processes.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {buildDiskAcceptanceTest} from "../../../../src/lib/operations/health-check/disk-acceptance.js";
 import {
@@ -18,9 +19,8 @@ import {
 } from "../../../../src/lib/operations/health-check/fio.js";
 import {buildPromqlScript, parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {applyMeasurementsToScenario} from "../../../../src/lib/operations/health-check/verdict.js";
-import {plan} from "../../../../src/lib/plan/plan.js";
-import {catalog, verify} from "../../../library.js";
-import {tempDirForFile} from "../../../temporary.js";
+import {catalog, verify} from "../../../support/library.js";
+import {tempDirForFile} from "../../../support/temporary.js";
 import {metricsPage} from "./metrics-page.js";
 
 const {queries, fioOptions} = verify();

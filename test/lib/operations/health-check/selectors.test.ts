@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {formatShardControllerNamespace} from "../../../../src/lib/operations/config/context.js";
-import {tables} from "../../../config-context.js";
-import {operations, verify} from "../../../library.js";
+import {tables} from "../../../support/config-context.js";
+import {operations, verify} from "../../../support/library.js";
 
 const {queries} = verify();
 const all = [...operations.alerts, ...operations.queries, ...queries.map(({query}) => ({expr: query}))];

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {predictedLoadMetricKeys} from "../../../../src/lib/catalog/vocabulary.js";
-import {verify} from "../../../library.js";
+import {predictedLoadMetricKeys} from "../../../../src/lib/inputs/catalog/vocabulary.js";
+import {verify} from "../../../support/library.js";
 
 describe("health check data tables", () => {
   test("cite a source for every query and fio option", () => {

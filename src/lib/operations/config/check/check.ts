@@ -2,15 +2,15 @@
 // result.
 
 import {greatest, group, sum} from "d3-array";
-import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
+import {formatCount, formatList} from "../../../common/text/format.js";
+import type {ComponentFlagRow} from "../../../inputs/catalog/flag-schemas.js";
 import {
   type ConfigurableComponentId,
   componentIdsWithAllFlagsKnown,
   configurableComponentIds
-} from "../../../catalog/flags.js";
-import type {DeploymentConfigTables} from "../../../catalog/tables.js";
-import {isVersionAtLeast, toMinorVersion} from "../../../catalog/versions.js";
-import {formatCount, formatList} from "../../../text/format.js";
+} from "../../../inputs/catalog/flags.js";
+import type {DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
+import {isVersionAtLeast, toMinorVersion} from "../../../inputs/catalog/versions.js";
 import type {TargetComponentVersions} from "../context.js";
 import {
   getComponentVersion,

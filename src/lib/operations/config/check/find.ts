@@ -1,9 +1,13 @@
 // Finds command-line flags and service accounts in YAML, JSON, systemd units and scripts, and determines which
 // component each flag belongs to.
 
-import type {ConfigurableComponentId} from "../../../catalog/flags.js";
-import type {DeploymentConfigTables} from "../../../catalog/tables.js";
-import {getProviderControllerId, getProviderMetadata, providersWithOwnController} from "../../../catalog/vocabulary.js";
+import type {ConfigurableComponentId} from "../../../inputs/catalog/flags.js";
+import type {DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
+import {
+  getProviderControllerId,
+  getProviderMetadata,
+  providersWithOwnController
+} from "../../../inputs/catalog/vocabulary.js";
 import {listFlagHistory} from "../flags.js";
 import {type ParsedConfigLine, scanConfigDocuments, trimQuotesAndPunctuation} from "./lines.js";
 import {convertCapiOperatorFieldToFlag, getClusterctlProviderLabel} from "./operator.js";

@@ -1,7 +1,7 @@
 // Splits a configuration text into a tree of lines by indentation, so that YAML, JSON, systemd units and scripts can be
 // searched in the same way.
 
-import {tryParseJson} from "../../../text/parse.js";
+import {tryParseJson} from "../../../common/text/parse.js";
 
 /** A line of a configuration text, linked to its parent, siblings and children by indentation. */
 export interface ParsedConfigLine {

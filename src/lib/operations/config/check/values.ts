@@ -1,9 +1,9 @@
 // Validates flag values: their syntax, their allowed range, and the names of feature gates and admission plugins.
 
-import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
-import type {DeploymentConfigTables} from "../../../catalog/tables.js";
-import {isVersionAtLeast} from "../../../catalog/versions.js";
-import {findProviderMetadata} from "../../../catalog/vocabulary.js";
+import type {ComponentFlagRow} from "../../../inputs/catalog/flag-schemas.js";
+import type {DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
+import {isVersionAtLeast} from "../../../inputs/catalog/versions.js";
+import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import {type FlagValueConstraint, isVersionInFlagLifetime, listFlagValueConstraints} from "../flags.js";
 import type {FlagOccurrence} from "./find.js";
 

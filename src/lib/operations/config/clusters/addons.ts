@@ -1,6 +1,6 @@
 // Generates the HelmChartProxy objects and notes for the add-ons that workload clusters require.
 
-import type {ClusterAddonRow} from "../../../catalog/flag-schemas.js";
+import type {ClusterAddonRow} from "../../../inputs/catalog/flag-schemas.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {formatFlagArgument} from "../flags.js";

@@ -1,6 +1,6 @@
 // Generates a ClusterClass for the plan's provider, and a Cluster that uses it for each cluster size.
 
-import {isVersionAtLeast} from "../../../catalog/versions.js";
+import {isVersionAtLeast} from "../../../inputs/catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {type ConfigAndAlertGenerationInputs, formatEnvsubstPlaceholder} from "../context.js";
 import {toClusterctlTemplateYaml} from "../template-renderer.js";

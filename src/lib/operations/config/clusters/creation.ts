@@ -1,10 +1,10 @@
 // Derives the timeouts for creating machines and clusters from the rollout plan, and generates the scale test script.
 
-import {getDeploymentConfigParameterRow} from "../../../catalog/flags.js";
-import {getProviderMetadata} from "../../../catalog/vocabulary.js";
-import {estimateCreationAndUpgradeTimes} from "../../../rollout/rollout.js";
-import {type Scenario, scenarioFields} from "../../../scenario/fields.js";
-import {formatCount} from "../../../text/format.js";
+import {formatCount} from "../../../common/text/format.js";
+import {getDeploymentConfigParameterRow} from "../../../inputs/catalog/flags.js";
+import {getProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
+import {type Scenario, scenarioFields} from "../../../inputs/scenario/fields.js";
+import {estimateCreationAndUpgradeTimes} from "../../../model/rollout/rollout.js";
 import {type ConfigFile, type ConfigSettingWithRationale, formatBashArray} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

@@ -1,7 +1,7 @@
 // Applies vCPU and memory sizes to machine templates, for providers that size machines without instance types.
 
-import {evaluateAsNumbers} from "../../../engine/value.js";
-import {createSizingContext, getWorkloadMachineVcpuOrMemory} from "../../../sizing/base/context.js";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {createSizingContext, getWorkloadMachineVcpuOrMemory} from "../../../model/base/context.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {renderObjectsIfTemplateExists} from "../template-renderer.js";
 import {buildMachineTemplatePatch, type ClusterTemplatePatch, WORKER_TEMPLATE_NAME_PATTERN} from "./patches.js";

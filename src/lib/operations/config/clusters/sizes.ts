@@ -1,8 +1,8 @@
 // Derives the workload cluster sizes that templates are generated for from the scenario's cluster profiles.
 
-import type {Plan} from "../../../plan/plan.js";
-import type {Scenario} from "../../../scenario/fields.js";
-import {formatCount} from "../../../text/format.js";
+import {formatCount} from "../../../common/text/format.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
+import type {Plan} from "../../../model/plan/plan.js";
 import type {ConfigSettingWithRationale} from "../config-file.js";
 import {type ConfigGenerationInputs, toUniqueSlugs} from "../context.js";
 import {findHostedControlPlaneProvider} from "../providers.js";

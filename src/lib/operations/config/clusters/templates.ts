@@ -1,13 +1,13 @@
 // Generates workload cluster templates. It patches the provider's upstream template where possible, and otherwise
 // writes a complete template.
 
-import type {ProviderCrdKindsByVersionRow} from "../../../catalog/flag-schemas.js";
-import {getDeploymentConfigParameterValue} from "../../../catalog/flags.js";
-import type {Catalog, DeploymentConfigTables} from "../../../catalog/tables.js";
-import {isVersionAtLeast, isVersionInRowRange} from "../../../catalog/versions.js";
-import {getProviderControllerId} from "../../../catalog/vocabulary.js";
-import {getModelParameterRow} from "../../../model/catalog-lookup.js";
-import {formatCount, formatNumber} from "../../../text/format.js";
+import {formatCount, formatNumber} from "../../../common/text/format.js";
+import type {ProviderCrdKindsByVersionRow} from "../../../inputs/catalog/flag-schemas.js";
+import {getDeploymentConfigParameterValue} from "../../../inputs/catalog/flags.js";
+import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import type {Catalog, DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
+import {isVersionAtLeast, isVersionInRowRange} from "../../../inputs/catalog/versions.js";
+import {getProviderControllerId} from "../../../inputs/catalog/vocabulary.js";
 import {type ConfigFile, type ConfigSettingWithRationale, createConfigFile, formatBashArray} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

@@ -1,7 +1,7 @@
 // Generates the scripts that download a provider's cluster template and run Kustomize on it, and the overlay that
 // separates the template's Secrets from the objects that users commit.
 
-import type {DeploymentConfigTables} from "../../../catalog/tables.js";
+import type {DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {

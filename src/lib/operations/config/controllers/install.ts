@@ -1,8 +1,8 @@
 // Generates the files that install and tune the Cluster API controllers with Kustomize, clusterctl, kubectl patches or
 // the Cluster API Operator.
 
-import {getBundledScriptOrManifest} from "../../../catalog/flags.js";
-import {isMinorVersion} from "../../../catalog/versions.js";
+import {getBundledScriptOrManifest} from "../../../inputs/catalog/flags.js";
+import {isMinorVersion} from "../../../inputs/catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {
   type ConfigGenerationInputs,

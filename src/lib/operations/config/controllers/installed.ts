@@ -1,9 +1,9 @@
 // Lists the Cluster API providers to install, with their releases, credentials and dependencies.
 
-import type {Catalog, DeploymentConfigTables} from "../../../catalog/tables.js";
-import {isMinorVersion, isVersionAtLeast} from "../../../catalog/versions.js";
-import {getProviderControllerId, providersWithOwnController} from "../../../catalog/vocabulary.js";
-import {isVersionedSeparatelyFromCapi} from "../../../sizing/demand/controllers.js";
+import type {Catalog, DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
+import {isMinorVersion, isVersionAtLeast} from "../../../inputs/catalog/versions.js";
+import {getProviderControllerId, providersWithOwnController} from "../../../inputs/catalog/vocabulary.js";
+import {isVersionedSeparatelyFromCapi} from "../../../model/demand/controllers.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {findPrerequisiteOperatorVersion} from "../versions.js";
 import type {ControllerWithPlannedSettings} from "./settings.js";

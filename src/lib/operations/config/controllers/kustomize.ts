@@ -1,7 +1,7 @@
 // Generates the Kustomize patches and overlays that tune and shard the Cluster API controllers.
 
-import {findProviderMetadata} from "../../../catalog/vocabulary.js";
-import {formatList} from "../../../text/format.js";
+import {formatList} from "../../../common/text/format.js";
+import {findProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
 import {type ConfigFile, type ConfigSettingWithRationale, createConfigFile} from "../config-file.js";
 import {
   type ConfigGenerationInputs,

@@ -1,15 +1,15 @@
 // Generates the script that sets memory requests and limits for platform pods whose caches grow with the fleet.
 
-import {getDeploymentConfigParameterValue} from "../../../catalog/flags.js";
-import {evaluateAsNumbers, toLowLikelyHigh} from "../../../engine/value.js";
-import {createSizingContext} from "../../../sizing/base/context.js";
-import {findManagementClusterContext} from "../../../sizing/base/environments.js";
-import {findControllersOverMemoryLimit} from "../../../sizing/demand/auxiliary-controllers.js";
+import {evaluateAsNumbers, toLowLikelyHigh} from "../../../common/engine/value.js";
+import {getDeploymentConfigParameterValue} from "../../../inputs/catalog/flags.js";
+import {createSizingContext} from "../../../model/base/context.js";
+import {findManagementClusterContext} from "../../../model/base/environments.js";
+import {findControllersOverMemoryLimit} from "../../../model/demand/auxiliary-controllers.js";
 import {
   countWatchedObjects,
   estimateComponentRequestRange,
   getPlatformWithEnabledComponents
-} from "../../../sizing/demand/platform.js";
+} from "../../../model/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigGenerationInputs, getLargestManagementClusterLoad, isFleetTooSmallToNeedTuning} from "../context.js";
 import {renderScriptFile} from "../template-renderer.js";

@@ -1,6 +1,6 @@
 // Generates the admission policies that reapply the controller settings when clusterctl upgrades a provider.
 
-import {isVersionAtLeast} from "../../../catalog/versions.js";
+import {isVersionAtLeast} from "../../../inputs/catalog/versions.js";
 import type {ConfigFile} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {formatFlagArgument, omitDefaultSettings} from "../flags.js";

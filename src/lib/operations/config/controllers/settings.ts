@@ -1,26 +1,26 @@
 // Computes the flags, environment variables, resources and replica count of each Cluster API controller from the plan's
 // demand.
 
-import {getDeploymentConfigParameterValue} from "../../../catalog/flags.js";
-import type {CapiControllerDefaultRow} from "../../../catalog/reference-schemas.js";
-import {getControllerSettingDefault} from "../../../catalog/versions.js";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {formatToAboutThreeDigits} from "../../../common/text/format.js";
+import {getDeploymentConfigParameterValue} from "../../../inputs/catalog/flags.js";
+import {getModelParameterValue} from "../../../inputs/catalog/lookup.js";
+import type {CapiControllerDefaultRow} from "../../../inputs/catalog/reference-schemas.js";
+import {getControllerSettingDefault} from "../../../inputs/catalog/versions.js";
 import {
   type CapiControllerId,
   type CapiControllerManagerId,
   findProviderMetadata
-} from "../../../catalog/vocabulary.js";
-import {evaluateAsNumbers} from "../../../engine/value.js";
-import type {PlanBomLine} from "../../../model/bill.js";
-import {getModelParameterValue} from "../../../model/catalog-lookup.js";
-import {getCapacityLimitRow, getLoadCoefficientRow} from "../../../sizing/base/context.js";
+} from "../../../inputs/catalog/vocabulary.js";
+import type {PlanBomLine} from "../../../model/base/bill.js";
+import {getCapacityLimitRow, getLoadCoefficientRow} from "../../../model/base/context.js";
 import {
   getMachineProvisioningSpeed,
   recommendedClientQpsFormula,
   reconcilerConcurrencyFormula,
   resyncsPerSecondFormula
-} from "../../../sizing/demand/controllers.js";
-import {findNodeGroupRunningControllers} from "../../../sizing/evaluation/limit-usage.js";
-import {formatToAboutThreeDigits} from "../../../text/format.js";
+} from "../../../model/demand/controllers.js";
+import {findNodeGroupRunningControllers} from "../../../model/evaluation/limit-usage.js";
 import type {ConfigSettingWithRationale} from "../config-file.js";
 import {type ConfigGenerationInputs, formatSixSignificantDigits, getLargestManagementClusterLoad} from "../context.js";
 import {

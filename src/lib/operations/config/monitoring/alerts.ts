@@ -1,18 +1,18 @@
 // Generates the Prometheus alerting rules, with thresholds derived from the plan.
 
 import {group} from "d3-array";
+import {formatCount, formatToAboutThreeDigits, lowerFirst} from "../../../common/text/format.js";
+import {excludeForwardedSeries} from "../../../common/text/promql.js";
 import {
   ALERT_THRESHOLD_PATTERN,
   getDeploymentConfigParameterValue,
   parseAlertThreshold
-} from "../../../catalog/flags.js";
-import type {AlertRow} from "../../../catalog/operations-schemas.js";
-import type {RecommendedControlPlaneSettingId} from "../../../catalog/vocabulary.js";
-import {arePromqlMetricsAvailable} from "../../../plan/plan.js";
-import {estimateCreationAndUpgradeTimes} from "../../../rollout/rollout.js";
-import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
-import {formatCount, formatToAboutThreeDigits, lowerFirst} from "../../../text/format.js";
-import {excludeForwardedSeries} from "../../../text/promql.js";
+} from "../../../inputs/catalog/flags.js";
+import type {AlertRow} from "../../../inputs/catalog/operations-schemas.js";
+import type {RecommendedControlPlaneSettingId} from "../../../inputs/catalog/vocabulary.js";
+import {widenPromqlRangeWindows} from "../../../model/demand/targets.js";
+import {arePromqlMetricsAvailable} from "../../../model/plan/plan.js";
+import {estimateCreationAndUpgradeTimes} from "../../../model/rollout/rollout.js";
 import {estimateClusterCreationTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigSettingWithRationale, createSettingWithoutDefault} from "../config-file.js";
 import {

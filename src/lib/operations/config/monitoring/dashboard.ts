@@ -1,10 +1,10 @@
 // Generates the Grafana dashboard, with panel thresholds derived from the plan's capacity.
 
-import type {DashboardPanelRow} from "../../../catalog/flag-schemas.js";
-import {getBundledScriptOrManifest} from "../../../catalog/flags.js";
-import {arePromqlMetricsAvailable} from "../../../plan/plan.js";
-import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
-import {addLabelMatcher, excludeForwardedSeries} from "../../../text/promql.js";
+import {addLabelMatcher, excludeForwardedSeries} from "../../../common/text/promql.js";
+import type {DashboardPanelRow} from "../../../inputs/catalog/flag-schemas.js";
+import {getBundledScriptOrManifest} from "../../../inputs/catalog/flags.js";
+import {widenPromqlRangeWindows} from "../../../model/demand/targets.js";
+import {arePromqlMetricsAvailable} from "../../../model/plan/plan.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

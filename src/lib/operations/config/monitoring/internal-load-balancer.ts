@@ -1,6 +1,6 @@
 // Selects the Service annotations that give the remote write endpoint a private address.
 
-import type {Scenario} from "../../../scenario/fields.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
 
 type Annotations = Readonly<Record<string, string>>;
 

@@ -2,9 +2,9 @@
 // load it.
 
 import {group} from "d3-array";
-import type {KubeStateMetricDefinitionRow} from "../../../catalog/flag-schemas.js";
-import {isVersionInRowRange} from "../../../catalog/versions.js";
-import {resolvePlatformId} from "../../../sizing/demand/platform.js";
+import type {KubeStateMetricDefinitionRow} from "../../../inputs/catalog/flag-schemas.js";
+import {isVersionInRowRange} from "../../../inputs/catalog/versions.js";
+import {resolvePlatformId} from "../../../model/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

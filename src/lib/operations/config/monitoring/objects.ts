@@ -1,7 +1,7 @@
 // Combines the monitors, alerts, dashboard and related objects into the manifests that every management cluster
 // applies.
 
-import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
+import {usesThanos} from "../../../model/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

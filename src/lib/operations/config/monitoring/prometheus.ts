@@ -2,14 +2,14 @@
 // cluster metrics.
 
 import {range} from "d3-array";
-import type {LowLikelyHigh} from "../../../engine/estimates.js";
-import {evaluateAsNumbers} from "../../../engine/value.js";
-import {getModelParameterRow} from "../../../model/catalog-lookup.js";
-import {listManagementClusterDemands} from "../../../plan/plan.js";
-import {createSizingContext} from "../../../sizing/base/context.js";
-import type {ManagementClusterDemand} from "../../../sizing/demand/demand.js";
-import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {countPrometheusShards, sizePrometheusVolumeGB} from "../../../sizing/nodes/node-sizes.js";
+import type {LowLikelyHigh} from "../../../common/engine/estimates.js";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {createSizingContext} from "../../../model/base/context.js";
+import type {ManagementClusterDemand} from "../../../model/demand/demand.js";
+import {usesThanos} from "../../../model/fleet/size-fleet.js";
+import {countPrometheusShards, sizePrometheusVolumeGB} from "../../../model/nodes/node-sizes.js";
+import {listManagementClusterDemands} from "../../../model/plan/plan.js";
 import {type ConfigFile, type ConfigSettingWithRationale, createSettingWithoutDefault} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

@@ -1,12 +1,12 @@
 // Generates the Thanos components, their flags and the object store Secret for centralized metrics.
 
 import {range} from "d3-array";
-import {getProviderMetadata} from "../../../catalog/vocabulary.js";
-import {evaluateAsNumbers} from "../../../engine/value.js";
-import {getModelParameterRow} from "../../../model/catalog-lookup.js";
-import {createSizingContext} from "../../../sizing/base/context.js";
-import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {getRetentionDaysByResolution} from "../../../tiers/thanos-blocks.js";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {getProviderMetadata} from "../../../inputs/catalog/vocabulary.js";
+import {getRetentionDaysByResolution} from "../../../inputs/tiers/thanos-blocks.js";
+import {createSizingContext} from "../../../model/base/context.js";
+import {usesThanos} from "../../../model/fleet/size-fleet.js";
 import {type ConfigFile, type ConfigSettingWithRationale, joinYamlFiles} from "../config-file.js";
 import {
   type ConfigAndAlertGenerationInputs,

@@ -1,14 +1,14 @@
 // Lists the platform components that the plan sizes, with their requests and what installs each one.
 
-import type {DeploymentConfigTables} from "../../../catalog/tables.js";
-import {evaluateAsNumbers} from "../../../engine/value.js";
-import {createSizingContext} from "../../../sizing/base/context.js";
-import {findManagementClusterContext} from "../../../sizing/base/environments.js";
+import {evaluateAsNumbers} from "../../../common/engine/value.js";
+import type {DeploymentConfigTables} from "../../../inputs/catalog/tables.js";
+import {createSizingContext} from "../../../model/base/context.js";
+import {findManagementClusterContext} from "../../../model/base/environments.js";
 import {
   estimateComponentRequests,
   getComponentResourceRequestsAtIdle,
   getPlatformWithEnabledComponents
-} from "../../../sizing/demand/platform.js";
+} from "../../../model/demand/platform.js";
 import {type ConfigGenerationInputs, findPlatformInstaller, getLargestManagementClusterLoad} from "../context.js";
 import type {IdleAndLoadedResourceRequests} from "./requests.js";
 

@@ -1,6 +1,6 @@
 // Formats the README's table of platform components, which says what installs each one.
 
-import {resolvePlatformId} from "../../../sizing/demand/platform.js";
+import {resolvePlatformId} from "../../../model/demand/platform.js";
 import {type ConfigGenerationInputs, findPlatformInstaller} from "../context.js";
 import {getHelmReleaseName, listPlannedPlatformComponents, type PlatformComponentWithRequests} from "./components.js";
 import {toContainerResourceRequests} from "./requests.js";

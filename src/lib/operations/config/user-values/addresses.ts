@@ -2,7 +2,7 @@
 // Git, so they cannot refer to a shell variable.
 
 import {parseAllDocuments} from "yaml";
-import {exceedsYamlItemLimit} from "../../../text/yaml-size.js";
+import {exceedsYamlItemLimit} from "../../../common/text/yaml-size.js";
 import {
   type ConfigAndAlertGenerationInputs,
   ETCD_METRICS_FILE_NAME,

@@ -1,7 +1,7 @@
 // Decides what `config --out` writes into a folder, so that the user's values survive. `config --diff` reports the same
 // result.
 
-import {getErrorMessage} from "../../../text/parse.js";
+import {getErrorMessage} from "../../../common/text/parse.js";
 import type {ConfigFile} from "../config-file.js";
 import type {ConfigAndAlertGenerationInputs} from "../context.js";
 import {

@@ -1,6 +1,6 @@
 // Tells the user which of their values an update keeps, and which values the plan still needs.
 
-import {formatList} from "../../../text/format.js";
+import {formatList} from "../../../common/text/format.js";
 import type {ConfigNotice} from "../notices.js";
 import type {UserSuppliedShellVariable} from "../setup.js";
 import type {EndpointShellVariable} from "./addresses.js";

@@ -3,8 +3,8 @@ import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
 import {checkFlagUse, validateFlagsAndServiceAccounts} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatEnvsubstPlaceholder} from "../../../../../src/lib/operations/config/context.js";
-import {newest, tables} from "../../../../config-context.js";
-import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
+import {newest, tables} from "../../../../support/config-context.js";
+import {everyFile, fleetContextFor} from "../../../../support/fleet-context.js";
 
 const check = (text: string, versions = {}) => validateFlagsAndServiceAccounts(text, {...newest, ...versions}, tables);
 const listFindings = (text: string, versions = {}) =>

@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {validateFlagsAndServiceAccounts} from "../../../../../src/lib/operations/config/check/check.js";
-import {newest, tables} from "../../../../config-context.js";
+import {newest, tables} from "../../../../support/config-context.js";
 
 // The releases come from the flag definitions in the Kubernetes source code.
 test.each([

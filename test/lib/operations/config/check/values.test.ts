@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
-import type {ConfigurableComponentId} from "../../../../../src/lib/catalog/flags.js";
-import {compareVersions} from "../../../../../src/lib/catalog/versions.js";
+import type {ConfigurableComponentId} from "../../../../../src/lib/inputs/catalog/flags.js";
+import {compareVersions} from "../../../../../src/lib/inputs/catalog/versions.js";
 import {checkFlagUse, validateFlagsAndServiceAccounts} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatEnvsubstPlaceholder} from "../../../../../src/lib/operations/config/context.js";
 import {listFlagHistory} from "../../../../../src/lib/operations/config/flags.js";
-import {newest, tables} from "../../../../config-context.js";
+import {newest, tables} from "../../../../support/config-context.js";
 
 function problems(component: ConfigurableComponentId, name: string, value: string, versions = {}) {
   const use = {component, name, value, line: 1, isGuess: false, hasValue: true};

@@ -5,16 +5,16 @@ import {RoleBinding} from "kubernetes-models/rbac.authorization.k8s.io/v1/RoleBi
 import {ServiceAccount} from "kubernetes-models/v1/ServiceAccount";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import {providers} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {generateAddonFiles, listRequiredAddons} from "../../../../../src/lib/operations/config/clusters/addons.js";
 import {
   generateClusterTemplates,
   generatePerNamespaceResourcesManifest
 } from "../../../../../src/lib/operations/config/clusters/templates.js";
 import type {ConfigAndAlertGenerationInputs} from "../../../../../src/lib/operations/config/context.js";
-import {providers} from "../../../../../src/lib/scenario/fields.js";
-import {clusterObjectProblem} from "../../../../cluster-object-problem.js";
-import {tables} from "../../../../config-context.js";
-import {everyCase, fleetContextFor, knownProviders} from "../../../../fleet-context.js";
+import {clusterObjectProblem} from "../../../../support/cluster-object-problem.js";
+import {tables} from "../../../../support/config-context.js";
+import {everyCase, fleetContextFor, knownProviders} from "../../../../support/fleet-context.js";
 
 /** Substitutes variables as clusterctl would. */
 const substituteVariables = (text: string) => text.replace(/\$\{([A-Z_]+)\}/g, (_, name: string) => name.toLowerCase());

@@ -3,7 +3,7 @@
 import {readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {tempDirForTest} from "../../../../temporary.js";
+import {tempDirForTest} from "../../../../support/temporary.js";
 import {createFleetFolder} from "../fake-programs.js";
 
 const HCLOUD = `#!/usr/bin/env bash

@@ -2,12 +2,12 @@ import {readFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import type {InfrastructureProviderId} from "../../../../../src/lib/catalog/vocabulary.js";
+import type {InfrastructureProviderId} from "../../../../../src/lib/inputs/catalog/vocabulary.js";
 import {listInterNodePorts} from "../../../../../src/lib/operations/config/clusters/ports.js";
-import {tables} from "../../../../config-context.js";
 import {goModule} from "../../../../crds/go-module.js";
 import {crdModules} from "../../../../crds/upstream-crds.js";
-import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
+import {tables} from "../../../../support/config-context.js";
+import {everyFile, fleetContextFor} from "../../../../support/fleet-context.js";
 
 const portsFor = (...uses: string[]) =>
   listInterNodePorts({tables}).flatMap(({use, port}) => (uses.includes(use) ? port : []));

@@ -1,11 +1,11 @@
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
-import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
-import {tempDirForTest} from "../../../../temporary.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
+import {tempDirForTest} from "../../../../support/temporary.js";
 import {createFleetFolder} from "../fake-programs.js";
 
 const PLAN = {clusters: 15, machines: 300, provider: "hetzner", platform: "argo-cd"} as const;

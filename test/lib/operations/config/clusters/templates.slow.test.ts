@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {generateUpstreamTemplateOverlays} from "../../../../../src/lib/operations/config/clusters/templates.js";
-import {everyFile, fleetContextFor, knownProviders} from "../../../../fleet-context.js";
+import {everyFile, fleetContextFor, knownProviders} from "../../../../support/fleet-context.js";
 import {findSharedObjects} from "./shared-objects.js";
 
 const listOverlayPaths = (...fleet: Parameters<typeof fleetContextFor>) =>

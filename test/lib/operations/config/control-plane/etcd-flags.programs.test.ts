@@ -4,10 +4,10 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {reserveFreePort} from "../../../../../lab/processes.js";
+import type {ScenarioInput} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {computeEtcdFlags} from "../../../../../src/lib/operations/config/control-plane.js";
 import {formatFlagArgument} from "../../../../../src/lib/operations/config/flags.js";
-import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
-import {contextFor, tables} from "../../../../config-context.js";
+import {contextFor, tables} from "../../../../support/config-context.js";
 
 const etcdPath = "/usr/bin/etcd";
 const installed = spawnSync(etcdPath, ["--version"], {encoding: "utf8"}).stdout ?? "";

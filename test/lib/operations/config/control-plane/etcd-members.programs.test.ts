@@ -7,7 +7,7 @@ import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from ".
 import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
 import {generateCommonManagementClusterManifests} from "../../../../../src/lib/operations/config/monitoring/objects.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
 
 /** Fake remote commands. Each remote machine is a folder under $MACHINES, named for its address. */
 const remoteCommands = {

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {generateKubeadmConfig} from "../../../../../src/lib/operations/config/control-plane.js";
-import {contextFor, kubernetesVersions} from "../../../../config-context.js";
+import {contextFor, kubernetesVersions} from "../../../../support/config-context.js";
 
 describe("kubeadm configuration", () => {
   test("uses v1beta4 argument lists from Kubernetes v1.31 on, and v1beta3 maps before", () => {

@@ -9,7 +9,7 @@ import {
   findMinSharesForNewPriorityLevel,
   generateApfManifest
 } from "../../../../../src/lib/operations/config/control-plane.js";
-import {contextFor, kubernetesVersions} from "../../../../config-context.js";
+import {contextFor, kubernetesVersions} from "../../../../support/config-context.js";
 
 const fleets = [
   {clusters: 5, machines: 50},

@@ -3,10 +3,10 @@ import {mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
-import {providers} from "../../../../../src/lib/scenario/fields.js";
+import {providers} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
-import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
-import {tempDirForFile} from "../../../../temporary.js";
+import {everyFile, fleetContextFor} from "../../../../support/fleet-context.js";
+import {tempDirForFile} from "../../../../support/temporary.js";
 
 const folder = tempDirForFile();
 

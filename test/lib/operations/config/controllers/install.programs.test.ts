@@ -5,14 +5,14 @@ import {join} from "node:path";
 import {Deployment} from "kubernetes-models/apps/v1/Deployment";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {getProviderMetadata, providerControllerIds} from "../../../../../src/lib/catalog/vocabulary.js";
+import {getProviderMetadata, providerControllerIds} from "../../../../../src/lib/inputs/catalog/vocabulary.js";
+import {providers} from "../../../../../src/lib/inputs/scenario/fields.js";
+import {explain} from "../../../../../src/lib/model/plan/explain.js";
 import type {ConfigFile} from "../../../../../src/lib/operations/config/config-file.js";
 import {listControllersWithPlannedSettings} from "../../../../../src/lib/operations/config/controllers/settings.js";
 import {omitDefaultSettings} from "../../../../../src/lib/operations/config/flags.js";
-import {explain} from "../../../../../src/lib/plan/explain.js";
-import {providers} from "../../../../../src/lib/scenario/fields.js";
-import {allVersions, contextFor, controllerFiles, flagFiles} from "../../../../config-context.js";
-import {catalog} from "../../../../library.js";
+import {allVersions, contextFor, controllerFiles, flagFiles} from "../../../../support/config-context.js";
+import {catalog} from "../../../../support/library.js";
 
 type Context = Parameters<typeof listControllersWithPlannedSettings>[0];
 

@@ -7,16 +7,16 @@ import {PrometheusRule} from "@kubernetes-models/prometheus-operator/monitoring.
 import {describe, expect, test} from "vitest";
 import {parse, stringify} from "yaml";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../../lab/processes.js";
-import {parseAlertThreshold} from "../../../../../src/lib/catalog/flags.js";
-import type {AlertRow} from "../../../../../src/lib/catalog/operations-schemas.js";
+import {parseAlertThreshold} from "../../../../../src/lib/inputs/catalog/flags.js";
+import type {AlertRow} from "../../../../../src/lib/inputs/catalog/operations-schemas.js";
 import {
   buildAlertRules,
   generatePrometheusRuleManifest
 } from "../../../../../src/lib/operations/config/monitoring/alerts.js";
 import {renderManifestFile} from "../../../../../src/lib/operations/config/template-renderer.js";
-import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
-import {operations} from "../../../../library.js";
-import {tempDirForFile} from "../../../../temporary.js";
+import {everyCase, fleetContextFor} from "../../../../support/fleet-context.js";
+import {operations} from "../../../../support/library.js";
+import {tempDirForFile} from "../../../../support/temporary.js";
 import {type AlertCase, alertCases} from "../alert-cases.js";
 
 type Labels = Readonly<Record<string, string>>;

@@ -3,14 +3,14 @@ import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {stringify} from "yaml";
+import {addLabelMatcher} from "../../../../../src/lib/common/text/promql.js";
 import {
   buildPanelQuery,
   generateGrafanaDashboard
 } from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
-import {addLabelMatcher} from "../../../../../src/lib/text/promql.js";
-import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
-import {operations} from "../../../../library.js";
-import {tempDirForTest} from "../../../../temporary.js";
+import {everyCase, fleetContextFor} from "../../../../support/fleet-context.js";
+import {operations} from "../../../../support/library.js";
+import {tempDirForTest} from "../../../../support/temporary.js";
 
 describe("Grafana dashboard", () => {
   test("has eight panels, schema version 39 and a data source variable", () => {

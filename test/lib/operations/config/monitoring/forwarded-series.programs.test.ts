@@ -6,15 +6,15 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
-import {parseAlertThreshold} from "../../../../../src/lib/catalog/flags.js";
+import {parseAlertThreshold} from "../../../../../src/lib/inputs/catalog/flags.js";
 import {buildScalingChecklists} from "../../../../../src/lib/operations/checklists/checklists.js";
 import {generatePrometheusRuleManifest} from "../../../../../src/lib/operations/config/monitoring/alerts.js";
 import {generateGrafanaDashboard} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
 import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
 import {buildPromqlScript, parsePrometheusResults} from "../../../../../src/lib/operations/health-check/prometheus.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
-import {catalog, operations, verify} from "../../../../library.js";
-import {tempDirForFile} from "../../../../temporary.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
+import {catalog, operations, verify} from "../../../../support/library.js";
+import {tempDirForFile} from "../../../../support/temporary.js";
 import {alertCases} from "../alert-cases.js";
 
 interface Rule {

@@ -1,15 +1,15 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import {capiVersions} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {generateClusterTemplates} from "../../../../../src/lib/operations/config/clusters/templates.js";
 import type {TargetComponentVersions} from "../../../../../src/lib/operations/config/context.js";
 import {
   generateKubeStateMetricsFiles,
   generateMonitoringHelmValues
 } from "../../../../../src/lib/operations/config/monitoring/kube-state-metrics.js";
-import {capiVersions} from "../../../../../src/lib/scenario/fields.js";
-import {everyCase, everyFile, fleetContextFor} from "../../../../fleet-context.js";
-import {operations, verify} from "../../../../library.js";
-import {stateMetricsProblem} from "../../../../state-metrics-schema.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../../support/fleet-context.js";
+import {operations, verify} from "../../../../support/library.js";
+import {stateMetricsProblem} from "../../../../support/state-metrics-schema.js";
 
 type Path = readonly string[];
 interface Metric {

@@ -2,13 +2,13 @@ import {PodMonitor} from "@kubernetes-models/prometheus-operator/monitoring.core
 import {ServiceMonitor} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/ServiceMonitor";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import type {providers} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {
   generateControllerMonitors,
   generatePrometheusManifests
 } from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
 import {renderManifestFile} from "../../../../../src/lib/operations/config/template-renderer.js";
-import type {providers} from "../../../../../src/lib/scenario/fields.js";
-import {everyCase, everyFile, fleetContextFor} from "../../../../fleet-context.js";
+import {everyCase, everyFile, fleetContextFor} from "../../../../support/fleet-context.js";
 
 /** Returns a plan's file contents by path, and the kind and name of each component monitor. */
 function generateFiles(scenario: Parameters<typeof fleetContextFor>[0]) {

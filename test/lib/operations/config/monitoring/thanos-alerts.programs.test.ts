@@ -8,7 +8,7 @@ import {
   generateThanosFiles,
   generateThanosMonitorAndAlerts
 } from "../../../../../src/lib/operations/config/monitoring/thanos.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
 
 const fleet = {clusters: 60, centraliseMetrics: true};
 const volume = '{persistentvolumeclaim="data-thanos-compact-0"}';

@@ -15,9 +15,9 @@ import {
   waitForCompaction,
   waitForStores
 } from "../../../../../lab/thanos.js";
+import type {ScenarioInput} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {generateThanosKustomizeTree} from "../../../../../src/lib/operations/config/monitoring/thanos.js";
-import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
 
 /** Creates an empty bucket, and a function that starts every replica of a component with its generated flags. */
 async function prepareDeployment(workspace: LabWorkspace, scenario: ScenarioInput) {

@@ -13,8 +13,8 @@ import {
   computeThanosFlags,
   generateThanosKustomizeTree
 } from "../../../../../src/lib/operations/config/monitoring/thanos.js";
-import {tables} from "../../../../config-context.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
+import {tables} from "../../../../support/config-context.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
 
 const components = ["thanos-sidecar", "thanos-query", "thanos-store", "thanos-compact"] as const;
 

@@ -6,8 +6,8 @@ import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {runInWorkspace} from "../../../../../lab/processes.js";
 import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
-import {createCertificateAuthority, queryLabels, startMetrics} from "../../../../workload-metrics.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
+import {createCertificateAuthority, queryLabels, startMetrics} from "../../../../support/workload-metrics.js";
 
 describe("workload cluster metrics", () => {
   test("reach Prometheus through nginx only under the sending cluster's own name", async () => {

@@ -3,10 +3,10 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import type {ScenarioInput} from "../../../../../src/lib/inputs/scenario/fields.js";
 import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
-import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
-import {fleetContextFor} from "../../../../fleet-context.js";
-import {catalog} from "../../../../library.js";
+import {fleetContextFor} from "../../../../support/fleet-context.js";
+import {catalog} from "../../../../support/library.js";
 
 function generate(input: ScenarioInput) {
   const context = fleetContextFor({clusters: 100, provider: "aws", platform: "argo-cd", ...input});

@@ -1,8 +1,8 @@
 // Runs platform.sh against fake versions of kubectl and helm.
 
 import {describe, expect, test} from "vitest";
-import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
-import {tempDirForTest} from "../../../../temporary.js";
+import type {ScenarioInput} from "../../../../../src/lib/inputs/scenario/fields.js";
+import {tempDirForTest} from "../../../../support/temporary.js";
 import {createFleetFolder, type FleetFolder} from "../fake-programs.js";
 
 const createFleet = (input: ScenarioInput = {}) =>

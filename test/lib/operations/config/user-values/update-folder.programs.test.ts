@@ -7,8 +7,8 @@ import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {readConfigFolder, readFileIfPresent} from "../../../../../src/system/read-folder.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
-import {commandLine} from "../../../../cli-files.js";
-import {tempDirForTest} from "../../../../temporary.js";
+import {commandLine} from "../../../../support/cli-files.js";
+import {tempDirForTest} from "../../../../support/temporary.js";
 
 const SMALL = "--provider aws --platform argo-cd --clusters 20";
 const LARGER = "--provider aws --platform argo-cd --clusters 30";

@@ -1,0 +1,116 @@
+// Gives a page's cells the current plan, the baseline plan and the results of the workers. The current plan updates on
+// every frame, and worker results arrive after the scenario stops changing.
+
+import {type Bom, buildBom, type HardwarePrepurchasedForGrowth} from "../../lib/analyses/bom/bom.js";
+import {memoize} from "../../lib/common/engine/memoize.js";
+import {type Currency, getDisplayCurrency} from "../../lib/common/text/currency.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {type Plan, plan} from "../../lib/model/plan/plan.js";
+import {reportLoadFailure} from "../load-failure.js";
+import {createGeneratorFromScenarioStore, getScenarioStore} from "../scenario.js";
+import {memoizeAsync} from "./memoize-async.js";
+import {loadCatalogWithPrices} from "./prices.js";
+import type {ScenarioStore} from "./store.js";
+
+/** A computed plan, with the scenario input, catalog and display currency that a page needs to render it. */
+export interface PlanRenderContext {
+  readonly input: ScenarioInput;
+  readonly plan: Plan;
+  /** The model's data tables, including the scenario's price book. */
+  readonly catalog: Catalog;
+  readonly currency: Currency;
+}
+
+/** Loads the scenario's price book and computes its plan. Results are memoized. */
+export const loadPricesAndComputePlan = memoizeAsync(
+  async (tables: Catalog, input: ScenarioInput): Promise<PlanRenderContext> => {
+    const catalog = await loadCatalogWithPrices(tables, input);
+    return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
+  }
+);
+
+/**
+ * Builds and caches a plan's BOM in the given currency. The currency is a parameter so that two plans with different
+ * currency settings can be compared.
+ */
+export const buildBomInCurrency = memoize(
+  (live: PlanRenderContext, currency: Currency, addedPurchase?: HardwarePrepurchasedForGrowth): Bom =>
+    buildBom(live.plan, {currency, addedPurchase}),
+  (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]
+);
+
+/** Yields the baseline's plan at once, and again whenever the baseline changes. */
+export function watchBaselinePlan(): AsyncGenerator<PlanRenderContext | Promise<never>> {
+  return createGeneratorFromScenarioStore((store, notify) =>
+    followScenario(store, "baseline", (input) => loadPricesAndComputePlan(store.catalog, input), notify)
+  );
+}
+
+/**
+ * Waits until the page's first plan is computed and the browser has had a frame to paint it. Await it before loading
+ * nonessential code, so that the loading does not delay the first result.
+ */
+export async function waitForFirstPlanRender(): Promise<void> {
+  const store = await getScenarioStore();
+  await Promise.allSettled([loadPricesAndComputePlan(store.catalog, store.value)]); // The plan's own cell reports errors.
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+}
+
+/**
+ * The result of a slow calculation, such as a growth forecast, with the plan that it was computed for. The result is
+ * outdated if `input` is no longer the page's current scenario.
+ */
+export interface BackgroundCalculationResult<Value> extends PlanRenderContext {
+  readonly value: Value;
+}
+
+/**
+ * Runs `compute` on page load and after each debounced scenario change, and yields the result with its plan. A result
+ * is dropped if the scenario changed in the meantime.
+ *
+ * The first value is `undefined`, so that dependent Observable cells can render at once. A promise would block them.
+ * @param source "value" to follow the scenario being edited, or "baseline" to follow the scenario it is compared with
+ */
+export function recomputeOnScenarioChange<Value>(
+  compute: (input: ScenarioInput) => Promise<Value>,
+  source: "value" | "baseline" = "value"
+): AsyncGenerator<BackgroundCalculationResult<Value> | undefined | Promise<never>> {
+  return createGeneratorFromScenarioStore((store, notify) => {
+    const computeWithPlan = async (input: ScenarioInput) => {
+      const [value, live] = await Promise.all([compute(input), loadPricesAndComputePlan(store.catalog, input)]);
+      return {...live, value};
+    };
+    notify(undefined);
+    followScenario(store, source, computeWithPlan, notify);
+  });
+}
+
+/**
+ * Passes each current result of `compute` to `notify`. A failed download is reported instead, and retried after the
+ * next change, because Observable stops reading a generator once it rejects.
+ */
+function followScenario<Result>(
+  store: ScenarioStore,
+  source: "value" | "baseline",
+  compute: (input: ScenarioInput) => Promise<Result>,
+  notify: (result: Result | Promise<never>) => void
+): void {
+  let needsRetry = false;
+  const update = async () => {
+    const input = store[source];
+    needsRetry = false;
+    try {
+      const result = await compute(input);
+      if (input === store[source]) notify(result);
+    } catch (error) {
+      if (input !== store[source]) return;
+      needsRetry = reportLoadFailure(error);
+      if (!needsRetry) notify(Promise.reject(error));
+    }
+  };
+
+  store.on("settle", () => (source === "value" || needsRetry) && update());
+  if (source === "baseline") store.on("baseline", update);
+  update();
+}

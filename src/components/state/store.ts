@@ -1,0 +1,237 @@
+// Holds a page's scenario and baseline, with undo history. The inputs write to it, and the page's cells read from it.
+
+import {memoize} from "../../lib/common/engine/memoize.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
+import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import type {OverridableScenarioEntry} from "../../lib/inputs/scenario/overrides/targets.js";
+import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.js";
+import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
+import {initialExampleScenario} from "../../lib/inputs/scenario/scale-tiers.js";
+import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../lib/inputs/scenario/scenario.js";
+
+export type {ScenarioChanges};
+
+interface StoreEvents {
+  /** Fires on every scenario change, including each step of a slider drag. */
+  change: () => void;
+  /** Fires once the scenario has stopped changing, so that slow calculations can start. */
+  settle: () => void;
+  baseline: () => void;
+  message: (text: string, canUndo: boolean) => void;
+}
+
+/** The debounce delay: the "settle" event fires after this many milliseconds without a change, or on slider release. */
+const SETTLE_MS = 300;
+const MAX_UNDO_STEPS = 200;
+
+/** Formats a scenario as a URL query. It is memoized because each step of a slider drag formats the same baseline. */
+const formatQueryCached = memoize((input: ScenarioInput, catalog: Catalog) => formatScenarioQuery(input, catalog));
+
+/** Stores the scenario, its baseline and the undo history, and notifies listeners when they change. */
+export class ScenarioStore {
+  readonly catalog: Catalog;
+  #value: ScenarioInput;
+  #settledValue: ScenarioInput;
+  #baseline: ScenarioInput;
+  /** The state for Undo to restore while the user is entering a new plan. It is `undefined` at other times. */
+  #beforeDraft: {readonly value: ScenarioInput; readonly baseline: ScenarioInput} | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  readonly #past: ScenarioInput[] = [];
+  readonly #future: ScenarioInput[] = [];
+  readonly #listeners = new Map<keyof StoreEvents, Set<unknown>>();
+
+  constructor(catalog: Catalog, value: ScenarioInput, baseline = value) {
+    this.catalog = catalog;
+    this.#value = value;
+    this.#settledValue = value;
+    this.#baseline = baseline;
+  }
+
+  get value(): ScenarioInput {
+    return this.#value;
+  }
+
+  get baseline(): ScenarioInput {
+    return this.#baseline;
+  }
+
+  get isSettled(): boolean {
+    return this.#timer === undefined;
+  }
+
+  get differsFromBaseline(): boolean {
+    return this.#differ(this.#value, this.#baseline);
+  }
+
+  /**
+   * Returns whether the user is still entering a new plan. During that time, the baseline tracks the scenario, so pages
+   * show no differences between them.
+   */
+  get isDraft(): boolean {
+    return this.#beforeDraft !== undefined;
+  }
+
+  /** Returns whether the baseline is the example fleet that the site opens with. */
+  get isExample(): boolean {
+    return !this.isDraft && !this.#differ(this.#baseline, initialExampleScenario);
+  }
+
+  /** Adds a listener and returns a function that removes it. */
+  on<Event extends keyof StoreEvents>(event: Event, listener: StoreEvents[Event]): () => void {
+    const listeners = this.#listeners.get(event) ?? new Set();
+    this.#listeners.set(event, listeners.add(listener));
+    return () => listeners.delete(listener);
+  }
+
+  /** Changes some settings and keeps the rest. */
+  set(changes: ScenarioChanges, message = ""): void {
+    this.replace({...this.#value, ...changes}, message);
+  }
+
+  /** Applies changes to the scenario. Returns an error message for the caller to display, or "" on success. */
+  trySet(changes: ScenarioChanges): string {
+    const {problem} = this.#check({...this.#value, ...changes});
+    if (!problem) this.set(changes);
+    return problem;
+  }
+
+  /** Sets one override, or resets it if `value` is `undefined`. Returns an error message, or "" on success. */
+  trySetEntry(field: OverridableScenarioEntry["field"], id: string, value: number | undefined): string {
+    const {[id]: _previous, ...others} = this.#value[field] ?? {};
+    const entries = value === undefined ? others : {...this.#value[field], [id]: value};
+    const checked = validateFieldValue(scenarioFields[field], entries);
+    if ("problem" in checked) return `${scenarioFields[field].label} ${checked.problem}.`;
+
+    const changes = {[field]: Object.keys(entries).length ? entries : undefined};
+    const {problem} = this.#check({...this.#value, ...changes});
+    if (!problem) this.set(changes, value === undefined ? "Restored the default value." : "Saved your value.");
+    return problem;
+  }
+
+  /**
+   * Replaces the whole scenario. If `message` is given, it is shown with an Undo button that reverts the replacement.
+   */
+  replace(next: ScenarioChanges, message = ""): void {
+    const {input, problem} = this.#check(next);
+    if (problem) {
+      this.notify(problem);
+      return;
+    }
+
+    const canUndo = Boolean(message) && this.#differ(input, this.#value);
+    if (message) this.settle();
+    this.#show(input);
+    this.notify(message, canUndo);
+    if (message) this.settle();
+  }
+
+  /** Ends the debounce delay of a pending scenario change: records an undo step and fires the "settle" event now. */
+  settle(): void {
+    if (this.isSettled) return;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+
+    // A text box applies its value twice, after a pause and when it is left. That is one undo step.
+    if (this.#differ(this.#settledValue, this.#value)) {
+      this.#past.push(this.#settledValue);
+      this.#past.splice(0, this.#past.length - MAX_UNDO_STEPS);
+      this.#future.length = 0;
+    }
+    this.#settledValue = this.#value;
+    this.#emit("settle");
+  }
+
+  undo(): void {
+    this.#travel(this.#past, this.#future);
+  }
+
+  redo(): void {
+    this.#travel(this.#future, this.#past);
+  }
+
+  setBaseline(baseline: ScenarioInput): void {
+    this.settle();
+    this.#beforeDraft = undefined;
+    this.#baseline = baseline;
+    this.#emit("baseline");
+  }
+
+  /**
+   * Replaces the scenario with a draft: a new plan that the user is still entering. Until `setBaseline()` is called,
+   * the baseline follows every change, so pages show no differences from it.
+   */
+  startDraft(next: ScenarioChanges, message: string): void {
+    this.settle();
+    this.#beforeDraft = {value: this.#value, baseline: this.#baseline};
+    this.replace(next, message);
+  }
+
+  notify(text: string, canUndo = false): void {
+    this.#emit("message", text, canUndo);
+  }
+
+  /** Drops the settings that no longer apply, such as rules for a removed region, and validates the rest. */
+  #check(next: ScenarioChanges): {input: ScenarioInput; problem: string} {
+    const defined = Object.entries(next).filter(([, value]) => value !== undefined);
+    const input = omitFieldsWithNoEffect(Object.fromEntries(defined) as ScenarioInput);
+    const invalidOverride = findOverrideProblem(input, this.catalog);
+    if (invalidOverride) {
+      const {field, message} = invalidOverride;
+      return {input, problem: `${field === "overrides" ? "Override" : "Component"} ${message}.`};
+    }
+
+    const problem = findConflictBetweenScenarioFields(input);
+    if (problem?.field === "machines" && next.machines === this.#value.machines)
+      return this.#check({...next, machines: undefined});
+    return {input, problem: problem ? `${scenarioFields[problem.field].label} ${problem.message}.` : ""};
+  }
+
+  #differ(a: ScenarioInput, b: ScenarioInput): boolean {
+    return formatQueryCached(a, this.catalog) !== formatQueryCached(b, this.catalog);
+  }
+
+  #travel(from: ScenarioInput[], to: ScenarioInput[]): void {
+    this.settle();
+    const next = from.pop();
+    if (!next) return;
+
+    to.push(this.#value);
+    if (next === this.#beforeDraft?.value) this.setBaseline(this.#beforeDraft.baseline);
+    this.#settledValue = next;
+    this.#show(next);
+    this.notify("");
+    this.settle();
+  }
+
+  #show(input: ScenarioInput): void {
+    this.#value = input;
+    this.#scheduleSettle();
+    if (this.isDraft) this.#baseline = input;
+    this.#emit("change");
+    if (this.isDraft) this.#emit("baseline");
+  }
+
+  /**
+   * Starts the debounce delay, and restarts it once the change has been rendered. Otherwise, a slow frame would count
+   * as a pause, and the workers would start in the middle of a drag and slow it further.
+   */
+  #scheduleSettle(): void {
+    const startDelay = () => this.#setTimer(() => this.settle(), SETTLE_MS);
+    startDelay(); // A hidden tab renders no frames.
+    requestAnimationFrame(() => {
+      if (!this.isSettled) this.#setTimer(startDelay, 0);
+    });
+  }
+
+  #setTimer(callback: () => void, delayMs: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(callback, delayMs);
+  }
+
+  #emit<Event extends keyof StoreEvents>(event: Event, ...details: Parameters<StoreEvents[Event]>): void {
+    for (const listener of [...(this.#listeners.get(event) ?? [])])
+      (listener as (...all: unknown[]) => void)(...details);
+  }
+}

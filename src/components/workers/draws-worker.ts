@@ -1,0 +1,44 @@
+// Runs planner queries in a web worker. The first message that it receives holds the URLs of the data tables.
+
+import type {DataFiles} from "../../data/data-files.js";
+import type {PlannerQuery, PlannerQueryInputs} from "../../lib/analyses/queries/protocol.js";
+import type {PlannerQueryService} from "../../lib/analyses/queries/service.js";
+import type {WebWorkerResponse} from "./worker-queue.js";
+
+type WorkerRequest =
+  | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
+  | {readonly setting: PlannerQueryInputs; readonly question: PlannerQuery};
+
+let service: Promise<PlannerQueryService> | undefined;
+
+const reply = (message: WebWorkerResponse) => postMessage(message);
+
+// The model is imported late, so that it loads in parallel with the tables.
+addEventListener("message", async ({data}: MessageEvent<WorkerRequest>) => {
+  if ("catalog" in data) {
+    const tables = fetchJson<"catalog">(data.catalog);
+    service = import("../../lib/analyses/queries/service.js").then(({createPlannerQueryService}) =>
+      createPlannerQueryService({
+        catalog: () => tables,
+        book: (id) => fetchJson<`prices/${typeof id}`>(data.books[id] ?? "")
+      })
+    );
+    return;
+  }
+
+  try {
+    if (!service) throw new Error("the worker was not told where its tables are");
+    reply({answer: await (await service).answer(data.setting, data.question)});
+  } catch (error) {
+    reply({problem: error instanceof Error ? error.message : String(error)});
+  }
+});
+
+/** Fetches and parses a JSON file. Throws if the file cannot be loaded. */
+async function fetchJson<Name extends keyof DataFiles>(url: string): Promise<DataFiles[Name]> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`Could not load ${url}`);
+  return response.json().catch((cause: unknown) => {
+    throw new Error(`Could not load ${url}`, {cause});
+  });
+}

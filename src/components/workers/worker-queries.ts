@@ -1,0 +1,123 @@
+// Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
+
+import type {
+  PlannerQuery,
+  PlannerQueryInputs,
+  PlannerQueryName,
+  PlannerQueryResults
+} from "../../lib/analyses/queries/protocol.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import type {SliderRange} from "../../lib/inputs/scenario/slider-range.js";
+import type {FleetSizeSliderMode} from "../../lib/model/plan/design-zones.js";
+import {readSavedPriceBook} from "../state/storage.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {comparer, forecaster, simulator} from "../workers.js";
+import type {WebWorkerRequestQueue} from "./worker-queue.js";
+
+/**
+ * Sends a query to a Web Worker and resolves to its result. A new query replaces a queued query with the same `channel`
+ * name, and the replaced query's promise never settles.
+ */
+export function sendWebWorkerQuery<S extends PlannerQueryName>(
+  queue: WebWorkerRequestQueue,
+  channel: string,
+  input: ScenarioInput,
+  question: PlannerQuery & {readonly type: S},
+  uncertainty = ""
+): Promise<PlannerQueryResults[S]> {
+  return queue.request(channel, {question, setting: buildQueryContext(input, uncertainty)}) as Promise<
+    PlannerQueryResults[S]
+  >;
+}
+
+/** Requests the current scenario's growth forecast from a Web Worker. */
+export const requestGrowthForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
+  sendWebWorkerQuery(forecaster, "forecast", input, {type: "forecast", today: getTodayIsoDate()});
+
+/**
+ * Requests the baseline's growth forecast from a Web Worker, without canceling a pending request for the current plan.
+ */
+export const requestBaselineGrowthForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
+  sendWebWorkerQuery(forecaster, "baseline", input, {type: "forecast", today: getTodayIsoDate()});
+
+/** Requests a growth forecast for a file export, without canceling a pending request for the forecast on screen. */
+export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
+  sendWebWorkerQuery(forecaster, "export", input, {type: "forecast", today: getTodayIsoDate()});
+
+/** Requests resource utilization, failure tolerance and the cost of optional components from a Web Worker. */
+export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
+  sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
+
+/** Requests the IDs of the overrides that make no difference to the plan. */
+export const requestIneffectiveOverrides = (input: ScenarioInput): Promise<readonly string[]> =>
+  sendWebWorkerQuery(comparer, "overrides", input, {type: "ineffectiveOverrides", today: getTodayIsoDate()});
+
+let latestLayoutInput: ScenarioInput | undefined;
+
+/**
+ * Requests the cost and blast radius of each regional layout. One Web Worker forecasts the other layouts while a second
+ * forecasts the current one. If another scenario is requested in the meantime, the promise never settles.
+ */
+export async function requestLayoutComparison(input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> {
+  const today = getTodayIsoDate();
+  latestLayoutInput = input;
+  const [alternatives] = await Promise.all([
+    sendWebWorkerQuery(comparer, "alternatives", input, {type: "alternatives", today}),
+    sendWebWorkerQuery(forecaster, "layouts-money", input, {type: "money", today})
+  ]);
+
+  // An outdated request would replace the current one in the queue.
+  if (input !== latestLayoutInput) return new Promise(() => {});
+  return sendWebWorkerQuery(forecaster, "layouts", input, {type: "layouts", today, alternatives});
+}
+
+/** Asks a Web Worker to split a fleet size slider's range into segments by the number of management clusters needed. */
+export const requestManagementClusterCountRanges = (
+  input: ScenarioInput,
+  kind: FleetSizeSliderMode,
+  range: SliderRange
+): Promise<PlannerQueryResults["zones"]> =>
+  sendWebWorkerQuery(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {
+    type: "zones",
+    kind,
+    range
+  });
+
+/**
+ * Requests the P90 budget: the TCO in USD that 90% of simulations stay below. It uses the uncertainty ranges in the
+ * URL.
+ */
+export async function requestP90TcoUsd(input: ScenarioInput): Promise<PlannerQueryResults["budget"]> {
+  const today = getTodayIsoDate();
+  const uncertainty = readUncertaintyParameters();
+
+  // The forecast worker usually has this forecast already, so the simulator need not repeat it.
+  const money = await sendWebWorkerQuery(forecaster, "budget-money", input, {type: "money", today});
+  return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today, money}, uncertainty);
+}
+
+/** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
+export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
+  sendWebWorkerQuery(simulator, "outcome", input, {type: "outcome", outcome: "month"}, readUncertaintyParameters());
+
+/** Requests a simulation of the fleet's growth, using the uncertainty ranges in the page's URL. */
+export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
+  sendWebWorkerQuery(
+    simulator,
+    "growth",
+    input,
+    {type: "growth", today: getTodayIsoDate()},
+    readUncertaintyParameters()
+  );
+
+function readUncertaintyParameters(): string {
+  const parameters = location.search.slice(1).split("&");
+  return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
+}
+
+function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryInputs {
+  const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
+  const customBook = text && input.ownBook ? {custom: {name: input.ownBook, text}} : {};
+  return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
+}

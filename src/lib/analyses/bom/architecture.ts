@@ -1,0 +1,135 @@
+// Arranges a plan's BOM as the architecture diagram shows it: the global tier, regions and management clusters.
+
+import {group, groups} from "d3-array";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {listManagementClusterDemands, type Plan} from "../../model/plan/plan.js";
+import {computeBlastRadiusPerFailureDomain} from "../failure/losses.js";
+import type {Bom, BomLine} from "./bom.js";
+
+/** A card in the architecture diagram, for one management cluster or several with the same hardware. */
+export interface ManagementClusterDiagramCard {
+  readonly ids: readonly string[];
+  /** The environment that the management clusters serve, or "" if the fleet has no environments. */
+  readonly environment: string;
+  /** The largest number of workload clusters that one of these management clusters manages. */
+  readonly workloadClusters: number;
+  /** The node pools of one management cluster. */
+  readonly pools: readonly BomLine[];
+}
+
+/** A region in the architecture diagram, with its workload clusters and the management hardware that runs there. */
+export interface ArchitectureDiagramRegion {
+  readonly name: string;
+  readonly workloadClusters: number;
+  readonly machines: number;
+  /** The region whose management clusters manage this region's workload clusters. It can be this region itself. */
+  readonly managedFrom: string;
+  readonly cards: readonly ManagementClusterDiagramCard[];
+  /** The BOM lines in the region that belong to no management cluster, such as regional observability. */
+  readonly shared: readonly BomLine[];
+  readonly lines: readonly BomLine[];
+}
+
+/** The BOM lines of a plan, grouped into the boxes of the architecture diagram. */
+export interface ArchitectureDiagram {
+  readonly global: readonly BomLine[];
+  /** The region that hosts the global tier, which is the services that all management clusters share. */
+  readonly globalRegion: string;
+  readonly regions: readonly ArchitectureDiagramRegion[];
+}
+
+/** The management cluster counts, per fleet and per region, above which identical clusters share a diagram card. */
+const MAX_CARDS = {fleet: 12, region: 4};
+
+/** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */
+export function buildArchitectureDiagram(plan: Plan, {lines}: Bom): ArchitectureDiagram {
+  const byRegion = group(lines, ({region}) => region);
+  const workloadClusters = new Map(listManagementClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
+  const environments = new Map(plan.management.environments?.flatMap(({name, ids}) => ids.map((id) => [id, name])));
+
+  const regions = plan.management.regions.map(({name, managedFrom, ...load}): ArchitectureDiagramRegion => {
+    const inRegion = byRegion.get(name) ?? [];
+    const inClusters = inRegion.filter(({managementCluster}) => managementCluster);
+    const cards = groups(inClusters, ({managementCluster}) => managementCluster).map(
+      ([id, pools]): ManagementClusterDiagramCard => ({
+        ids: [id],
+        environment: environments.get(id) ?? "",
+        workloadClusters: workloadClusters.get(id) ?? 0,
+        pools
+      })
+    );
+    const isCrowded = cards.length > MAX_CARDS.region || plan.management.clusters > MAX_CARDS.fleet;
+    return {
+      name,
+      workloadClusters: load.workloadClusters,
+      machines: load.machines,
+      managedFrom,
+      cards: isCrowded ? mergeIdentical(cards) : cards,
+      shared: inRegion.filter(({managementCluster}) => !managementCluster),
+      lines: inRegion
+    };
+  });
+  return {global: byRegion.get(GLOBAL_REGION) ?? [], globalRegion: plan.scenario.regions[0]?.name ?? "", regions};
+}
+
+function mergeIdentical(cards: readonly ManagementClusterDiagramCard[]): ManagementClusterDiagramCard[] {
+  const signature = ({ids, environment, pools}: ManagementClusterDiagramCard) =>
+    JSON.stringify([
+      environment,
+      ids.includes("canary"),
+      pools.map(({role, quantity, vcpu, memoryGiB}) => [role, quantity, vcpu, memoryGiB])
+    ]);
+  return groups(cards, signature).map(([, identical]) => ({
+    ...(identical[0] as ManagementClusterDiagramCard),
+    ids: identical.flatMap(({ids}) => ids),
+    workloadClusters: Math.max(...identical.map(({workloadClusters}) => workloadClusters))
+  }));
+}
+
+/** Returns the title of a diagram card: "mc1", "mc1–mc7" or, if the IDs are not consecutive, "mc1 and 6 more". */
+export function formatClusterCardTitle({ids}: Pick<ManagementClusterDiagramCard, "ids">): string {
+  const [first = ""] = ids;
+  const last = ids.at(-1) ?? "";
+  if (ids.length === 1) return first;
+  const span = Number(last.slice("mc".length)) - Number(first.slice("mc".length)) + 1;
+  return span === ids.length ? `${first}–${last}` : `${first} and ${ids.length - 1} more`;
+}
+
+/** The workload clusters and services that are affected when one region fails. */
+export interface RegionBlastRadius {
+  readonly region: string;
+  /** The number of workload clusters that go down with the region. */
+  readonly down: number;
+  /** The number of workload clusters that keep running but lose their management cluster. */
+  readonly unmanaged: number;
+  /** The fraction of all workload clusters that are down or unmanaged. */
+  readonly share: number;
+  /** The other regions whose workload clusters are managed from the failed region. */
+  readonly dependentRegions: readonly string[];
+  readonly losesGlobalTier: boolean;
+}
+
+/** Returns the blast radius of a region failure, or `undefined` if the plan has no such region. */
+export function findRegionBlastRadius(region: string, plan: Plan, catalog: Catalog): RegionBlastRadius | undefined {
+  const loss = evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(plan, catalog)).find(
+    ({scope, id}) => scope === "region" && id === region
+  );
+  if (!loss) return undefined;
+
+  const {regions, environments = []} = plan.management;
+  const placements = environments.length ? environments.flatMap((environment) => environment.regions) : regions;
+  const dependent = placements.filter(
+    ({name, managedFrom, workloadClusters}) => name !== region && managedFrom === region && workloadClusters > 0
+  );
+  return {
+    region,
+    down: loss.down.clusters,
+    unmanaged: loss.unmanaged.clusters,
+    share: loss.clusterShare,
+    dependentRegions: [...new Set(dependent.map(({name}) => name))],
+    losesGlobalTier:
+      region === plan.scenario.regions[0]?.name && plan.bill.some((line) => line.region === GLOBAL_REGION)
+  };
+}

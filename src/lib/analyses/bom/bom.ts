@@ -1,0 +1,256 @@
+// Builds the bill of materials (BOM) that the site shows and exports, with one line per node pool as it is ordered.
+// Costs are whole amounts in the display currency, rounded so that any grouping of lines adds up to the plan's totals.
+
+import {group, sum} from "d3-array";
+import {type Currency, getDisplayCurrency} from "../../common/text/currency.js";
+import {formatCount, formatNumber} from "../../common/text/format.js";
+import {isWithdrawnOverride} from "../../inputs/scenario/overrides/withdrawn.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {
+  type BomComponentRole,
+  type BomTierId,
+  getBomTier,
+  getBomTierContainingRole
+} from "../../inputs/tiers/registry.js";
+import type {PlanBomLine} from "../../model/base/bill.js";
+import {roundPreservingTotal} from "../../model/cost/cost.js";
+import {computeDiskPerVmGiB} from "../../model/cost/disk-size.js";
+import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
+import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
+import {listNonHardwareCosts} from "../../model/plan/roll-up.js";
+import {type EtcdDiskTargets, getEtcdDiskTargets, listPrerequisites} from "./prerequisites.js";
+import {listVmManagersForBomLine} from "./vm-managers.js";
+
+export type {BomTierId};
+
+/** The cost columns of the BOM. */
+export const bomCostColumnKeys = ["upfront", "monthly", "amortized"] as const;
+export type BomCostColumnKey = (typeof bomCostColumnKeys)[number];
+
+/** The upfront payment, monthly payment and amortized monthly cost of one or more BOM lines. */
+export type BomCosts = Readonly<Record<BomCostColumnKey, number>>;
+
+/** One line of the BOM: a node pool, an object storage bucket, or a non-hardware cost such as a license. */
+export interface BomLine extends BomCosts, EtcdDiskTargets {
+  /** The line's ID, such as "mc1-etcd". A hardware line has the same ID as its entry in `plan.bill`. */
+  readonly id: string;
+  /**
+   * The name of the line's region. It is "global" for services shared by all regions, and "" for a non-hardware cost.
+   */
+  readonly region: string;
+  readonly managementCluster: string;
+  /** The line's BOM tier, or `undefined` for a non-hardware cost, such as data transfer or licenses. */
+  readonly tier: BomTierId | undefined;
+  readonly role: BomComponentRole | undefined;
+  readonly component: string;
+  /**
+   * The item to order: "VM", "Bare-metal node", "Pod", an instance type, "Object storage", "Managed service" or "Not
+   * priced".
+   */
+  readonly item: string;
+  /** The number of VMs, which is 0 for object storage and services. */
+  readonly quantity: number;
+  /** The vCPU of one VM. `memoryGiB` and `diskGiB` are also per VM. */
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  readonly diskGiB: number;
+  readonly objectTB: number;
+  /** The minimum IOPS of each disk, or `undefined` if there is no target. */
+  readonly iops: number | undefined;
+  /** The maximum p99 write latency of each disk, or `undefined` if there is no target. */
+  readonly latencyMs: number | undefined;
+  /** The on-premises servers that run the line's VMs, such as "Existing hosts". It is "" in a cloud. */
+  readonly runsOn: string;
+  /** The unpriced items that a management cluster requires. Only its control plane line lists them. */
+  readonly prerequisites?: readonly string[];
+}
+
+/** A plan's bill of materials, with costs in one currency. */
+export interface Bom {
+  readonly lines: readonly BomLine[];
+  readonly currency: Currency;
+  /**
+   * The period that the hardware covers, as a label: "Required today" or "Reserve now (covers growth to July 2028)".
+   */
+  readonly scope: string;
+  /** The built-in values that the user replaced, such as "limit/prism-vms = 25000 (your value)", or "" if none. */
+  readonly overrides: string;
+}
+
+export interface BuildBomOptions {
+  /** The currency of the costs. It defaults to the scenario's display currency. */
+  readonly currency?: Currency;
+  /** Extra hardware that the growth forecast recommends buying now, in addition to what today's fleet requires. */
+  readonly addedPurchase?: HardwarePrepurchasedForGrowth | undefined;
+}
+
+/** Hardware that is bought upfront for future growth, with its price in USD. */
+export interface HardwarePrepurchasedForGrowth {
+  readonly name: string;
+  readonly usd: number;
+}
+
+/** The ID of the BOM line for hardware that is bought upfront for future growth. */
+export const PREPURCHASED_HARDWARE_BOM_LINE_ID = "added-purchase";
+
+/** Builds a plan's BOM: its hardware lines, followed by non-hardware costs such as data transfer and licenses. */
+export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
+  const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
+  const bought = new Map(plan.provisioned?.lines.map((line) => [line.lineId, line]));
+  const costs = new Map(plan.cost?.byLine.map((line) => [line.id, line]));
+  const prerequisites = listPrerequisites(plan);
+  const listPrerequisiteNames = ({role, managementCluster}: PlanBomLine) =>
+    prerequisites.flatMap(({name, managementClusters}) =>
+      role === "control-plane" && managementClusters.includes(managementCluster ?? "") ? name : []
+    );
+
+  const hardware = plan.bill.map((line): BomLine => {
+    const cost = costs.get(line.id);
+    const usd = {
+      upfront: cost?.atStart.plan ?? 0,
+      monthly: cost?.eachMonth.plan ?? 0,
+      amortized: cost?.month.plan ?? 0
+    };
+    return {
+      ...describeLine(line, bought.get(line.id), plan),
+      ...usd,
+      prerequisites: [...listVmManagersForBomLine(line.id, plan), ...listPrerequisiteNames(line)]
+    };
+  });
+  const others = listNonHardwareCosts(plan).map(({id, name, month, atStart}) =>
+    createCostOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})
+  );
+  if (addedPurchase)
+    others.push(
+      createCostOnlyLine(PREPURCHASED_HARDWARE_BOM_LINE_ID, addedPurchase.name, {
+        upfront: addedPurchase.usd,
+        monthly: 0,
+        amortized: 0
+      })
+    );
+
+  const overrides = Object.entries(plan.scenario.overrides).map(
+    ([id, value]) => `${id} = ${value} (${isWithdrawnOverride(id) ? "ignored" : "your value"})`
+  );
+  return {
+    lines: roundCosts([...hardware, ...others], currency.rate),
+    currency,
+    scope: "Required today",
+    overrides: overrides.join("; ")
+  };
+}
+
+/** Returns the display name of the BOM tier that contains a role, such as "Thanos" for "thanos-query". */
+export function getBomTierNameForRole(role: BomComponentRole): string {
+  return getBomTierContainingRole(role).name;
+}
+
+/** Returns the display name of a BOM tier, such as "Dedicated etcd". */
+export function getBomTierName(tier: BomTierId): string {
+  return getBomTier(tier).name;
+}
+
+function describeLine(
+  line: PlanBomLine,
+  bought: VmsProvisionedForBomLine | undefined,
+  plan: Plan
+): Omit<BomLine, BomCostColumnKey> {
+  const hasTargets = !isProvidedByManagedService(line, plan);
+  return {
+    id: line.id,
+    region: line.region,
+    managementCluster: line.managementCluster ?? "",
+    tier: getBomTierContainingRole(line.role).id,
+    role: line.role,
+    component: line.component,
+    item: describeOrderedItem(line, bought, plan),
+    quantity: bought?.count.plan ?? 0,
+    vcpu: bought?.vcpu.plan ?? 0,
+    memoryGiB: bought?.memoryGiB.plan ?? 0,
+    diskGiB: bought ? computeDiskPerVmGiB(bought) : 0,
+    objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
+    iops: (hasTargets && line.iops) || undefined,
+    latencyMs: (hasTargets && line.latencyMs) || undefined,
+    ...getEtcdDiskTargets([line], plan),
+    runsOn: bought?.hosts ? describeServers(bought.region, plan) : ""
+  };
+}
+
+/** Describes the servers of a region, such as "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
+function describeServers(region: string, {provisioned, cost, scenario}: Plan): string {
+  // The global tier runs in the first region.
+  const site = region === GLOBAL_REGION ? scenario.regions[0]?.name : region;
+  const [order] = provisioned?.orders ?? [];
+  if (order?.id !== "host") return site === region ? "Existing hosts" : `Existing hosts in ${site}`;
+
+  const pool = cost?.hosts.find((candidate) => candidate.region === site);
+  const servers = pool ? `${formatCount(pool.hosts.plan, "new servers")} in ${site}` : "New servers";
+  return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
+}
+
+const onPremItemNames: Readonly<Record<string, string>> = {
+  "virtual machine": "VM",
+  "bare-metal node": "Bare-metal node",
+  pod: "Pod"
+};
+
+function describeOrderedItem(line: PlanBomLine, bought: VmsProvisionedForBomLine | undefined, plan: Plan): string {
+  if (bought) return onPremItemNames[bought.item] ?? bought.item;
+  if (line.objectTB) return "Object storage";
+  return isProvidedByManagedService(line, plan) ? "Managed service" : "Not priced";
+}
+
+function createCostOnlyLine(id: string, name: string, usd: BomCosts): BomLine {
+  return {
+    id,
+    region: "",
+    managementCluster: "",
+    tier: undefined,
+    role: undefined,
+    component: name,
+    item: name,
+    quantity: 0,
+    vcpu: 0,
+    memoryGiB: 0,
+    diskGiB: 0,
+    objectTB: 0,
+    iops: undefined,
+    latencyMs: undefined,
+    runsOn: "",
+    ...usd
+  };
+}
+
+type MutableLine = {-readonly [Key in keyof BomLine]: BomLine[Key]};
+
+/** Converts each line's costs from USD and rounds them, so that each cost column adds up to its rounded total. */
+function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
+  const rounded: MutableLine[] = lines.map((line) => ({...line}));
+  const roundTotal = (key: BomCostColumnKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
+  const withoutAmortization = new Set(rounded.filter(({monthly, amortized}) => monthly === amortized));
+
+  roundColumn(rounded, "upfront", rate, roundTotal("upfront"));
+  roundColumn(rounded, "monthly", rate, roundTotal("monthly"));
+
+  // A line with nothing to amortize shows the same amount in both columns.
+  for (const line of withoutAmortization) line.amortized = line.monthly;
+  const others = rounded.filter((line) => !withoutAmortization.has(line));
+  roundColumn(others, "amortized", rate, roundTotal("amortized") - sum(withoutAmortization, ({monthly}) => monthly));
+  return rounded;
+}
+
+/**
+ * Rounds one cost column so that the lines add up to their BOM tier's subtotal, and the subtotals add up to `total`.
+ * Rounding the subtotals first gives each BOM tier the same cost however a table groups the lines.
+ */
+function roundColumn(lines: readonly MutableLine[], key: BomCostColumnKey, rate: number, total: number): void {
+  const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
+  const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
+  const exactTotals = amounts.map((tier) => sum(tier));
+  const tierTotals = roundPreservingTotal(exactTotals, total);
+
+  for (const [index, tier] of tiers.entries()) {
+    const roundedAmounts = roundPreservingTotal(amounts[index] ?? [], tierTotals[index]);
+    for (const [position, line] of tier.entries()) line[key] = roundedAmounts[position] ?? 0;
+  }
+}

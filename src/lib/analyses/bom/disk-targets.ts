@@ -1,0 +1,79 @@
+// Lists the size and performance that each kind of disk requires, and the NKP scaling guide's etcd disk targets for
+// comparison.
+
+import {greatest, groups, least, sum} from "d3-array";
+import type {RecommendedControlPlaneSettingRow} from "../../inputs/catalog/schemas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
+import type {PlanBomLine} from "../../model/base/bill.js";
+import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
+import type {Plan} from "../../model/plan/plan.js";
+import {type BomTierId, buildBom} from "./bom.js";
+import {getBomLineName} from "./groups.js";
+
+/** A set of identical disks in the BOM, with their count, size and performance targets. */
+export interface DiskRequirement {
+  /** The first BOM line that uses these disks, from which the disk type, IOPS and latency are read. */
+  readonly line: PlanBomLine;
+  readonly name: string;
+  readonly tier: BomTierId | undefined;
+  readonly count: number;
+  readonly sizeGiB: number;
+}
+
+/** Lists the disks to order, with one entry per component and disk specification. Stateless components are left out. */
+export function listDiskRequirements(plan: Plan): DiskRequirement[] {
+  const required = new Map(plan.bill.map((line) => [line.id, line]));
+  const disks = buildBom(plan).lines.flatMap((bomLine): DiskRequirement[] => {
+    const line = required.get(bomLine.id);
+    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, bomLine.id));
+    if (!line || !sizeGiB || !line.storageGB.high) return [];
+    return [{line, name: getBomLineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
+  });
+
+  const specification = ({name, sizeGiB, line}: DiskRequirement) =>
+    JSON.stringify([name, sizeGiB, line.storageClass, line.iops, line.latencyMs]);
+  return groups(disks, specification).map(([, identical]) => ({
+    ...(identical[0] as DiskRequirement),
+    count: sum(identical, ({count}) => count)
+  }));
+}
+
+/**
+ * Returns the unrounded size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
+ * BOM line has neither.
+ */
+export function getRequiredDiskGiB({provisioned}: Plan, lineId: string): number {
+  const vm = provisioned?.lines.find((line) => line.lineId === lineId);
+  return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
+}
+
+/** The NKP scaling guide's IOPS and fsync latency targets for etcd disks. */
+export interface ScalingGuideDiskTargets {
+  /** The guide's fleet size class that supplies the targets. XL and Extreme have no disk targets, so they use Large. */
+  readonly scaleTier: ScalingGuideTierId;
+  readonly iops: RecommendedControlPlaneSettingRow | undefined;
+  readonly latency: RecommendedControlPlaneSettingRow | undefined;
+}
+
+const GUIDE_SOURCE = "S001";
+
+/** Returns the NKP scaling guide's strictest IOPS and fsync latency targets for etcd disks at a scale tier. */
+export function findScalingGuideDiskTargets(
+  tier: ScalingGuideTierId,
+  {settings}: Pick<Catalog, "settings">
+): ScalingGuideDiskTargets {
+  const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
+  const findRows = (metric: RecommendedControlPlaneSettingRow["metric"]) =>
+    settings.filter(
+      (row) =>
+        row.source === GUIDE_SOURCE &&
+        row.metric === metric &&
+        (row.scope.includes(scaleTier) || row.scope.includes("all"))
+    );
+  return {
+    scaleTier,
+    iops: greatest(findRows("iops"), ({value}) => value),
+    latency: least(findRows("fsync-p99"), ({value}) => value)
+  };
+}

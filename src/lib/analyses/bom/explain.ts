@@ -1,0 +1,73 @@
+// Explains the BOM figures that are not in the plan itself: disks in orderable sizes, and the NKP scaling guide's disk
+// targets.
+
+import {formatNumber} from "../../common/text/format.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {filterBomLinesByQuery} from "../../model/base/bill.js";
+import type {Explanation} from "../../model/base/explanation.js";
+import {DISK_SIZE_INCREMENT_GIB, roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
+import {explain} from "../../model/plan/explain.js";
+import type {Plan} from "../../model/plan/plan.js";
+import {buildBom} from "./bom.js";
+import {findScalingGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js";
+import {sumBomLines} from "./groups.js";
+
+/**
+ * Returns the path for looking up the formula of the BOM's total disk space, such as "bom.role=etcd.diskGiB".
+ * @param condition a filter for the BOM lines to sum, such as "role=etcd". The default is all lines.
+ */
+export const getTotalDiskGiBExplanationPath = (condition = ""): string => `bom.${condition}.diskGiB`;
+
+/** Returns the path for looking up the formula of one disk's size, such as "bom.mc1-etcd.diskSizeGiB". */
+export const getPerDiskGiBExplanationPath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
+
+/** Returns the path for looking up the source of the NKP scaling guide's etcd disk IOPS or latency target. */
+export const getEtcdDiskTargetExplanationPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
+
+/**
+ * Returns the formula and sources of the number at a dotted path, such as "totals.vcpu.plan". Paths that start with
+ * "bom." refer to disk sizes and disk performance targets, which the BOM shows but the plan does not store.
+ */
+export function explainPlanOrBomNumberAtPath(plan: Plan, catalog: Catalog, path: string): Explanation {
+  const [, subject = "", figure] = /^bom\.(.*)\.(\w+)$/.exec(path) ?? [];
+  if (figure === "diskGiB") return explainDiskSpace(plan, catalog, subject);
+  if (figure === "diskSizeGiB") return explainDiskSize(plan, catalog, subject);
+  if (figure === "guideTarget") return explainGuideTarget(plan, catalog, subject);
+  return explain(plan, catalog, path);
+}
+
+function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Explanation {
+  const ids = new Set((condition ? filterBomLinesByQuery(plan.bill, condition) : plan.bill).map(({id}) => id));
+  const lines = buildBom(plan).lines.filter(({id, diskGiB}) => ids.has(id) && diskGiB > 0);
+  return {
+    label: "Disk space to order",
+    value: sumBomLines(lines).diskGiB,
+    unit: "GiB",
+    formula: `sum of VMs × disk size, with each disk rounded up to a multiple of ${DISK_SIZE_INCREMENT_GIB} GiB`,
+    substituted: lines.map(({quantity, diskGiB}) => `${formatNumber(quantity)} × ${formatNumber(diskGiB)}`).join(" + "),
+    terms: [explain(plan, catalog, `bought.${condition || "totals"}.storageGB.plan`)]
+  };
+}
+
+function explainDiskSize(plan: Plan, catalog: Catalog, lineId: string): Explanation {
+  const requiredGiB = getRequiredDiskGiB(plan, lineId);
+  const sizeGiB = roundUpToOrderableDiskGiB(requiredGiB);
+  return {
+    label: "Disk size to order",
+    value: sizeGiB,
+    unit: "GiB",
+    formula: `required size, rounded up to a multiple of ${DISK_SIZE_INCREMENT_GIB} GiB unless it is a power of two`,
+    substituted: `${formatNumber(requiredGiB)} GiB, ordered as ${formatNumber(sizeGiB)} GiB`,
+    terms: [explain(plan, catalog, `bill.${lineId}.storageGB.plan`)]
+  };
+}
+
+function explainGuideTarget(plan: Plan, catalog: Catalog, metric: string): Explanation {
+  const targets = findScalingGuideDiskTargets(plan.tier.id, catalog);
+  const row = metric === "iops" ? targets.iops : targets.latency;
+  if (!row) throw new Error(`the guide has no ${metric} target for this scale tier`);
+
+  const {id, value, unit, source, section, kind} = row;
+  const label = metric === "iops" ? "Minimum etcd disk IOPS" : "Maximum etcd p99 fsync latency";
+  return {label, value, unit, source, section, kind, cell: {file: "guide/settings.csv", row: id, column: "value"}};
+}

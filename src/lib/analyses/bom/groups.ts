@@ -1,0 +1,149 @@
+// Sums the lines of a BOM by tier, by region or line by line.
+
+import {group, groups, max, min, sum} from "d3-array";
+import {formatCount, formatNumber} from "../../common/text/format.js";
+import {bomTiersWithRoleIds} from "../../inputs/catalog/vocabulary.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {formatBomLineFilterQuery} from "../../model/base/bill.js";
+import {type Bom, type BomCosts, type BomLine, type BomTierId, getBomTierName} from "./bom.js";
+
+/** How the BOM table groups its rows: by BOM tier, by region, or one row per BOM line. */
+export type BomGrouping = "tier" | "region" | "line";
+
+/** The total hardware and cost of a set of BOM lines. */
+export interface BomTotals extends BomCosts {
+  readonly vms: number;
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  readonly diskGiB: number;
+  readonly objectTB: number;
+}
+
+/** A row of the BOM table: the sum of the lines in one BOM tier or region, or a single line. */
+export interface BomGroup extends BomTotals {
+  /** A row ID that is stable across plans, used to compare a row with its counterpart in an earlier (baseline) plan. */
+  readonly key: string;
+  readonly name: string;
+  readonly tier: BomTierId | undefined;
+  readonly lines: readonly BomLine[];
+  /**
+   * A filter that matches this row's BOM lines, such as "role=etcd", for looking up the formulas of its totals. It is
+   * "" for a non-hardware cost.
+   */
+  readonly condition: string;
+  /** The highest per-disk IOPS target of the group's lines, or `undefined` if none has a target. */
+  readonly iops: number | undefined;
+  /** The lowest p99 write latency target of the group's lines, or `undefined` if none has a target. */
+  readonly latencyMs: number | undefined;
+}
+
+/** Sums the VMs, resources and costs of BOM lines. */
+export function sumBomLines(lines: readonly BomLine[]): BomTotals {
+  return {
+    vms: sum(lines, ({quantity}) => quantity),
+    vcpu: sum(lines, ({quantity, vcpu}) => quantity * vcpu),
+    memoryGiB: sum(lines, ({quantity, memoryGiB}) => quantity * memoryGiB),
+    diskGiB: sum(lines, ({quantity, diskGiB}) => quantity * diskGiB),
+    objectTB: Math.round(10 * sum(lines, ({objectTB}) => objectTB)) / 10,
+    upfront: sum(lines, ({upfront}) => upfront),
+    monthly: sum(lines, ({monthly}) => monthly),
+    amortized: sum(lines, ({amortized}) => amortized)
+  };
+}
+
+/** Groups a BOM into table rows: the hardware grouped as `by` specifies, then one row for each non-hardware cost. */
+export function groupBom({lines}: Bom, by: BomGrouping): BomGroup[] {
+  const hardware = lines.filter(({tier}) => tier !== undefined);
+  const others = lines.flatMap((line) => (line.tier ? [] : createGroup(line.id, line.component, [line], "")));
+  return [...groupers[by](hardware), ...others];
+}
+
+const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomGroup[]>> = {
+  tier(lines) {
+    const byTier = group(lines, ({tier}) => tier);
+    return bomTiersWithRoleIds.flatMap(({id, name, roles}) => {
+      const groupLines = byTier.get(id);
+      return groupLines ? createGroup(id, name, groupLines, formatBomLineFilterQuery({role: roles}), id) : [];
+    });
+  },
+  region: (lines) =>
+    groups(lines, ({region}) => region)
+      .sort(([a], [b]) => Number(a === GLOBAL_REGION) - Number(b === GLOBAL_REGION))
+      .map(([region, groupLines]) =>
+        createGroup(
+          region,
+          region === GLOBAL_REGION ? "Global tier" : region,
+          groupLines,
+          formatBomLineFilterQuery({region})
+        )
+      ),
+  line: (lines) =>
+    lines.map((line) =>
+      createGroup(line.id, getBomLineName(line), [line], formatBomLineFilterQuery({id: line.id}), line.tier)
+    )
+};
+
+/**
+ * Returns a BOM line's display name: its tier, such as "Control plane", if it belongs to a management cluster, and
+ * otherwise its component name.
+ */
+export function getBomLineName({tier, component, managementCluster}: BomLine): string {
+  return tier && managementCluster ? getBomTierName(tier) : component;
+}
+
+function createGroup(
+  key: string,
+  name: string,
+  lines: readonly BomLine[],
+  selector: string,
+  tier?: BomTierId
+): BomGroup {
+  return {
+    key,
+    name,
+    tier,
+    lines,
+    condition: selector,
+    ...sumBomLines(lines),
+    iops: max(lines, ({iops}) => iops),
+    latencyMs: min(lines, ({latencyMs}) => latencyMs)
+  };
+}
+
+/** Describes each distinct size among BOM lines, such as "18 × 4 vCPU, 16 GiB", "3 × m6a.xlarge" or "213.3 TB". */
+export function describeBomLineSizes(lines: readonly BomLine[]): string[] {
+  return groups(lines, formatVmSize).map(([name, sameSize]) => {
+    const {vms, objectTB} = sumBomLines(sameSize);
+    if (objectTB) return `${formatNumber(objectTB)} TB`;
+    return vms ? `${formatNumber(vms)} × ${name}` : name;
+  });
+}
+
+/** Describes one VM of a line with its disk, such as "4 vCPU, 16 GiB, 100 GiB disk" or "m6a.xlarge, 100 GiB disk". */
+export function describeVmSpecification(line: BomLine): string {
+  if (line.objectTB) return `${formatNumber(line.objectTB)} TB`;
+  return line.diskGiB ? `${formatVmSize(line)}, ${formatNumber(line.diskGiB)} GiB disk` : formatVmSize(line);
+}
+
+function formatVmSize({item, vcpu, memoryGiB}: BomLine): string {
+  return ["VM", "Bare-metal node", "Pod"].includes(item)
+    ? `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB`
+    : item;
+}
+
+/**
+ * Returns what to call the machines in BOM lines: "instance" if any is a pod, else "node" if any is bare metal, else
+ * "VM".
+ */
+export function getMachineNoun(lines: readonly BomLine[]): "VM" | "node" | "instance" {
+  if (lines.some(({item}) => item === "Pod")) return "instance";
+  return lines.some(({item}) => item === "Bare-metal node") ? "node" : "VM";
+}
+
+/** Formats the number of machines in BOM lines, such as "9 VMs" or, on bare metal, "3 nodes". */
+export function formatMachineCount(lines: readonly BomLine[]): string {
+  return formatCount(
+    sum(lines, ({quantity}) => quantity),
+    `${getMachineNoun(lines)}s`
+  );
+}

@@ -1,0 +1,66 @@
+// Lists what a plan assumes but does not price, and the etcd disk targets that a vendor's IOPS figure does not cover.
+
+import {formatNumber} from "../../common/text/format.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
+import type {PlanBomLine} from "../../model/base/bill.js";
+import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
+import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
+import {describeVmManagers} from "./vm-managers.js";
+
+/** Something that a management cluster requires but the BOM does not price, such as a backup location. */
+export interface ManagementClusterPrerequisite {
+  readonly name: string;
+  /** The IDs of the management clusters that require the item. */
+  readonly managementClusters: readonly string[];
+}
+
+/** Lists what a plan's management clusters require but the BOM does not price, such as a backup location. */
+export function listPrerequisites({scenario, bill, demand}: Plan): ManagementClusterPrerequisite[] {
+  const all = [...new Set(bill.flatMap(({managementCluster}) => managementCluster ?? []))];
+  const names = [
+    scenario.priceBook === "onprem" && "API server load balancer or virtual IP",
+    usesBareMetalNodes(scenario) && "Replicated storage class",
+    "Backup location"
+  ];
+  const common = names.flatMap((name) => (name ? {name, managementClusters: all} : []));
+
+  // The canary manages so few VMs that it can share an instance.
+  const {maker} = getProviderMetadata(scenario.provider);
+  const managementClusters = all.filter((id) => id !== demand.canary?.id);
+  const hasOwnInstance = maker && scenario.vmManagerScope === "management-cluster" && !pricesVmManagers(scenario);
+  return hasOwnInstance ? [{name: maker.name, managementClusters}, ...common] : common;
+}
+
+/** Summarizes a plan's prerequisites, including its Prism Central or vCenter instances. */
+export function describePrerequisites(plan: Plan): string {
+  const items = listPrerequisites(plan).map(
+    ({name, managementClusters}) => `${name} (${formatNumber(managementClusters.length)})`
+  );
+  return `Prerequisites, one per management cluster and not priced: ${items.join("; ")}. ${describeVmManagers(plan)}`.trim();
+}
+
+/** The minimum sequential write rate and throughput of an etcd disk. */
+export interface EtcdDiskTargets {
+  /** The minimum writes per second when each write waits for the previous fdatasync. */
+  readonly sequentialIops?: number | undefined;
+  /** The minimum throughput in MB/s, which determines how quickly a failed member recovers. */
+  readonly throughputMBps?: number | undefined;
+}
+
+/** Returns the etcd disk targets of BOM lines. The result is empty unless one of them runs a self-managed etcd. */
+export function getEtcdDiskTargets(lines: readonly PlanBomLine[], plan: Plan): EtcdDiskTargets {
+  if (!lines.some((line) => line.hostsEtcd && !isProvidedByManagedService(line, plan))) return {};
+  return {
+    sequentialIops: findNumericPerformanceTarget(plan.targets, "sequential-iops"),
+    throughputMBps: findNumericPerformanceTarget(plan.targets, "recovery-throughput")
+  };
+}
+
+/** States the etcd disk targets in one sentence. Returns "" if the cloud provider runs etcd. */
+export function describeEtcdDiskTargets(plan: Plan): string {
+  const {sequentialIops, throughputMBps} = getEtcdDiskTargets(plan.bill, plan);
+  if (!sequentialIops || !throughputMBps) return "";
+  return `Each etcd disk must sustain ${formatNumber(sequentialIops)} sequential IOPS (with fdatasync) and ${formatNumber(throughputMBps)} MB/s.`;
+}

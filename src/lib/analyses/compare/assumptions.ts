@@ -1,0 +1,166 @@
+// Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed.
+
+import {
+  formatCount,
+  formatNumber,
+  formatPercent,
+  formatToAboutThreeDigits,
+  upperFirst
+} from "../../common/text/format.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {
+  type FieldKey,
+  fieldGroupNames,
+  fieldKeys,
+  type Scenario,
+  scenarioFields
+} from "../../inputs/scenario/fields.js";
+import {isFieldSpecificToGrowthMode} from "../../inputs/scenario/growth-fields.js";
+import {formatFieldForDisplay, getOptionLabel} from "../../inputs/scenario/link.js";
+import {describeOverrides} from "../../inputs/scenario/overrides/describe.js";
+import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
+import {canPriceVmManagers, hasVmManager} from "../../inputs/scenario/vm-managers.js";
+import {resolvePlatformId} from "../../model/demand/platform.js";
+import {formatForecastDate} from "../growth/dates.js";
+import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../growth/fleet.js";
+
+/** A scenario setting as a label and a formatted value, for the list of assumptions in a printed report. */
+export interface FormattedScenarioSetting {
+  readonly label: string;
+  readonly value: string;
+  /** Whether the value is Headroom's default and not the user's. */
+  readonly isDefault: boolean;
+}
+
+/** The assumptions that belong to one group of settings, such as "Growth". */
+export interface FormattedScenarioSettingGroup {
+  readonly name: string;
+  readonly assumptions: readonly FormattedScenarioSetting[];
+}
+
+/** The growth settings that a printout combines into a description of the forecast instead of listing one by one. */
+const growthKeys: readonly FieldKey[] = ["to", "growthPercent", "by", "mode", "start", "horizon"];
+
+const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
+const isInCloud = (scenario: Scenario) => !isOnPremises(scenario);
+const hasThanos = ({centraliseMetrics}: Scenario) => centraliseMetrics;
+const hasOneProfile = ({classes}: Scenario) => classes.length === 0;
+const hasGitOps = (scenario: Scenario) => resolvePlatformId(scenario) !== "cluster-api";
+
+/** Predicates that keep irrelevant settings out of a printout. For example, `commitment` applies only in a cloud. */
+const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
+  remoteManagement: ({regions}) => regions.length > 1,
+  controlPlaneMachines: hasOneProfile,
+  machineDeployments: hasOneProfile,
+  hostedControlPlanes: ({controlPlaneMachines, classes}) =>
+    (classes.length ? classes : [{controlPlaneMachines}]).some((profile) => profile.controlPlaneMachines === 0),
+  applicationsPerCluster: hasGitOps,
+  objectsPerApplication: hasGitOps,
+  metricsFilter: hasThanos,
+  rawRetentionDays: hasThanos,
+  fiveMinuteRetentionDays: hasThanos,
+  concurrentQueries: hasThanos,
+  remoteWritePath: (scenario) => isInCloud(scenario) && hasThanos(scenario),
+  matchRegionCount: ({layout, regions}) => layout === "multi" && regions.length > 1,
+  vmManagerScope: hasVmManager,
+  includeVmManagers: canPriceVmManagers,
+  hosts: isOnPremises,
+  bareMetal: (scenario) => isOnPremises(scenario) && scenario.hosts === "new",
+  purchaseMonths: isOnPremises,
+  leadMonths: isOnPremises,
+  leadDays: isOnPremises,
+  startsOnDelivery: (scenario) => isOnPremises(scenario) && scenario.hosts === "new",
+  commitment: isInCloud,
+  architecture: isInCloud,
+  discountPercent: isInCloud,
+  managedControlPlane: isInCloud,
+  managedMetrics: (scenario) => isInCloud(scenario) && hasThanos(scenario),
+  controlPlaneTier: ({managedControlPlane}) => managedControlPlane,
+  extendedSupport: ({managedControlPlane}) => managedControlPlane
+};
+
+/** Lists the settings that affect a plan, by group, for a printout. Settings that are unset or "auto" are left out. */
+export function listScenarioSettingsForPrintout(
+  scenario: Scenario,
+  catalog: Catalog,
+  today: string
+): FormattedScenarioSettingGroup[] {
+  const changed = pickNonDefaultFields(scenario, catalog);
+
+  const isListed = (key: FieldKey): boolean => {
+    if (key === "overrides" || growthKeys.includes(key) || isFieldSpecificToGrowthMode(key)) return false;
+    if (key in changed || key === "platform") return true;
+    const hasValue =
+      scenario[key] !== "auto" && scenario[key] !== "none" && formatFieldForDisplay(key, scenario) !== "";
+    return hasValue && (conditions[key]?.(scenario) ?? true);
+  };
+  const toAssumption = (key: FieldKey): FormattedScenarioSetting => ({
+    label: scenarioFields[key].label,
+    value: formatSettingValue(key, scenario),
+    isDefault: !(key in changed)
+  });
+
+  const groups = fieldGroupNames.flatMap((name) => {
+    const settings = fieldKeys.filter((key) => scenarioFields[key].group === name && isListed(key)).map(toAssumption);
+    const growth = name === "Growth" ? growthAssumptions(resolveForecastInputs(scenario, today)) : [];
+    const assumptions = [...growth, ...settings];
+    return assumptions.length ? {name, assumptions} : [];
+  });
+
+  const overrides = describeOverrides(scenario, catalog).map(({label, value}) => ({label, value, isDefault: false}));
+  return overrides.length ? [...groups, {name: "Overrides", assumptions: overrides}] : groups;
+}
+
+/**
+ * Formats a setting's value for display. Regions become a list, and an "auto" platform becomes the resolved platform.
+ */
+export function formatSettingValue(key: FieldKey, scenario: Scenario): string {
+  if (key === "platform") return getOptionLabel(scenarioFields.platform, resolvePlatformId(scenario));
+  if (key === "regions") return formatRegions(scenario);
+  if (key === "currency")
+    return Object.entries(scenario.currency).map(([code, rate]) => `1 USD = ${rate} ${code}`)[0] ?? "None";
+
+  const text = formatFieldForDisplay(key, scenario) || "none";
+  return /^(yes|no|none|auto|newest|on-premises)$/.test(text) ? upperFirst(text) : text.replace(/,(?=[a-z])/gi, ", ");
+}
+
+function formatRegions({regions}: Scenario): string {
+  const isEven = new Set(regions.map(({share}) => formatPercent(share))).size === 1;
+  const names = regions.map(({name, share, priceRegion}) => {
+    const details = [!isEven && formatPercent(share), priceRegion !== name && priceRegion].filter(Boolean);
+    return details.length ? `${name} (${details.join(", ")})` : name;
+  });
+  return names.join(", ");
+}
+
+function growthAssumptions(growth: GrowthForecastInputs): FormattedScenarioSetting[] {
+  const {scenario, settings, start, isAssumed} = growth;
+  const end = projectFleetAtMonth(settings.horizon, growth);
+  return [
+    {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
+    {label: scenarioFields.start.label, value: formatForecastDate(start), isDefault: scenario.start === "auto"},
+    {
+      label: scenarioFields.horizon.label,
+      value: formatCount(settings.horizon, "months"),
+      isDefault: settings.horizon === scenarioFields.horizon.default
+    },
+    {
+      label: `Fleet in ${formatForecastDate(end.date)}`,
+      value: `${formatCount(end.clusters, "clusters")}, ${formatCount(end.machines, "machines")}`,
+      isDefault: true
+    }
+  ];
+}
+
+function describeGrowthModel({scenario, settings}: GrowthForecastInputs): string {
+  if (scenario.to !== "none") return `Linear, to ${formatCount(scenario.to, "clusters")}`;
+  if (settings.mode === "milestones") return formatFieldForDisplay("milestones", scenario) || "None";
+
+  const isCompound = settings.mode === "compound";
+  const clusters = isCompound
+    ? `${formatToAboutThreeDigits(settings.clustersPercent)}%`
+    : `${formatNumber(settings.clustersNumber)} clusters`;
+  const machines = isCompound ? settings.machinesPercent : settings.machinesNumber;
+  const machineGrowth = machines === "auto" ? "" : ` (machines: ${formatNumber(machines)}${isCompound ? "%" : ""})`;
+  return `${clusters} per ${settings.per}${machineGrowth}`;
+}

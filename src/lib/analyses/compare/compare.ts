@@ -1,0 +1,349 @@
+// Compares several plans metric by metric: their totals, node roles, BOM lines and worst failures.
+
+import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import {formatNumber, formatPercent, formatUsd} from "../../common/text/format.js";
+import {formatTruncatedList} from "../../common/text/message-template.js";
+import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {bomLineRoleIds} from "../../inputs/catalog/vocabulary.js";
+import {type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {getOptionLabel} from "../../inputs/scenario/link.js";
+import type {Notice} from "../../model/base/bill.js";
+import {createNotice} from "../../model/base/notices.js";
+import {FLEET_WIDE_COST_GROUP_ID, type PlanCostBreakdown, roundPreservingTotal} from "../../model/cost/cost.js";
+import {formatPriceDateRange} from "../../model/cost/notices.js";
+import {fleetWideCostCategories} from "../../model/cost/pricing.js";
+import {hardwareTotalLabels} from "../../model/cost/purchase-summary.js";
+import {listPurchaseRegions} from "../../model/plan/headline.js";
+import {getPurchasedServerCount, type Plan} from "../../model/plan/plan.js";
+import {sumBomForComponentRole} from "../../model/plan/roll-up.js";
+import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
+import {failureScopes} from "../failure/losses.js";
+import {type FailureAnalysisRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
+import type {ExportedGrowthForecast} from "../growth/actions.js";
+import {type HardwareResourceName, hardwareResourceNames} from "../growth/inventory.js";
+import {computeDepreciationInWholeUsd, type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
+import {
+  type EvaluatedManagementLayout,
+  explainWhyLayoutIsRuledOut,
+  isLayoutNoBetterThan,
+  planLayoutsWithVariants
+} from "../layout/layouts.js";
+
+/** A named plan to compare, with its forecast if it has one. */
+export interface NamedPlanToCompare {
+  readonly name: string;
+  readonly plan: Plan;
+  /** The catalog that the plan was made with, including its price book. */
+  readonly catalog: Catalog;
+  /** The plan's growth forecast. It is missing if the scenario does not specify growth. */
+  readonly growthSummary?: ExportedGrowthForecast;
+  readonly money?: ForecastCostTotals | undefined;
+}
+
+/** The label and unit of each metric on which plans can be compared, in display order. */
+export const planComparisonMetrics = {
+  managementClusters: {label: "Management clusters", unit: ""},
+  hosts: {label: hardwareTotalLabels.hosts, unit: ""},
+  virtualMachines: {label: hardwareTotalLabels.nodes, unit: ""},
+  virtualVcpu: {label: hardwareTotalLabels.vcpu, unit: ""},
+  virtualMemory: {label: hardwareTotalLabels.memoryGiB, unit: "GiB"},
+  nodes: {label: "Kubernetes nodes", unit: ""},
+  vcpu: {label: "Raw vCPU requirement", unit: ""},
+  memoryGiB: {label: "Raw RAM requirement", unit: "GiB"},
+  storageGB: {label: "Disk", unit: "GB"},
+  objectTB: {label: "Object storage", unit: "TB"},
+  usdAtStart: {label: "Upfront (CapEx) for today's fleet", unit: "USD"},
+  usdEachMonth: {label: "Monthly (OpEx)", unit: "USD"},
+  usdPerMonth: {label: "Amortized monthly", unit: "USD/month"},
+  usdTco: {label: "TCO", unit: "USD"},
+  usdDepreciation: {label: "TCO: depreciation of existing hosts", unit: "USD"},
+  usdInAll: {label: "TCO: total payments", unit: "USD"},
+  usdAhead: {label: "Cumulative amortized cost", unit: "USD"},
+  clustersDown: {label: "Workload clusters down", unit: ""},
+  clustersUnmanaged: {label: "Workload clusters unmanaged", unit: ""},
+  recoveryMinutes: {label: "RTO", unit: "min"},
+  missingVcpu: {label: "Capacity shortfall", unit: "vCPU"},
+  missingUsdPerMonth: {label: "Amortized monthly cost of the shortfall", unit: "USD/month"}
+} as const;
+
+/** The key of a metric on which plans can be compared, such as "vcpu". */
+export type PlanComparisonMetricKey = keyof typeof planComparisonMetrics;
+
+type FigureReaders<Source> = {
+  readonly [Figure in PlanComparisonMetricKey]?: (source: Source) => LowPlanHigh | number | undefined;
+};
+
+const totalFigures: FigureReaders<Plan> = {
+  managementClusters: ({management}) => management.clusters,
+  hosts: ({provisioned}) => getPurchasedServerCount(provisioned),
+  virtualMachines: ({provisioned}) => provisioned?.totals.instances,
+  virtualVcpu: ({provisioned}) => provisioned?.totals.vcpu,
+  virtualMemory: ({provisioned}) => provisioned?.totals.memoryGiB,
+  ...amountFigures(({totals}: Plan) => totals),
+  usdPerMonth: ({cost}) => cost?.month,
+  usdAtStart: ({cost}) => cost?.upfront,
+  usdEachMonth: ({cost}) => cost?.eachMonth
+};
+
+const horizonFigures: FigureReaders<NamedPlanToCompare> = {
+  usdInAll: ({money}) => money?.total,
+  usdAhead: ({growthSummary: forecast}) => forecast?.outlook.total,
+  usdTco: ({money}) => money?.tco,
+  usdDepreciation: ({money}) => money?.depreciation
+};
+
+const failureFigures: FigureReaders<FailureAnalysisRow> = {
+  clustersDown: ({down}) => down.clusters,
+  clustersUnmanaged: ({unmanaged}) => unmanaged.clusters,
+  recoveryMinutes(row) {
+    const minutes = getRecoveryMinutes(row);
+    return minutes && {low: minutes.low, plan: minutes.likely, high: minutes.high};
+  },
+  missingVcpu: ({missing}) => missing.vcpu,
+  missingUsdPerMonth: ({missing}) => missing.month
+};
+
+function amountFigures<Source>(
+  getAmounts: (source: Source) => {readonly [key in HardwareResourceName]?: LowPlanHigh | undefined} | undefined
+): FigureReaders<Source> {
+  return Object.fromEntries(
+    hardwareResourceNames.map((amount) => [amount, (source: Source) => getAmounts(source)?.[amount]])
+  );
+}
+
+/** One metric across all compared plans, with each plan's value and its difference from the first plan. */
+export interface PlanComparisonRow {
+  readonly level: "total" | "role" | "line" | "failure";
+  /**
+   * What the row covers, such as the role "etcd", the BOM line "mc1-etcd" or a "region" outage. It is "" for a total.
+   */
+  readonly id: string;
+  readonly figure: PlanComparisonMetricKey;
+  readonly values: readonly (LowPlanHigh | undefined)[];
+  readonly deltas: readonly (number | undefined)[];
+}
+
+/**
+ * Compares plans on every metric: hardware in total, by node role and by BOM line, costs over the planning horizon, and
+ * the impact of outages.
+ */
+export function comparePlansOnAllMetrics(compared: readonly NamedPlanToCompare[]): PlanComparisonRow[] {
+  const plans = compared.map(({plan}) => plan);
+  return [
+    ...comparePlanHardwareAndCost(plans),
+    ...buildRows("total", "", horizonFigures, compared),
+    ...compareOutageImpact(compared)
+  ];
+}
+
+/** Compares the hardware and cost totals of several plans. */
+export const comparePlanTotals = (plans: readonly Plan[]): PlanComparisonRow[] =>
+  buildRows("total", "", totalFigures, plans);
+
+/** Compares the hardware and cost of several plans in total, by node role and by BOM line. */
+export function comparePlanHardwareAndCost(plans: readonly Plan[]): PlanComparisonRow[] {
+  const roleRows = [...bomLineRoleIds, ...fleetWideCostCategories].flatMap((id) => {
+    const role = bomLineRoleIds.find((candidate) => candidate === id);
+    const sums = plans.map((plan) => ({...(role && sumBomForComponentRole(plan, role)), paid: plan.cost?.byRole}));
+    return buildComponentRows("role", id, sums);
+  });
+
+  const ids = new Set([...plans.flatMap(({bill}) => bill.map(({id}) => id)), FLEET_WIDE_COST_GROUP_ID]);
+  const lineRows = [...ids].flatMap((id) => {
+    const lines = plans.map(({bill, cost}) => {
+      const {total, nodes, objectTB} = bill.find((line) => line.id === id) ?? {};
+      return {...total, nodes, objectTB, paid: cost?.byLine};
+    });
+    return buildComponentRows("line", id, lines);
+  });
+
+  return [...comparePlanTotals(plans), ...roleRows, ...lineRows];
+}
+
+type PlanComponent = {readonly [key in HardwareResourceName]?: LowPlanHigh | undefined} & {
+  readonly paid: readonly {readonly id: string; readonly month: LowPlanHigh}[] | undefined;
+};
+
+function buildComponentRows(
+  level: "role" | "line",
+  id: string,
+  components: readonly PlanComponent[]
+): PlanComparisonRow[] {
+  const usdPerMonth = ({paid}: PlanComponent) => paid?.find((share) => share.id === id)?.month;
+  return buildRows(level, id, {...amountFigures((component: PlanComponent) => component), usdPerMonth}, components);
+}
+
+/** Compares the plans on the worst-case impact of losing one site, one management cluster or one region. */
+export function compareOutageImpact(compared: readonly NamedPlanToCompare[]): PlanComparisonRow[] {
+  const failures = compared.map(({plan, catalog}) => analyzeZoneClusterAndRegionOutages(plan, catalog));
+  return failureScopes.flatMap((scope) => {
+    const worst = failures.map((failure) => findWorstFailure(failure, scope));
+    return buildRows("failure", scope, failureFigures, worst);
+  });
+}
+
+/**
+ * Builds one comparison row per metric in `figures`, with a value from each source. Metrics that are zero or missing in
+ * every source are omitted.
+ */
+function buildRows<Source>(
+  level: PlanComparisonRow["level"],
+  id: string,
+  figures: FigureReaders<Source>,
+  sources: readonly Source[]
+): PlanComparisonRow[] {
+  return Object.entries(figures).flatMap(([figure, getFigure]) => {
+    const values = sources
+      .map(getFigure)
+      .map((value) => (typeof value === "number" ? createExactLowPlanHigh(value) : value));
+    const row = withDeltas({level, id, figure: figure as PlanComparisonMetricKey, values});
+    return values.some((value) => value && value.high > 0) ? [row] : [];
+  });
+}
+
+/** Adds `deltas` to a comparison row: each plan's value minus the first plan's, without floating-point noise. */
+function withDeltas(row: Omit<PlanComparisonRow, "deltas">): PlanComparisonRow {
+  const base = row.values[0]?.plan ?? 0;
+  return {...row, deltas: row.values.map((value) => Math.round(((value?.plan ?? 0) - base) * 1e6) / 1e6)};
+}
+
+/** Rounds the costs in comparison rows to whole USD, keeping the sum of the per-role costs equal to the total. */
+export function roundComparisonCostsToWholeUsd(rows: readonly PlanComparisonRow[]): PlanComparisonRow[] {
+  const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
+  const exact = (figure: PlanComparisonMetricKey, index: number) =>
+    rows.find((row) => row.figure === figure)?.values[index]?.plan ?? 0;
+
+  const round = (row: PlanComparisonRow, index: number): number => {
+    if (row.figure === "usdDepreciation")
+      return computeDepreciationInWholeUsd({total: exact("usdInAll", index), tco: exact("usdTco", index)});
+    const roundedTogether = parts.includes(row) ? parts : [row];
+    return (
+      roundPreservingTotal(roundedTogether.map(({values}) => values[index]?.plan ?? 0))[roundedTogether.indexOf(row)] ??
+      0
+    );
+  };
+
+  return rows.map((row) => {
+    if (!isUsd(row.figure)) return row;
+    return withDeltas({
+      ...row,
+      values: row.values.map((value, index) => value && createExactLowPlanHigh(round(row, index)))
+    });
+  });
+}
+
+const isUsd = (figure: PlanComparisonMetricKey): boolean => planComparisonMetrics[figure].unit.startsWith("USD");
+
+/**
+ * Compares the hardware totals, costs and TCO of several plans for display, with costs rounded to whole USD. If a plan
+ * uses existing hosts, extra rows split the TCO into depreciation and payments.
+ */
+export function buildHardwareAndTcoComparisonRows(compared: readonly NamedPlanToCompare[]): PlanComparisonRow[] {
+  const rows = [
+    ...comparePlanTotals(compared.map(({plan}) => plan)),
+    ...buildRows("total", "", horizonFigures, compared)
+  ];
+  const hasDepreciation = rows.some(({figure}) => figure === "usdDepreciation");
+  const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
+
+  const order = Object.keys(planComparisonMetrics);
+  return roundComparisonCostsToWholeUsd(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
+}
+
+/** Returns the name of the plans' TCO: "3-year TCO", or "TCO (36 / 60 months)" if their horizons differ. */
+export function formatTcoLabelForComparedPlans(compared: readonly Pick<NamedPlanToCompare, "money">[]): string {
+  const horizons = compared.flatMap(({money}) => money?.months ?? []);
+  const [first = 0] = horizons;
+  return horizons.every((months) => months === first) ? formatTcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
+}
+
+/**
+ * Returns the row heading for a metric, such as "Disk (GB)". Cost headings have no unit, because their values show "$".
+ */
+export function formatComparisonMetricLabel(
+  figure: PlanComparisonMetricKey,
+  compared: readonly Pick<NamedPlanToCompare, "money">[]
+): string {
+  if (figure === "usdTco") return formatTcoLabelForComparedPlans(compared);
+  const {label, unit} = planComparisonMetrics[figure];
+  return unit && !isUsd(figure) ? `${label} (${unit})` : label;
+}
+
+/** Formats a metric's value: "$1,234" for costs and "1,234" for everything else. */
+export function formatComparisonMetricValue(figure: PlanComparisonMetricKey, value: number): string {
+  return isUsd(figure) ? formatUsd(value) : formatNumber(value);
+}
+
+/**
+ * Formats a change with its sign and as a percentage of the baseline: "+12 (+4%)". Returns "" if there is no change.
+ */
+export function formatDeltaWithPercent(
+  delta: number,
+  base: number,
+  write: (value: number) => string = formatNumber
+): string {
+  if (write(Math.abs(delta)) === write(0)) return "";
+  const sign = delta > 0 ? "+" : "−";
+  const share = base > 0 ? ` (${sign}${formatPercent(Math.abs(delta) / base)})` : "";
+  return `${sign}${write(Math.abs(delta))}${share}`;
+}
+
+/**
+ * Returns a warning if the plans use different price books or price book versions, or else `undefined`. Their costs may
+ * then differ only because the prices do.
+ */
+export function findPriceBookMismatchWarning(
+  compared: readonly NamedPlanToCompare[],
+  catalog: Catalog
+): Notice | undefined {
+  const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
+  if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
+  const books = priced
+    .map(({name, cost}) => `${name}: ${bookName(cost)}, ${formatPriceDateRange(cost.lines)}`)
+    .join("; ");
+  return createNotice(catalog, "mixed-dates/plans", {books});
+}
+
+const bookName = ({ownBook, priceBook}: PlanCostBreakdown) =>
+  ownBook || getOptionLabel(scenarioFields.priceBook, priceBook);
+
+/** Names the price book that a cost was calculated from and, for a cloud, the regions and commitment term. */
+export function describePriceSource(cost: PlanCostBreakdown): string {
+  if (cost.priceBook === "onprem") return bookName(cost);
+  return `${bookName(cost)} (${formatTruncatedList(listPurchaseRegions(cost))}), ${cloudCommitmentTermLabels[cost.commitment]}`;
+}
+
+/**
+ * The maximum number of layouts to offer for comparison, including the scenario's own layout. A layout is an
+ * arrangement of management clusters, such as one per region.
+ */
+const MAX_LAYOUT_OPTIONS = 3;
+
+/**
+ * Returns the given scenario, followed by up to two copies that use the best alternative management cluster layouts. A
+ * layout is skipped if another is at least as good in both cost and blast radius.
+ */
+export function shortlistLayoutScenarios(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
+  const options = planLayoutsWithVariants(input, catalog);
+  const others = options.filter(
+    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !explainWhyLayoutIsRuledOut(plan)
+  );
+  const current = options.find(({isCurrent}) => isCurrent);
+  const undominated = others.filter((option, index) => {
+    const isBeaten = (other: EvaluatedManagementLayout, otherIndex: number) =>
+      other !== option &&
+      isLayoutNoBetterThan(option, other) &&
+      (otherIndex < index || !isLayoutNoBetterThan(other, option));
+    return !others.some(isBeaten) && !(current && isLayoutNoBetterThan(option, current));
+  });
+  const better = undominated.filter((option) => current && isLayoutNoBetterThan(current, option));
+  const variants = undominated.filter(({id}) => id === current?.id);
+  const chosen = [...new Set([...better, ...variants, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
+  return [input, ...chosen.map((option) => withLayoutInName(input, option))];
+}
+
+function withLayoutInName({name}: ScenarioInput, {id, input}: EvaluatedManagementLayout): ScenarioInput {
+  const suffix = `, ${getOptionLabel(scenarioFields.layout, id)}`;
+  return name ? {...input, name: name.slice(0, scenarioFields.name.maxLength - suffix.length) + suffix} : input;
+}

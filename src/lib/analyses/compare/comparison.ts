@@ -1,0 +1,30 @@
+// Defines a comparison of scenarios, as it is stored in a share link.
+
+import {formatCount} from "../../common/text/format.js";
+import {type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {getOptionLabel} from "../../inputs/scenario/link.js";
+import type {Plan} from "../../model/plan/plan.js";
+
+/** A set of scenarios to compare, with the user's selection and the reason for it. */
+export interface ScenarioComparison {
+  readonly scenarios: readonly ScenarioInput[];
+  /** The index of the selected scenario, or `undefined` if none is selected. */
+  readonly pick?: number | undefined;
+  readonly reason: string;
+}
+
+/** The letters that identify the compared scenarios in share links and tables. */
+export const comparedScenarioLetters = ["a", "b", "c", "d", "e"] as const;
+/** The maximum number of scenarios in a comparison. */
+export const MAX_COMPARED_SCENARIOS = comparedScenarioLetters.length;
+
+/** The maximum length, in characters, of the user's stated reason for selecting a scenario. */
+export const MAX_DECISION_RATIONALE_LENGTH = 600;
+
+/** Returns the name under which a scenario is saved: its own name, or else its size and layout. */
+export function formatScenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {
+  return (
+    scenario.name ||
+    `${formatCount(scenario.clusters, "clusters")} (${getOptionLabel(scenarioFields.layout, management.layout)})`
+  );
+}

@@ -1,0 +1,368 @@
+// Builds the contents of a decision memo: the options with their forecasts, a summary, the open issues and the
+// assumptions.
+
+import {least, sum} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
+import {type Currency, formatCurrencyAmount, getDisplayCurrency} from "../../common/text/currency.js";
+import {formatNumber, formatPercent, formatQuantity, lowerFirst, splitSentences} from "../../common/text/format.js";
+import type {MessageParams} from "../../common/text/message-template.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {cloudCommitmentTermLabels, type PriceBook} from "../../inputs/catalog/price-books.js";
+import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {Notice} from "../../model/base/bill.js";
+import {listUnmodeledCosts} from "../../model/cost/cost.js";
+import {formatPriceDateRange, listEstimatedCostLines} from "../../model/cost/notices.js";
+import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../../model/plan/capacity.js";
+import {describeInfeasibility, describeManagementClusters} from "../../model/plan/headline.js";
+import {noticeCodesDuplicatingForecastActions} from "../../model/plan/notices.js";
+import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
+import {describeInfeasibilityOrExceededLimit} from "../../model/plan/summary.js";
+import {estimateManagedControlPlaneCost} from "../../model/plan/tiers.js";
+import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
+import {type FailureScope, failureScopes} from "../failure/losses.js";
+import {
+  explainMissingNPlusOneRedundancy,
+  failureScopeLabels,
+  findLargestBlastRadius,
+  findWorstFailure,
+  formatFailureSummary,
+  recoversWithoutRestore
+} from "../failure/messages.js";
+import {buildActionPlan, formatActionWithDeadlineAndReason} from "../growth/actions.js";
+import {formatForecastDate} from "../growth/dates.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
+import {findFirstInfeasibleMonth} from "../growth/offers.js";
+import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
+import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
+import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
+import {describeFailoverRemedy, describeRequestedDecision} from "./decision.js";
+
+/** A candidate plan in a decision memo (a printable comparison of plans), with the letter that identifies it. */
+export interface CandidatePlan extends NamedPlanToCompare {
+  readonly letter: string;
+}
+
+interface Evaluation {
+  readonly forecast: GrowthForecast;
+  readonly money: ForecastCostTotals | undefined;
+  /** The actions that the fleet's growth requires, such as ordering servers, as one line of text each. */
+  readonly actions: readonly string[];
+  /** Why the management clusters lack N+1 redundancy, or "" if they have it. */
+  readonly redundancyGap: string;
+  /** The fraction of workload clusters that are down or unmanaged after the worst region failure. */
+  readonly regionBlastRadius: number;
+  /**
+   * The kinds of outage, such as "region", that the plan recovers from without rebuilding a management cluster.
+   * Recovery may still require adding hardware.
+   */
+  readonly managedAfter: readonly FailureScope[];
+  /** A short description of the worst failure's impact, by failure scope: zone, management cluster or region. */
+  readonly losses: Readonly<Partial<Record<FailureScope, string>>>;
+  /** The point at which the fleet outgrows the plan's design, as display text such as "at 501 clusters". */
+  readonly lasts: string;
+  /** What is needed when the fleet outgrows the design, such as "Next management cluster". */
+  readonly next: string;
+}
+
+/** One plan that a decision memo compares, with its forecast, action plan and failure analysis. */
+export type AnalyzedCandidatePlan = Omit<CandidatePlan, "money"> &
+  Evaluation & {
+    /** The reason why the plan is infeasible, or "" if it is feasible. */
+    readonly obstacle: string;
+  };
+
+/**
+ * The contents of a decision memo, a printable document that compares candidate plans (options) and records the user's
+ * choice. Every property except `options` describes the selected option. Amounts are in USD.
+ */
+export interface DecisionMemo {
+  readonly title: string;
+  /** The ISO date on which the memo was written. */
+  readonly date: string;
+  /** The compared plans. The first is the baseline that the others are compared with. */
+  readonly options: readonly AnalyzedCandidatePlan[];
+  /** The index of the selected option. */
+  readonly selected: number;
+  readonly fleet: string;
+  /**
+   * The warnings at the top of the memo: that no management cluster can take over from a failed one, or that a capacity
+   * limit is exceeded.
+   */
+  readonly warnings: readonly string[];
+  /** What the readers are asked to approve, or "" if the selected option is infeasible or exceeds a limit. */
+  readonly decision: string;
+  readonly openIssues: readonly string[];
+  readonly assumptions: readonly FormattedScenarioSettingGroup[];
+  /** Sentences that state the sources of the prices in the decision memo. */
+  readonly prices: readonly string[];
+  readonly dataVersion: string;
+}
+
+/**
+ * Builds the decision memo for a set of plans, one of which is selected.
+ *
+ * @throws Error if `selected` is not the index of an option
+ */
+export function buildDecisionMemo(
+  compared: readonly CandidatePlan[],
+  catalog: Catalog,
+  today: Date,
+  selected = 0
+): DecisionMemo {
+  const date = today.toISOString().slice(0, 10);
+  const options = compared.map((option): AnalyzedCandidatePlan => {
+    const name = compared.length > 1 ? option.letter.toUpperCase() : undefined;
+    const obstacle = describeInfeasibility(option.plan, option.catalog, name);
+    return {...option, ...evaluate(option.plan, option.catalog, date), obstacle};
+  });
+  const chosen = options[selected];
+  if (!chosen) throw new Error(`the memo has no option ${selected}`);
+
+  const {scenario} = chosen.plan;
+  const {name, clusters, machines, regions} = scenario;
+  const problem = describeInfeasibilityOrExceededLimit(chosen.plan, catalog);
+  const remedy = chosen.redundancyGap && !problem ? describeFailoverRemedy(chosen.plan, chosen.catalog) : "";
+  const warnings = chosen.obstacle ? [] : [`${chosen.redundancyGap} ${remedy}`.trim(), problem];
+  const mixedPrices = findPriceBookMismatchWarning(compared, catalog)?.message;
+  return {
+    title: formatMessage(catalog, "memo-title", {name}),
+    date,
+    options,
+    selected,
+    fleet: formatMessage(catalog, "memo-fleet", {clusters, machines, regions: regions.length > 1 && regions.length}),
+    warnings: warnings.filter(Boolean),
+    decision: problem ? "" : describeRequestedDecision(chosen.forecast, Boolean(chosen.redundancyGap)),
+    openIssues: [...listOpenIssues(chosen), ...(mixedPrices ? [mixedPrices] : [])],
+    assumptions: listScenarioSettingsForPrintout(scenario, catalog, date),
+    prices: describePrices(chosen),
+    dataVersion: catalog.version
+  };
+}
+
+/**
+ * Computes a plan's forecast, action plan and failure analysis. The result is cached by plan, because only one of a
+ * memo's options changes while the user edits the inputs.
+ */
+const evaluate = memoize((plan: Plan, catalog: Catalog, today: string): Evaluation => {
+  const forecast = forecastGrowth(plan.scenario, catalog, today);
+  const failure = analyzeZoneClusterAndRegionOutages(plan, catalog);
+  const worst = failureScopes.map((scope) => findWorstFailure(failure, scope));
+  return {
+    forecast,
+    money: forecast.money,
+    actions: buildActionPlan(forecast, catalog).map((action) => formatActionWithDeadlineAndReason(action, today)),
+    regionBlastRadius: findLargestBlastRadius(failure.rows, "region").clusterShare,
+    redundancyGap: explainMissingNPlusOneRedundancy(failure, catalog),
+    managedAfter: worst.filter(recoversWithoutRestore).map(({scope}) => scope),
+    losses: Object.fromEntries(worst.map((row) => [row.scope, formatFailureSummary(row, catalog)])),
+    lasts: describeCapacity(plan, catalog),
+    next: getPlanOutgrownLabel(findSmallestFleetOverCapacity(plan), plan)
+  };
+});
+
+function describeCapacity(plan: Plan, catalog: Catalog): string {
+  const {clusters} = findSmallestFleetOverCapacity(plan) ?? {};
+  if (clusters === undefined) return formatMessage(catalog, "memo-lasts/beyond");
+  return formatMessage(catalog, `memo-lasts/${clusters > plan.scenario.clusters ? "at" : "now"}`, {clusters});
+}
+
+/**
+ * The codes of the plan notices to leave out of a decision memo. The memo has its own caveat on estimated prices, and
+ * does not compare Headroom's sizing with the NKP scaling guide's.
+ */
+const omittedNotices: readonly string[] = ["estimated-prices", "guide-above-demand"];
+
+/**
+ * Lists the plan's warnings and notes that the action plan does not address, most serious first, then caveats on the
+ * cost.
+ */
+function listOpenIssues({plan, catalog, actions}: AnalyzedCandidatePlan): string[] {
+  const {scenario, cost} = plan;
+  const omitted = [...omittedNotices, ...(actions.length ? noticeCodesDuplicatingForecastActions : [])];
+  const severity = ({level, code}: Notice) => Number(level === "warning") + Number(code === "limit-hard");
+  const notices = plan.notices.filter(({code}) => !omitted.includes(code)).sort((a, b) => severity(b) - severity(a));
+  const estimated = sum(listEstimatedCostLines(cost?.lines ?? []), ({month}) => month.plan) / (cost?.month.plan || 1);
+  const managed = estimateManagedControlPlaneCost(plan, catalog);
+  const excluded = (cost?.notIncluded ?? listUnmodeledCosts(scenario, catalog)).filter(({month}) => month === null);
+
+  const issues = [
+    ...notices.map(({message}) => withoutInputHints(message)),
+    notices.some(({code, level}) => code === "extrapolated" && level === "warning") &&
+      formatMessage(catalog, "memo-extrapolated"),
+    estimated > 0 && formatMessage(catalog, "memo-estimated", {share: formatPercent(estimated)}),
+    managed && formatMessage(catalog, "memo-managed", {name: managed.name, price: managed.price}),
+    formatMessage(catalog, "memo-not-included", {parts: excluded.map(({item}) => lowerFirst(item)).join("; ")})
+  ];
+  return issues.flatMap((issue) => issue || []);
+}
+
+/** Removes the sentences that ask the user to enter a value, because a printed memo has no input fields. */
+function withoutInputHints(message: string): string {
+  return splitSentences(message)
+    .filter((sentence) => !sentence.startsWith("Enter "))
+    .join(" ");
+}
+
+function describePrices({plan: {cost, scenario}, catalog}: AnalyzedCandidatePlan): string[] {
+  if (!cost) return [];
+  const overrides = catalog.prices ? describeOverrides(scenario, catalog.prices) : [];
+  return [
+    formatMessage(catalog, "memo-prices", {
+      book: describePriceSource(cost),
+      isDefault: !cost.ownBook,
+      dates: formatPriceDateRange(cost.lines)
+    }),
+    ...(overrides.length ? [formatMessage(catalog, "memo-changed-prices", {prices: overrides.join("; ")})] : [])
+  ];
+}
+
+/**
+ * Describes each price that the user overrode in this price book, such as "Standard_D4s_v5 in japaneast, on demand:
+ * $1.25/hour".
+ */
+function describeOverrides({prices}: Pick<Scenario, "prices">, book: PriceBook): string[] {
+  const rows = new Map([...book.instances, ...book.services].map((row) => [row.id, row]));
+  const inputs = new Map([...book.host, ...book.traffic].map((row) => [row.id, row]));
+  return Object.entries(prices).flatMap(([id, value]) => {
+    const row = rows.get(id);
+    const input = inputs.get(id);
+    if (row) return [`${priceName(row)}: ${formatQuantity(value, row.unit)}`];
+    if (!input) return [];
+    return [`${input.label}: ${input.unit === "USD" ? `$${formatNumber(value)}` : formatQuantity(value, input.unit)}`];
+  });
+}
+
+function priceName({item, region, term, above}: PriceRow): string {
+  const where = region === "all" ? "" : ` in ${region}`;
+  const tier = above ? [`above ${formatNumber(above)}`] : [];
+  return [`${item.replace("/", " ")}${where}`, ...(term ? [cloudCommitmentTermLabels[term]] : []), ...tier].join(", ");
+}
+
+/**
+ * Returns a paragraph that summarizes the memo's selected option and compares the other options with it. If the
+ * selected option is infeasible, the paragraph says why and names a feasible one. The text says "selected", never
+ * "recommended", because the user makes the choice.
+ */
+export function summarizeSelectedPlan(
+  options: readonly AnalyzedCandidatePlan[],
+  fleet: string,
+  catalog: Catalog,
+  selected = 0
+): string {
+  const [baseline] = options;
+  const chosen = options[selected];
+  if (!chosen || !baseline) return formatMessage(catalog, "memo-nothing");
+
+  const currency = getDisplayCurrency(chosen.plan.scenario);
+  const feasible = options.filter((option) => option !== chosen && !option.obstacle);
+  if (chosen.obstacle)
+    return options.length > 1 ? `${chosen.obstacle} ${suggestFeasible(feasible, currency, catalog)}` : chosen.obstacle;
+
+  const comparable = feasible.filter((other) => hasSameForecast(other, chosen));
+  const isLowest = (measure: (option: AnalyzedCandidatePlan) => number) =>
+    comparable.length > 0 &&
+    comparable.length === feasible.length &&
+    comparable.every((other) => measure(other) > measure(chosen));
+  const params = buildOptionParams(chosen, currency, catalog);
+  const option = options.length > 1 && params.option;
+
+  const summary = [
+    formatMessage(catalog, "memo-recommend", {...params, option, name: chosen.plan.scenario.name}),
+    formatMessage(catalog, "memo-for", {fleet}),
+    isLowest((each) => convertTco(each, currency)) && formatMessage(catalog, "memo-cheapest", params),
+    isLowest(({plan}) => getPlanHardwareTotals(plan).nodes.plan) && formatMessage(catalog, "memo-fewest-nodes"),
+    !hasSameForecast(baseline, chosen) && compareWithBaseline(chosen, baseline, currency, catalog),
+    ...comparable.map((other) => compareAlternative(other, chosen, currency, catalog))
+  ];
+  return summary.filter(Boolean).join(" ");
+}
+
+function buildOptionParams(option: AnalyzedCandidatePlan, currency: Currency, catalog: Catalog): MessageParams {
+  return {
+    option: option.letter.toUpperCase(),
+    managers: describeManagementClusters(option.plan, catalog),
+    label: getTcoLabel(option),
+    tco: option.money && formatCurrencyAmount(convertTco(option, currency), currency)
+  };
+}
+
+function suggestFeasible(feasible: readonly AnalyzedCandidatePlan[], currency: Currency, catalog: Catalog): string {
+  const lasting = feasible.filter(({forecast}) => !findFirstInfeasibleMonth(forecast));
+  const cheapest = least(lasting.length ? lasting : feasible, (option) => convertTco(option, currency)) ?? feasible[0];
+  if (!cheapest) return formatMessage(catalog, "memo-none");
+  return formatMessage(catalog, "memo-instead", buildOptionParams(cheapest, currency, catalog));
+}
+
+/**
+ * Returns a sentence on how much higher or lower the chosen plan's TCO is than the baseline's, noting that their fleets
+ * or forecasts differ. Returns "" if either has no prices or their TCOs cover different numbers of months.
+ */
+function compareWithBaseline(
+  chosen: AnalyzedCandidatePlan,
+  baseline: AnalyzedCandidatePlan,
+  currency: Currency,
+  catalog: Catalog
+): string {
+  if (!chosen.money || chosen.money.months !== baseline.money?.months) return "";
+  const change = convertTco(chosen, currency) - convertTco(baseline, currency);
+  const amount = formatCurrencyAmount(Math.abs(change), currency);
+  const params = {label: getTcoLabel(chosen), more: change > 0 && amount, less: change < 0 && amount};
+  return formatMessage(catalog, "memo-against/baseline", params);
+}
+
+/**
+ * Describes how much more or less an alternative plan costs than the selected plan, and which additional failures the
+ * more expensive plan recovers from. Returns "" if either plan has no prices.
+ */
+function compareAlternative(
+  other: AnalyzedCandidatePlan,
+  chosen: AnalyzedCandidatePlan,
+  currency: Currency,
+  catalog: Catalog
+): string {
+  const change = convertTco(other, currency) - convertTco(chosen, currency);
+  if (Number.isNaN(change)) return "";
+
+  // An option that stops working is not a saving.
+  const failing = change < 0 && findFirstInfeasibleMonth(other.forecast);
+  if (failing)
+    return formatMessage(catalog, "memo-against/infeasible", {
+      option: other.letter.toUpperCase(),
+      date: formatForecastDate(failing.fleet.date),
+      reason: explainWhyLayoutIsRuledOut(failing.plan)
+    });
+
+  const regionShare = (option: AnalyzedCandidatePlan) => formatPercent(option.regionBlastRadius);
+  const [costlier, cheaper] = change < 0 ? [chosen, other] : [other, chosen];
+  const gained = costlier.managedAfter.filter((scope) => !cheaper.managedAfter.includes(scope));
+  return formatMessage(catalog, `memo-against/${change < 0 ? "less" : "more"}`, {
+    option: other.letter.toUpperCase(),
+    amount: change !== 0 && formatCurrencyAmount(Math.abs(change), currency),
+    label: getTcoLabel(chosen),
+    affected: regionShare(other) !== regionShare(chosen) && regionShare(other),
+    selectedAffected: regionShare(chosen),
+    parts: gained.map((scope) => failureScopeLabels[scope])
+  });
+}
+
+/**
+ * Returns whether two forecasts have the same length and fleet sizes, so that their costs are comparable. Their dates
+ * can differ, because a plan that buys servers starts after delivery.
+ */
+function hasSameForecast(a: AnalyzedCandidatePlan, b: AnalyzedCandidatePlan): boolean {
+  const ends = ({forecast: {months}}: AnalyzedCandidatePlan) =>
+    [months[0], months.at(-1)].map((end) => [end?.fleet.month, end?.fleet.clusters, end?.fleet.machines]).join();
+  return ends(a) === ends(b);
+}
+
+/** Converts a plan's TCO from USD to whole units of a currency. Returns NaN if the plan has no prices. */
+function convertTco({money}: AnalyzedCandidatePlan, {rate}: Currency): number {
+  return Math.round((money?.tco ?? Number.NaN) * rate);
+}
+
+function getTcoLabel({money}: AnalyzedCandidatePlan): string | undefined {
+  return money && formatTcoLabel(money.months);
+}

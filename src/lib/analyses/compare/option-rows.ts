@@ -1,0 +1,204 @@
+// Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
+
+import type {Currency} from "../../common/text/currency.js";
+import {formatPercent, upperFirst} from "../../common/text/format.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {scenarioFields} from "../../inputs/scenario/fields.js";
+import {getPurchasedServerCount} from "../../model/plan/plan.js";
+import {type Bom, buildBom} from "../bom/bom.js";
+import {getTotalDiskGiBExplanationPath} from "../bom/explain.js";
+import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
+import {failureScopes} from "../failure/losses.js";
+import {failureScopeLabels} from "../failure/messages.js";
+import {formatForecastDate} from "../growth/dates.js";
+import {computeDepreciationInWholeUsd, findExtraHostPurchase} from "../growth/money.js";
+import {describeHardwareToReserveNow} from "../growth/reserve.js";
+import {getLayoutNameAndDescription} from "../layout/compare.js";
+import {formatSettingValue} from "./assumptions.js";
+import {formatTcoLabelForComparedPlans} from "./compare.js";
+import type {AnalyzedCandidatePlan} from "./memo.js";
+import {findDifferingSettings} from "./options.js";
+
+/** One row of the table that compares the candidate plans in a decision memo (a printable comparison of plans). */
+export interface DecisionMemoTableRow {
+  readonly name: string;
+  /** One value for each compared plan, starting with the baseline plan. */
+  readonly values: readonly (number | string)[];
+  /** Whether the values are whole amounts in the display currency. */
+  readonly isMoney?: boolean;
+  /** The dotted path to the value in each option's plan, such as `cost.month.plan`, used to show its formula. */
+  readonly path?: string | undefined;
+}
+
+/** A titled group of rows in the table that compares a decision memo's candidate plans. */
+export interface DecisionMemoTableSection {
+  readonly name: string;
+  readonly rows: readonly DecisionMemoTableRow[];
+}
+
+/**
+ * Builds the decision memo's table, which compares the candidate plans by inputs, hardware, cost, capacity and outage
+ * impact.
+ */
+export function buildDecisionMemoTable(
+  options: readonly AnalyzedCandidatePlan[],
+  currency: Currency,
+  catalog: Catalog
+): DecisionMemoTableSection[] {
+  const totals = options.map((option) => sumBomLines(buildOptionBom(option, currency).lines));
+  const sections = [
+    {name: "Inputs that differ", rows: settingRows(options, catalog)},
+    {name: "Required today", rows: hardwareRows(options, totals)},
+    {name: "Cost", rows: costRows(options, totals, currency)},
+    {name: "Growth and limits", rows: capacityRows(options)},
+    {name: "Failures", rows: buildOutageComparisonRows(options)}
+  ];
+  return sections.filter(({rows}) => rows.length > 0);
+}
+
+/** Builds one table row per BOM tier, such as Control plane, with its amortized monthly cost in each compared plan. */
+export function compareBomTierCosts(
+  options: readonly AnalyzedCandidatePlan[],
+  currency: Currency
+): DecisionMemoTableRow[] {
+  const tiers = options.map((option) => groupBom(buildOptionBom(option, currency), "tier"));
+  const names = new Set(tiers.flat().flatMap(({name, amortized}) => (amortized ? name : [])));
+  return Array.from(names, (name) => ({
+    name,
+    values: tiers.map((optionTiers) => optionTiers.find((tier) => tier.name === name)?.amortized ?? 0),
+    isMoney: true
+  }));
+}
+
+function buildOptionBom({plan, money}: AnalyzedCandidatePlan, currency: Currency): Bom {
+  return buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)});
+}
+
+const hasValue = ({values}: DecisionMemoTableRow) => values.some(Boolean);
+
+/**
+ * Builds a table row for each setting that differs between the plans. The layout and management cluster count are
+ * skipped, because the table's hardware section shows them.
+ */
+function settingRows(options: readonly AnalyzedCandidatePlan[], catalog: Catalog): DecisionMemoTableRow[] {
+  const plans = options.map(({plan}) => plan);
+  const keys = findDifferingSettings(plans, catalog).filter((key) => key !== "layout" && key !== "managementClusters");
+  return keys.map((key) => ({
+    name: scenarioFields[key].label,
+    values: plans.map(({scenario}) =>
+      key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario)
+    )
+  }));
+}
+
+function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonly BomTotals[]): DecisionMemoTableRow[] {
+  const total = (name: string, key: keyof BomTotals, path: string): DecisionMemoTableRow => ({
+    name,
+    values: totals.map((optionTotals) => optionTotals[key]),
+    path
+  });
+  const rows: DecisionMemoTableRow[] = [
+    {name: "Layout", values: options.map(({plan, catalog}) => getLayoutNameAndDescription(plan, catalog).name)},
+    {
+      name: "Management clusters",
+      values: options.map(({plan}) => plan.management.clusters),
+      path: "management.clusters"
+    },
+    {name: "New servers", values: options.map(({plan}) => getPurchasedServerCount(plan.provisioned)?.plan ?? 0)},
+    total("VMs", "vms", "bought.totals.instances.plan"),
+    total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
+    total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
+    total("Disk (GiB)", "diskGiB", getTotalDiskGiBExplanationPath("")),
+    total("Object storage (TB)", "objectTB", "totals.objectTB.plan")
+  ];
+  return rows.filter(hasValue);
+}
+
+/**
+ * Builds the rows for upfront cost, monthly cost, amortized monthly cost and TCO. It adds a depreciation row if any
+ * plan has depreciation, and a final-month row if any plan's monthly cost differs by then.
+ */
+function costRows(
+  options: readonly AnalyzedCandidatePlan[],
+  totals: readonly BomTotals[],
+  {rate}: Currency
+): DecisionMemoTableRow[] {
+  const row = (name: string, values: readonly number[], path?: string): DecisionMemoTableRow => ({
+    name,
+    values,
+    isMoney: true,
+    path
+  });
+  const convert = (usd = 0) => Math.round(usd * rate);
+  const monthly = totals.map((optionTotals) => optionTotals.monthly);
+  const lastMonth = options.map(({money}) => convert(money?.lastMonth));
+  const depreciation = options.map(({money}) => convert(money && computeDepreciationInWholeUsd(money)));
+  const hasAddedPurchase = options.some(({plan, money}) => findExtraHostPurchase(plan, money));
+  const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
+  const lastMonthName =
+    end && !otherEnds.length ? `Monthly OpEx in ${formatForecastDate(end)}` : "Monthly OpEx in the final month";
+
+  return [
+    row(
+      "Upfront (CapEx)",
+      totals.map(({upfront}) => upfront),
+      hasAddedPurchase ? undefined : "cost.upfront.plan"
+    ),
+    row("Monthly (OpEx)", monthly, "cost.eachMonth.plan"),
+    row(
+      "Amortized monthly",
+      totals.map(({amortized}) => amortized),
+      "cost.month.plan"
+    ),
+    row(
+      formatTcoLabelForComparedPlans(options),
+      options.map(({money}) => convert(money?.tco))
+    ),
+    ...(depreciation.some(Boolean) ? [row("Depreciation in the TCO", depreciation)] : []),
+    ...(lastMonth.join() !== monthly.join() ? [row(lastMonthName, lastMonth)] : [])
+  ];
+}
+
+function capacityRows(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTableRow[] {
+  const reserves = options.map(({forecast: years}) => describeHardwareToReserveNow(years));
+  const reserveRow = {
+    name: "Reserve now",
+    values: reserves.map((reserve) =>
+      reserve ? `${reserve.hardware} (covers growth to ${reserve.until})` : "Same as today"
+    )
+  };
+  const closestLimits = options.map(({plan: {limits, binding}}) => {
+    const limit = limits.find(({id}) => id === binding);
+    return limit ? `${limit.label}, ${formatPercent(limit.utilisation)} of the limit` : "None";
+  });
+  return [
+    ...(reserves.some(Boolean) ? [reserveRow] : []),
+    buildScaleOutThresholdRow(options),
+    {name: "Closest limit", values: closestLimits}
+  ];
+}
+
+/**
+ * Builds the decision memo's table row that shows the fleet size at which each plan must scale out. The row's heading
+ * names what is needed then, such as "Next management cluster".
+ */
+export function buildScaleOutThresholdRow(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTableRow {
+  const [name = "", ...others] = new Set(options.map(({next}) => next));
+  return {
+    name: others.length ? "Next management cluster" : name,
+    values: options.map(({lasts}) => upperFirst(lasts))
+  };
+}
+
+/** Builds the rows that compare the candidate plans by feasibility, N+1 redundancy and worst-case outage impact. */
+export function buildOutageComparisonRows(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTableRow[] {
+  const feasibility = {name: "Feasible", values: options.map(({obstacle}) => obstacle || "Yes")};
+  return [
+    ...(options.length > 1 && options.some(({obstacle}) => obstacle) ? [feasibility] : []),
+    {name: "Failover capacity", values: options.map(({redundancyGap}) => (redundancyGap ? "No" : "Yes"))},
+    ...failureScopes.map((scope) => ({
+      name: `If ${failureScopeLabels[scope]} fails`,
+      values: options.map(({losses}) => upperFirst(losses[scope] ?? ""))
+    }))
+  ];
+}

@@ -1,0 +1,227 @@
+// Computes the hardware that the management plane lacks after a failure, and the limits that failover would exceed.
+
+import {group} from "d3-array";
+import {
+  exactCostSumFormula,
+  fractionOfTotalFormula,
+  priceTimesQuantityFormula,
+  productFormula,
+  sumValues,
+  sumValuesBy
+} from "../../common/engine/common-formulas.js";
+import {
+  createValueCitingScenarioField,
+  figure,
+  labelValueWithPlanSection,
+  type ModelValue,
+  toNumberBranchingOnSamples
+} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {BomComponentRole, LimitSeverity} from "../../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {countNodesAndInstances, type TraceableBomLine} from "../../model/base/bill.js";
+import {formatLimitUsage, toNumericLimitUsage} from "../../model/base/limits.js";
+import {type InstanceCountChange, sumInstanceChangesByType} from "../../model/cost/purchase-summary.js";
+import {isProvidedByManagedService, type TraceablePlan} from "../../model/plan/plan.js";
+import {getZonesPerRegion} from "./losses.js";
+
+/** The nodes, vCPU and memory to keep on standby for a failure, with their monthly cost. */
+export interface StandbyHardwareTotals {
+  readonly nodes: ModelValue;
+  readonly vcpu: ModelValue;
+  readonly memoryGiB: ModelValue;
+  /** The cost of keeping this hardware on standby, in USD per month. It is absent if the plan has no prices. */
+  readonly month?: ModelValue;
+}
+
+/** The hardware that the nodes of one role, such as etcd or platform workers, lack after a failure. */
+export interface NodeRoleHardwareShortfall extends StandbyHardwareTotals {
+  readonly role: BomComponentRole;
+}
+
+/** The hardware that the management plane lacks after a failure. A surplus in one role does not offset another role. */
+export interface HardwareShortfall extends StandbyHardwareTotals {
+  readonly byRole: readonly NodeRoleHardwareShortfall[];
+  /**
+   * The cloud instances to add, with negative counts for those they replace. It is empty on premises or without prices.
+   */
+  readonly machines: readonly InstanceCountChange[];
+}
+
+const units = {nodes: "nodes", vcpu: "vCPU", memoryGiB: "GiB", month: "USD/month"} as const;
+type Amount = keyof typeof units;
+
+function mapAmounts(isPriced: boolean, compute: (amount: Amount, unit: string) => ModelValue): StandbyHardwareTotals {
+  const at = (amount: Amount) => compute(amount, units[amount]);
+  return {nodes: at("nodes"), vcpu: at("vcpu"), memoryGiB: at("memoryGiB"), ...(isPriced && {month: at("month")})};
+}
+
+/** Totals the hardware that each node role, such as etcd or platform workers, lacks after a failure. */
+export function sumHardwareShortfalls(
+  byRole: readonly NodeRoleHardwareShortfall[],
+  changes: readonly InstanceCountChange[],
+  isPriced: boolean
+): HardwareShortfall {
+  const total = mapAmounts(isPriced, (amount, unit) => {
+    if (!byRole.length) return createValueCitingScenarioField("layout", "No shortfall", unit, 0);
+    const perRole = byRole.map((role) => labelValueWithPlanSection(role.role, role[amount] ?? 0));
+    return amount === "month"
+      ? figure("Total shortfall", unit, exactCostSumFormula, ...perRole)
+      : sumValues("Total shortfall", unit, perRole);
+  });
+  return {...total, byRole, machines: sumInstanceChangesByType(changes)};
+}
+
+/**
+ * Computes the hardware that the surviving management plane lacks to run the plan after failover. Each role is compared
+ * separately, so a surplus in one role does not offset a shortfall in another.
+ *
+ * @param lostRegion the failed region, or `undefined` if only a management cluster failed
+ */
+export function computeFailoverHardwareShortfall(
+  isGone: (line: TraceableBomLine) => boolean,
+  before: TraceablePlan,
+  after: TraceablePlan,
+  lostRegion: string | undefined
+): HardwareShortfall {
+  // Workload VMs stay with their Prism Central or vCenter unless their region is lost.
+  const isAffected = ({role}: TraceableBomLine) => role !== "vm-manager" || lostRegion !== undefined;
+  const required = after.bill.filter(isAffected);
+  const surviving = before.bill.filter((line) => isAffected(line) && !isGone(line));
+  const isPriced = before.cost !== undefined && after.cost !== undefined;
+  const fitsOnRemainingServers = areRemainingServersEnough(before, after, lostRegion);
+
+  const byRole = Array.from(
+    group(required, ({role}) => role),
+    ([role, needed]): NodeRoleHardwareShortfall => {
+      const remaining = surviving.filter((line) => line.role === role);
+      const shortfall = (amount: Amount, unit: string) => {
+        if (amount === "month" && fitsOnRemainingServers)
+          return createValueCitingScenarioField("priceBook", "Fits on the remaining servers", unit, 0);
+        return figure(`Shortfall: ${role}`, unit)`
+        max(0, {required}${sumValuesBy(`Required: ${role}`, unit, needed, (line) => getLineAmount(amount, line, after))}
+        − {remaining}${sumValuesBy(`Remaining: ${role}`, unit, remaining, (line) => getLineAmount(amount, line, before))})`;
+      };
+      return {role, ...mapAmounts(isPriced, shortfall)};
+    }
+  );
+
+  const lacking = new Set(byRole.filter((role) => hasHardwareShortfall(role)).map(({role}) => role));
+  const changes = (lines: readonly TraceableBomLine[], plan: TraceablePlan, sign: number) =>
+    lines.flatMap((line) =>
+      lacking.has(line.role)
+        ? toInstanceChanges(line, plan, sign * toNumberBranchingOnSamples(getLineAmount("nodes", line, plan)))
+        : []
+    );
+  return sumHardwareShortfalls(byRole, [...changes(required, after, 1), ...changes(surviving, before, -1)], isPriced);
+}
+
+/** Returns whether a shortfall includes any nodes, vCPU or memory, as opposed to cost alone. */
+export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: StandbyHardwareTotals): boolean {
+  return [nodes, vcpu, memoryGiB].some((amount) => toNumberBranchingOnSamples(amount) > 0);
+}
+
+/**
+ * Returns whether each surviving region already has enough physical servers for the plan after failover (`after`). It
+ * is false if that plan has no servers, as in a cloud.
+ */
+function areRemainingServersEnough(
+  before: TraceablePlan,
+  after: TraceablePlan,
+  lostRegion: string | undefined
+): boolean {
+  const existing = before.cost?.hosts ?? [];
+  const needed = after.cost?.hosts ?? [];
+  if (!needed.length) return false;
+
+  const inRegion = (name: string) => existing.find(({region}) => region === name)?.hosts.plan ?? 0;
+  return needed.every(({region, hosts}) => region !== lostRegion && hosts.plan <= inRegion(region));
+}
+
+/**
+ * Computes the hardware that the management plane lacks after a zone failure. Each BOM line is sized to lose one node
+ * (N+1), so its shortfall is the number of its nodes in the zone minus one.
+ */
+export function computeZoneFailureShortfall(region: string, plan: TraceablePlan, catalog: Catalog): HardwareShortfall {
+  const machines: InstanceCountChange[] = [];
+  const inRegion = plan.bill.filter((line) => runsInRegion(line, region, plan.scenario));
+  const lacking = inRegion.flatMap((line): NodeRoleHardwareShortfall[] => {
+    const nodes = getLineAmount("nodes", line, plan);
+    const lost = figure(`Nodes lost beyond N+1: ${line.role}`, "nodes")`
+      max(0, ceil({nodes}${nodes} / {zones}${getZonesPerRegion(catalog)}) − 1)`;
+    if (toNumberBranchingOnSamples(lost) === 0) return [];
+
+    machines.push(...toInstanceChanges(line, plan, toNumberBranchingOnSamples(lost)));
+    const shortfall = (amount: Amount, unit: string) => {
+      if (amount === "nodes") return lost;
+      const perNode = figure("Per node", unit, fractionOfTotalFormula, getLineAmount(amount, line, plan), nodes);
+      const missing = `Shortfall: ${line.role}`;
+      return amount === "month"
+        ? figure(missing, unit, priceTimesQuantityFormula, perNode, lost)
+        : figure(missing, unit, productFormula, lost, perNode);
+    };
+    return [{role: line.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
+  });
+  return sumHardwareShortfalls(lacking, machines, plan.cost !== undefined);
+}
+
+/**
+ * Returns one total of a BOM line: its nodes, vCPU, memory (GiB) or cost (USD per month). Hardware is counted as
+ * provisioned, or as required if the plan has no prices. A cloud-managed control plane has no hardware.
+ */
+function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePlan): ModelValue {
+  const unit = units[amount];
+  if (amount === "month")
+    return (
+      plan.cost?.byLine.find(({id}) => id === line.id)?.month.plan ??
+      createValueCitingScenarioField("prices", `No price for ${line.id}`, unit, 0)
+    );
+  if (isProvidedByManagedService(line, plan))
+    return createValueCitingScenarioField("managedControlPlane", "Managed by the cloud provider", unit, 0);
+  const bought = plan.provisioned?.lines.find(({lineId}) => lineId === line.id);
+  if (amount === "nodes") return (bought?.count ?? countNodesAndInstances(line)).plan;
+  return bought
+    ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, bought.count.plan, bought[amount].plan)
+    : line.total[amount].plan;
+}
+
+/**
+ * Returns a one-item list that records adding `added` cloud instances of a BOM line's instance type. The list is empty
+ * if the line has no instance type: on premises, on a managed service, or without prices.
+ */
+function toInstanceChanges(line: TraceableBomLine, plan: TraceablePlan, added: number): InstanceCountChange[] {
+  const machines = plan.provisioned?.lines.find(({lineId}) => lineId === line.id);
+  return !machines || machines.hosts || isProvidedByManagedService(line, plan) ? [] : [{item: machines.item, added}];
+}
+
+/** A hard or soft limit that is exceeded after failover. */
+export interface LimitExceededAfterFailover {
+  readonly id: string;
+  readonly class: LimitSeverity;
+  /** A description of the limit and its utilization. */
+  readonly description: string;
+  /** Whether the limit was already exceeded before the failure. */
+  readonly alreadyOver: boolean;
+}
+
+/** Lists the hard and soft limits that the post-failover plan exceeds. */
+export function listLimitsExceededAfterFailover(
+  after: Pick<TraceablePlan, "limits">,
+  before: TraceablePlan
+): LimitExceededAfterFailover[] {
+  const exceededBefore = new Set(before.limits.filter(({status}) => status === "over").map(({id}) => id));
+  return after.limits
+    .filter((limit) => limit.class !== "policy" && limit.status === "over")
+    .map((limit) => ({
+      id: limit.id,
+      class: limit.class,
+      description: formatLimitUsage(toNumericLimitUsage(limit)),
+      alreadyOver: exceededBefore.has(limit.id)
+    }));
+}
+
+/** Returns whether a BOM line's hardware is in a region. The global tier runs in the scenario's first region. */
+export function runsInRegion(line: Pick<TraceableBomLine, "region">, region: string, {regions}: Scenario): boolean {
+  return (line.region === GLOBAL_REGION ? regions[0]?.name : line.region) === region;
+}

@@ -1,0 +1,388 @@
+// Analyzes zone, management cluster and region failures. The surviving management clusters stay in place and keep their
+// nodes. Whatever they need in addition to pass evaluation is the missing hardware.
+
+import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  createValueCitingScenarioField,
+  evaluateAsNumbers,
+  type ModelValue,
+  toNumberBranchingOnSamples
+} from "../../common/engine/value.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
+import {omitFieldsWithNoEffect} from "../../inputs/scenario/scenario.js";
+import {includesBomTier} from "../../inputs/tiers/registry.js";
+import type {TraceableBomLine} from "../../model/base/bill.js";
+import {type ClusterAndMachineCounts, createSizingContext} from "../../model/base/context.js";
+import {findManagementClusterContext} from "../../model/base/environments.js";
+import {type Explanation, evaluateWithExplanations} from "../../model/base/explanation.js";
+import {getMachineProvisioningSpeed} from "../../model/demand/controllers.js";
+import type {TraceableManagementClusterDemand} from "../../model/demand/demand.js";
+import {resolvePlatformId} from "../../model/demand/platform.js";
+import {exceedsHardLimit} from "../../model/evaluation/violations.js";
+import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import {estimateManagementRecoveryMinutes, needsSeparatePlatformRestore} from "../../model/placement/recovery-time.js";
+import {explain, getPlanValueAtPath, isExplanation} from "../../model/plan/explain.js";
+import {listPurchaseRegions} from "../../model/plan/headline.js";
+import {buildTraceablePlan, type Plan, type TraceablePlan} from "../../model/plan/plan.js";
+import {
+  computeProvisioningRateAndDuration,
+  getFleetWideMachineProvisioningSpeed
+} from "../../model/rollout/creation.js";
+import {describeMachineProvisioningSpeed} from "../../model/rollout/rollout.js";
+import {
+  computeFailoverHardwareShortfall,
+  computeZoneFailureShortfall,
+  type HardwareShortfall,
+  hasHardwareShortfall,
+  listLimitsExceededAfterFailover,
+  runsInRegion,
+  sumHardwareShortfalls
+} from "./capacity.js";
+import {
+  createZeroClusterAndMachineCounts,
+  failureScopes,
+  listFailureCases,
+  losesHostedControlPlanes,
+  type TraceableFailureBlastRadius
+} from "./losses.js";
+import {
+  describeFailureImpactAndRecovery,
+  type FailureAnalysis,
+  type FailureAnalysisRow,
+  type FailureOutcome,
+  findWorstFailure,
+  type ManagementPlaneFailureImpact,
+  type TraceableFailureAnalysisRow
+} from "./messages.js";
+
+/**
+ * Analyzes what happens to a plan if a zone, a management cluster or a region fails. The result is cached, because the
+ * analysis of most failures calculates a whole new plan for the surviving management clusters.
+ */
+export const analyzeZoneClusterAndRegionOutages = memoize((plan: Plan, tables: Catalog): FailureAnalysis => {
+  const catalog = applyOverrides(tables, plan.scenario);
+  const {scenario} = plan;
+  const pace = evaluateAsNumbers(() => getMachineProvisioningSpeed({scenario, catalog}));
+  const tested = evaluateAsNumbers(() =>
+    listFailureCases(plan, catalog).map((loss) => analyzeOutageImpactAndRecovery(loss, plan, catalog))
+  );
+  const rows = [
+    findWorstFailure({rows: tested}, "site"),
+    findWorstFailure({rows: tested}, "management-cluster"),
+    ...tested.filter(({scope}) => scope === "region")
+  ];
+  const notes = [
+    formatMessage(catalog, "failure-note"),
+    describeRtoAssumptions(scenario, catalog),
+    describeMachineProvisioningSpeed(scenario, pace, catalog)
+  ];
+  return {rows, note: notes.filter(Boolean).join(" ")};
+});
+
+/**
+ * Returns a note on what the recovery time (RTO) estimate covers, such as restoring objects and reconnecting agents.
+ */
+export const describeRtoAssumptions = (scenario: Plan["scenario"], catalog: Catalog): string =>
+  formatMessage(
+    catalog,
+    `restore-counts/${needsSeparatePlatformRestore({scenario, catalog}) ? resolvePlatformId(scenario) : "cluster-api"}`
+  );
+
+/** Analyzes one failure: its outcome, the missing hardware, the recovery time and a description. */
+export function analyzeOutageImpactAndRecovery(
+  loss: TraceableFailureBlastRadius,
+  plan: TraceablePlan,
+  catalog: Catalog
+): TraceableFailureAnalysisRow {
+  const consequence =
+    loss.scope === "site"
+      ? assessZoneFailure(loss, plan, catalog)
+      : assessFailover(...narrowToEnvironment(loss, plan, catalog), catalog);
+  const {outcome, missing, over, recoveryMinutes, rebuildingClusters} = consequence;
+  const {seconds, atOnce} = getFleetWideMachineProvisioningSpeed(plan.scenario, rebuildingClusters, catalog);
+  return {
+    ...loss,
+    outcome,
+    survived: !losesHostedControlPlanes(loss, plan) && isSurvived(loss, consequence),
+    losesMetrics:
+      loss.scope === "region" && loss.region === plan.scenario.regions[0]?.name && includesBomTier(plan.bill, "thanos"),
+    missing,
+    limitsPassed: over.filter(({alreadyOver}) => !alreadyOver).length,
+    recoveryMinutes,
+    rebuildHours: computeProvisioningRateAndDuration(loss.down.machines, seconds.likely, atOnce).hours,
+    ...describeFailureImpactAndRecovery(loss, consequence, plan, catalog)
+  };
+}
+
+/**
+ * Returns whether the management plane survives a failure: every workload cluster that is still running stays managed,
+ * or fails over without a restore from backup or new hardware.
+ */
+function isSurvived({unmanaged}: TraceableFailureBlastRadius, {outcome}: ManagementPlaneFailureImpact): boolean {
+  if (outcome === "goes-on" || outcome === "taken-over") return true;
+  return outcome !== "restored" && toNumberBranchingOnSamples(unmanaged.clusters) === 0;
+}
+
+/** Assesses a zone failure. With quorum, etcd elects a new leader in seconds. Without it, etcd must be restored. */
+function assessZoneFailure(
+  loss: TraceableFailureBlastRadius,
+  plan: TraceablePlan,
+  catalog: Catalog
+): ManagementPlaneFailureImpact {
+  const managementClusters = plan.demand.managementClusters.filter(({region}) => region === loss.region);
+  const isStopped = toNumberBranchingOnSamples(loss.unmanaged.clusters) > 0;
+  return {
+    outcome: isStopped ? "restored" : "goes-on",
+    missing: computeZoneFailureShortfall(loss.region, plan, catalog),
+    places: undefined,
+    recoveryMinutes: isStopped ? estimateRestoreMinutes(managementClusters, 0, plan, catalog) : zeroRecoveryTime(),
+    failoverClusters: managementClusters.length,
+    rebuildingClusters: managementClusters.length,
+    over: [],
+    stranded: createValueCitingScenarioField("residency", "No clusters need to move", "clusters", 0)
+  };
+}
+
+/**
+ * Restricts a management cluster failure and its plan to the failed cluster's environment, such as production, because
+ * failover cannot cross environments. Zone and region failures are returned unchanged.
+ */
+function narrowToEnvironment(
+  loss: TraceableFailureBlastRadius,
+  plan: TraceablePlan,
+  catalog: Catalog
+): [TraceableFailureBlastRadius, TraceablePlan] {
+  const {environments = []} = plan.management;
+  const environment = loss.scope === "management-cluster" && environments.find(({ids}) => ids.includes(loss.id));
+  if (!environment || environments.length < 2) return [loss, plan];
+
+  const {scenario} = findManagementClusterContext(
+    loss.id,
+    plan.management,
+    createSizingContext(plan.scenario, catalog)
+  );
+  const subfleets = plan.design.subfleets.flatMap((subfleet) =>
+    subfleet.name === environment.name ? {...subfleet, name: ""} : []
+  );
+  const environmentPlan = buildTraceablePlan(scenario, catalog, {
+    placement: subfleets,
+    deployed: {...plan.design, subfleets}
+  });
+  return [{...loss, id: `mc${environment.ids.indexOf(loss.id) + 1}`}, environmentPlan];
+}
+
+function assessFailover(
+  loss: TraceableFailureBlastRadius,
+  plan: TraceablePlan,
+  catalog: Catalog
+): ManagementPlaneFailureImpact {
+  const aftermath = computeAftermath(loss, plan, catalog);
+  const {lost, failoverTargets, isLost, stranded, after} = aftermath;
+  const missing =
+    after && lost.length
+      ? computeFailoverHardwareShortfall(isLost, plan, after, loss.scope === "region" ? loss.region : undefined)
+      : sumHardwareShortfalls([], [], plan.cost !== undefined);
+  const needsRecovery = toNumberBranchingOnSamples(loss.unmanaged.clusters) > 0 || losesHostedControlPlanes(loss, plan);
+
+  // A failover moves Cluster API objects, not VMs. Only a region failure rebuilds VMs elsewhere.
+  const unaffectedLimit =
+    loss.scope === "region" ? undefined : getProviderMetadata(plan.scenario.provider).maker?.limit;
+  const limits = after?.limits.filter(({id}) => id !== unaffectedLimit) ?? [];
+
+  return {
+    outcome: classifyOutcome(aftermath, missing),
+    missing,
+    places: findPurchaseRegions(plan, after),
+    recoveryMinutes: needsRecovery ? estimateRestoreMinutes(lost, failoverTargets, plan, catalog) : zeroRecoveryTime(),
+    failoverClusters: failoverTargets,
+    rebuildingClusters: countRebuilders(aftermath),
+    over: listLimitsExceededAfterFailover({limits}, plan),
+    stranded: stranded.clusters
+  };
+}
+
+/**
+ * Counts the management clusters available to recreate the workload clusters lost in a failure. Normally these are the
+ * survivors. If there are none, or data residency forbids a move, they are the failed clusters' replacements.
+ */
+function countRebuilders({lost, failoverTargets, stranded}: PostFailureState): number {
+  return toNumberBranchingOnSamples(stranded.clusters) > 0
+    ? lost.length || failoverTargets
+    : failoverTargets || lost.length;
+}
+
+/** Returns the regions in which missing hardware is bought, or `undefined` if all regions have the same prices. */
+function findPurchaseRegions({cost}: TraceablePlan, after: TraceablePlan | undefined): readonly string[] | undefined {
+  const prices = new Set(cost?.places.map(({priceRegion}) => priceRegion));
+  return after?.cost && prices.size > 1 ? listPurchaseRegions(after.cost) : undefined;
+}
+
+function classifyOutcome({lost, failoverTargets, after}: PostFailureState, missing: HardwareShortfall): FailureOutcome {
+  if (!lost.length) return "goes-on";
+  if (!failoverTargets) return "restored";
+  if (after && exceedsHardLimit(after.evaluation.violations)) return "beyond-limits";
+  return hasHardwareShortfall(missing) ? "taken-over-with-more" : "taken-over";
+}
+
+function zeroRecoveryTime(): LowLikelyHigh<ModelValue> {
+  return createExactLowLikelyHigh(createValueCitingScenarioField("layout", "No clusters become unmanaged", "min", 0));
+}
+
+/** The state of the management plane after a management cluster or a region fails. */
+interface PostFailureState {
+  /** The management clusters that fail. */
+  readonly lost: readonly TraceableManagementClusterDemand[];
+  /** The number of surviving management clusters that can take over the workload clusters. */
+  readonly failoverTargets: number;
+  /** The workload clusters that data residency rules prevent from being rebuilt in another region. */
+  readonly stranded: ClusterAndMachineCounts;
+  /** Returns whether a BOM line's hardware is lost. */
+  readonly isLost: (line: TraceableBomLine) => boolean;
+  /** The plan after failover, or `undefined` if nothing is left to manage. */
+  readonly after: TraceablePlan | undefined;
+}
+
+function computeAftermath(loss: TraceableFailureBlastRadius, plan: TraceablePlan, catalog: Catalog): PostFailureState {
+  const {next, ...rest} = loss.scope === "region" ? removeFailedRegion(loss, plan) : removeFailedCluster(loss, plan);
+  const {design} = plan;
+  const survivors = design.subfleets.map((subfleet) => ({
+    ...subfleet,
+    clusters: subfleet.clusters.filter(({id}) => rest.lost.every((cluster) => cluster.id !== id))
+  }));
+
+  // A management cluster that no other can take over from is rebuilt where it was.
+  const isRebuilt = loss.scope !== "region" && !rest.failoverTargets;
+  const constraints = {
+    deployed: {...design, subfleets: survivors},
+    placement: isRebuilt ? design.subfleets : survivors,
+    serverModel: design.servers[0]?.model
+  };
+  return {...rest, after: next && buildTraceablePlan(next, catalog, constraints)};
+}
+
+function removeFailedRegion({region}: TraceableFailureBlastRadius, plan: TraceablePlan) {
+  const managementClusters = plan.demand.managementClusters;
+  const lost = managementClusters.filter((cluster) => cluster.region === region);
+  const isLost = (id: string) => lost.some((cluster) => cluster.id === id);
+  const rebuiltClusters = plan.management.environments?.flatMap(({ids}) => (ids.every(isLost) ? ids : [])).length ?? 0;
+  const survivors = managementClusters.length - lost.length;
+  const failoverTargets = rebuiltClusters ? 0 : survivors;
+  const stranded =
+    plan.scenario.regions.length > 1 ? findStrandedLoad(region, plan) : createZeroClusterAndMachineCounts();
+
+  return {
+    lost,
+    failoverTargets,
+    stranded,
+    isLost: (line: TraceableBomLine) => runsInRegion(line, region, plan.scenario),
+    next: buildScenarioWithoutRegion(region, survivors + rebuiltClusters || lost.length, stranded, plan)
+  };
+}
+
+/**
+ * Simulates the loss of one management cluster. Returns how many others can take over, and the resulting scenario
+ * (`next`). If none can, the scenario includes a replacement. With data residency, only the same region can take over.
+ * Otherwise, other regions take over from a region's last management cluster, and buy hardware at their own prices.
+ */
+function removeFailedCluster({id, region}: TraceableFailureBlastRadius, plan: TraceablePlan) {
+  const {demand, scenario} = plan;
+  const lost = demand.managementClusters.filter((cluster) => cluster.id === id);
+  const others = demand.managementClusters.filter((cluster) => cluster.id !== id);
+  const targets = scenario.residency.includes(region) ? others.filter((cluster) => cluster.region === region) : others;
+  const stranded = createZeroClusterAndMachineCounts();
+  const isMoved = targets.length > 0 && others.every((cluster) => cluster.region !== region);
+  const managementClusters = targets.length ? others.length : others.length + 1;
+
+  return {
+    lost,
+    failoverTargets: targets.length,
+    stranded,
+    isLost: (line: TraceableBomLine) => line.managementCluster === id,
+    next: isMoved ? buildScenarioWithoutRegion(region, managementClusters, stranded, plan) : scenario
+  };
+}
+
+/**
+ * Explains how a number in a plan or in its failure analysis is calculated.
+ *
+ * @param path the dotted path to the number, such as `failure.rows.1.missing.vcpu` or
+ *   `failure.worst.region.missing.month`
+ * @throws Error if the path does not lead to a number
+ */
+export function explainPlanOrFailureValue(plan: Plan, catalog: Catalog, path: string): Explanation {
+  const [head, list = "", selector = "", ...keys] = path.split(".");
+  if (head !== "failure") return explain(plan, catalog, path);
+  const row = findRow(list, selector, plan, catalog);
+  // Only the requested row is traced, because tracing every region is slow.
+  const found = evaluateWithExplanations(() => {
+    const explained = buildTraceablePlan(plan.scenario, catalog, plan.constraints);
+    const loss = listFailureCases(explained, catalog).find(({scope, id}) => scope === row?.scope && id === row.id);
+    const isLossField = loss && Object.hasOwn(loss, keys[0] ?? "");
+    return (
+      loss &&
+      getPlanValueAtPath(isLossField ? loss : analyzeOutageImpactAndRecovery(loss, explained, catalog), keys, path)
+    );
+  });
+  if (isExplanation(found)) return found;
+  throw new Error(
+    `${path}: is not a number in the failure analysis; try a path such as failure.rows.0.unmanaged.clusters`
+  );
+}
+
+function findRow(list: string, selector: string, plan: Plan, catalog: Catalog): FailureAnalysisRow | undefined {
+  const failure = analyzeZoneClusterAndRegionOutages(plan, catalog);
+  const scope = failureScopes.find((candidate) => candidate === selector);
+  if (list === "worst" && scope) return findWorstFailure(failure, scope);
+  return list === "rows" ? failure.rows[Number(selector)] : undefined;
+}
+
+/** Returns the clusters and machines that data residency rules tie to a region, so they cannot be rebuilt elsewhere. */
+function findStrandedLoad(region: string, {management, scenario}: TraceablePlan): ClusterAndMachineCounts {
+  const regionLoad = management.regions.find(({name}) => name === region);
+  if (!regionLoad || !scenario.residency.includes(region)) return createZeroClusterAndMachineCounts();
+  return {clusters: regionLoad.workloadClusters, machines: regionLoad.machines};
+}
+
+/**
+ * Builds the scenario that remains after a region fails. Every workload cluster that may move is spread over the other
+ * regions in their existing proportions. A single-region fleet is rebuilt in an equivalent region. Returns `undefined`
+ * if nothing is left to manage.
+ */
+function buildScenarioWithoutRegion(
+  region: string,
+  managementClusters: number,
+  stranded: ClusterAndMachineCounts,
+  {management, scenario}: TraceablePlan
+): ScenarioInput | undefined {
+  const others = scenario.regions.filter(({name}) => name !== region);
+  const {layout} = management;
+  if (!others.length) return {...scenario, layout, managementClusters};
+
+  const share = others.reduce((sum, other) => sum + other.share, 0);
+  const clusters = scenario.clusters - toNumberBranchingOnSamples(stranded.clusters);
+  const machines = scenario.machines - toNumberBranchingOnSamples(stranded.machines);
+  if (clusters < 1) return undefined;
+
+  const fleet = scenario.classes.length
+    ? scaleScenarioToClusterCount(scenario, clusters)
+    : {...scenario, clusters, machines};
+  const regions = others.map((other) => ({...other, share: other.share / share}));
+  return omitFieldsWithNoEffect({...fleet, layout, managementClusters, regions});
+}
+
+/** Estimates the recovery time in minutes, based on the lost management cluster with the most objects. */
+function estimateRestoreMinutes(
+  lost: readonly TraceableManagementClusterDemand[],
+  survivors: number,
+  {scenario}: TraceablePlan,
+  catalog: Catalog
+) {
+  const objects = ({objects}: TraceableManagementClusterDemand) => toNumberBranchingOnSamples(objects.likely);
+  const largest = lost.reduce((max, next) => (objects(next) > objects(max) ? next : max));
+  return estimateManagementRecoveryMinutes(largest, lost.length, survivors, createSizingContext(scenario, catalog));
+}

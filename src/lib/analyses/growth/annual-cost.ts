@@ -1,0 +1,117 @@
+// Splits the TCO of a forecast into calendar years.
+
+import {groups, sum} from "d3-array";
+import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import type {Currency} from "../../common/text/currency.js";
+import {roundPreservingTotal} from "../../model/cost/cost.js";
+import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
+import {computeExistingHostDepreciation} from "./depreciation.js";
+import type {GrowthForecast} from "./forecast.js";
+import type {GrowthForecastMonth} from "./inventory.js";
+import {computeDepreciationInWholeUsd, type ForecastCostTotals, findExtraHostPurchase} from "./money.js";
+import {describePaymentPeriod} from "./purchases.js";
+
+/**
+ * The IDs of the cost components that add up to the TCO. The "later" component covers servers and cloud commitments
+ * that are paid for after the start of the forecast.
+ */
+export const tcoComponentIds = ["upfront", "later", "recurring", "depreciation"] as const;
+/** The name of one component of the TCO, such as "upfront" or "recurring". */
+export type TcoComponentId = (typeof tcoComponentIds)[number];
+
+/** The cost of one calendar year in USD, split into the parts of the TCO. */
+export interface CalendarYearCost extends Readonly<Record<TcoComponentId, number>> {
+  /** The name of the period, such as "2027", or "Apr–Dec 2027" for part of a year. */
+  readonly name: string;
+  /** The number of workload clusters in the last month of the period. */
+  readonly clusters: number;
+}
+
+/** The cost of a forecast by calendar year. All amounts are in USD. */
+export interface CostForecast {
+  readonly money: ForecastCostTotals;
+  readonly years: readonly CalendarYearCost[];
+  readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
+  /** The part of the TCO that pays for server life or commitment terms beyond the planning horizon. */
+  readonly residualValue: number;
+}
+
+/**
+ * Returns the cost of each calendar year, or `undefined` without prices. The first year includes the upfront payment.
+ */
+export function forecastAnnualCosts({months, payments, money, catalog}: GrowthForecast): CostForecast | undefined {
+  if (!money) return undefined;
+
+  const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => getYear(fleet.date)));
+  const years = payments.slice(1).map((payment, index): CalendarYearCost => {
+    const inYear = paidMonths.get(getYear(payment.from)) ?? [];
+    return {
+      name: payment.months === MONTHS_PER_YEAR ? getYear(payment.from) : describePaymentPeriod(payment),
+      clusters: inYear.at(-1)?.fleet.clusters ?? 0,
+      upfront: index === 0 ? money.atStart : 0,
+      later: payment.purchased + payment.renewed,
+      recurring: payment.byMonth,
+      depreciation: sum(inYear, ({plan}) => computeExistingHostDepreciation(plan, catalog))
+    };
+  });
+
+  const consumed = (months.at(-1)?.spent?.plan ?? 0) + money.ownAtStart;
+  return {
+    money,
+    years,
+    addedPurchase: findExtraHostPurchase((months[0] as GrowthForecastMonth).plan, money),
+    residualValue: Math.max(0, Math.round(money.tco - consumed))
+  };
+}
+
+const getYear = (date: string): string => date.slice(0, 4);
+
+/** The amount of one cost component in each year and in total, rounded to whole units of the display currency. */
+export interface RoundedYearlyCosts {
+  readonly years: readonly number[];
+  readonly total: number;
+}
+
+/** The rounded yearly amounts of each part of the TCO, and of the TCO itself. */
+export type YearlyCostsByTcoComponent = Readonly<Record<TcoComponentId | "tco", RoundedYearlyCosts>>;
+
+/**
+ * Converts annual costs to a currency and rounds them. After rounding, each component's years add up to its total, and
+ * the components add up to the TCO. Recurring payments absorb the rounding differences, so that the other components
+ * match the cost summary.
+ */
+export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency): YearlyCostsByTcoComponent {
+  const roundPart = (part: TcoComponentId, total: number): RoundedYearlyCosts => {
+    const amounts = years.map((year) => year[part] * rate);
+    return {years: roundToTotal(amounts, total), total};
+  };
+
+  const tco = Math.round(money.tco * rate);
+  const upfront = roundPart("upfront", Math.round(money.atStart * rate));
+  const later = roundPart("later", Math.round(money.later * rate));
+  const depreciation = roundPart("depreciation", Math.round(computeDepreciationInWholeUsd(money) * rate));
+  const recurring = roundPart("recurring", tco - upfront.total - later.total - depreciation.total);
+
+  const parts = [upfront, later, recurring, depreciation];
+  const totals = years.map((_, index) => sum(parts, (part) => part.years[index]));
+  return {upfront, later, recurring, depreciation, tco: {years: totals, total: tco}};
+}
+
+/** Rounds yearly amounts so that they add up to `total`. Zero amounts stay zero, unless all amounts are zero. */
+function roundToTotal(amounts: readonly number[], total: number): number[] {
+  const indexes = [...amounts.keys()];
+  const used = amounts.some(Boolean) ? indexes.filter((index) => amounts[index]) : indexes;
+  const rounded = roundPreservingTotal(
+    used.map((index) => amounts[index] ?? 0),
+    total
+  );
+  return indexes.map((index) => rounded[used.indexOf(index)] || 0);
+}
+
+/** Returns the difference between two costs over the same years, such as net prices minus list prices. */
+export function subtractYearlyCosts(amounts: RoundedYearlyCosts, other: RoundedYearlyCosts): RoundedYearlyCosts {
+  return {
+    years: amounts.years.map((amount, index) => amount - (other.years[index] ?? 0)),
+    total: amounts.total - other.total
+  };
+}

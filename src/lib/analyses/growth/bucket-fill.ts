@@ -1,0 +1,74 @@
+// Follows the contents of the metrics bucket through a forecast. A new bucket fills over its retention period, and the
+// samples of a growing fleet come partly from months in which it was smaller.
+
+import {sum} from "d3-array";
+import {buildLowPlanHigh, createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {createSizingContext} from "../../model/base/context.js";
+import {estimateBucketFill} from "../../model/demand/long-term-metrics.js";
+import type {BucketContents} from "../../model/design/design.js";
+import {isCalculatedMetricsBucket} from "../../model/fleet/carry-over.js";
+import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import type {Plan} from "../../model/plan/values.js";
+import {roundToNearestCent} from "./inventory.js";
+
+const DAYS_PER_MONTH = 365 / 12;
+
+const findBucket = ({bill}: Plan) => bill.find(isCalculatedMetricsBucket);
+const getFullTB = (plan: Plan) => (findBucket(plan) ? plan.demand.fleet.objectStorageTB.likely : 0);
+
+/** Returns the fraction of a full bucket that is written in a number of months. */
+export type BucketFillCurve = (months: number) => number;
+
+export function createBucketFillCurve(scenario: Scenario, catalog: Catalog): BucketFillCurve {
+  return memoize((months: number) =>
+    estimateBucketFill(months * DAYS_PER_MONTH, createSizingContext(scenario, catalog))
+  );
+}
+
+/** Returns the TB that remain of the samples written in the months of `plans`, after `monthsLater` more months. */
+function sumRetainedTB(plans: readonly Plan[], monthsLater: number, fill: BucketFillCurve): number {
+  const oldest = plans.length + monthsLater;
+  const written = sum(plans, (plan, month) => getFullTB(plan) * (fill(oldest - month) - fill(oldest - month - 1)));
+
+  // The bucket of a running management cluster is assumed to start full.
+  const [first] = plans;
+  const isRunning = first && listExistingNodeGroups(first.scenario).length > 0;
+  return isRunning ? written + getFullTB(first) * (1 - fill(oldest)) : written;
+}
+
+/** Returns what the bucket must hold for a fleet that follows `plans` and lasts `months`, or `undefined` without one. */
+export function projectBucketContents(
+  plans: readonly Plan[],
+  months: number,
+  fill: BucketFillCurve
+): BucketContents | undefined {
+  const previous = plans.at(-1);
+  const provisionedTB = previous && findBucket(previous)?.objectTB?.plan;
+  if (!provisionedTB) return undefined;
+  return {provisionedTB, earlierTB: sumRetainedTB(plans, months, fill), currentShare: fill(months)};
+}
+
+/** Returns the bucket's contents beyond the last month of a forecast, where they grow in proportion to the fleet. */
+export function extrapolateBucketContents(last: Plan): BucketContents | undefined {
+  const provisionedTB = findBucket(last)?.objectTB?.plan;
+  return provisionedTB
+    ? {provisionedTB, earlierTB: 0, currentShare: Math.min(1, provisionedTB / getFullTB(last))}
+    : undefined;
+}
+
+/** Returns, for each month, the USD that its plan budgets for bucket space that is billed by use and still empty. */
+export function priceUnbilledStorage(plans: readonly Plan[], fill: BucketFillCurve): LowPlanHigh[] {
+  return plans.map((plan, month) => {
+    const bucket = findBucket(plan);
+    const lines = plan.cost?.lines.filter(
+      ({kind, lineId, unit}) => kind === "object" && lineId === bucket?.id && unit.endsWith("B-month")
+    );
+    if (!bucket?.objectTB?.plan || !lines?.length) return createExactLowPlanHigh(0);
+
+    const emptyShare = Math.max(0, 1 - sumRetainedTB(plans.slice(0, month + 1), 0, fill) / bucket.objectTB.plan);
+    return buildLowPlanHigh((bound) => roundToNearestCent(emptyShare * sum(lines, (line) => line.month[bound])));
+  });
+}

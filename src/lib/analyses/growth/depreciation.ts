@@ -1,0 +1,32 @@
+// Computes the depreciation of existing hosts, which belongs in the TCO although nothing is paid for it.
+
+import {mean, min, sum} from "d3-array";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {checkExistingHostCapacityByRegion} from "../../model/cost/existing-hosts.js";
+import type {Plan} from "../../model/plan/plan.js";
+
+/**
+ * Returns one month's depreciation, in USD, of the existing hosts that a plan uses. It is 0 for clouds and new servers.
+ */
+export function computeExistingHostDepreciation(plan: Plan, catalog: Catalog): number {
+  const {cost, scenario} = plan;
+  if (cost?.priceBook !== "onprem" || scenario.hosts !== "existing") return 0;
+
+  const amortizedOneTimeCosts = sum(cost.lines, ({kind, upfront, month}) =>
+    kind === "own" && upfront ? month.plan : 0
+  );
+  const hardware = cost.month.plan - cost.eachMonth.plan - amortizedOneTimeCosts;
+  return hardware * shareOnExistingHosts(plan, catalog);
+}
+
+/**
+ * Returns the fraction of the load that fits on the existing hosts. Only this fraction is depreciated, because the
+ * hosts bought for the rest are counted at their purchase price.
+ */
+function shareOnExistingHosts(plan: Plan, catalog: Catalog): number {
+  const shares = checkExistingHostCapacityByRegion(plan, catalog).map(({uses}) => {
+    const fitting = uses.filter(({used}) => used > 0).map(({used, capacity}) => Math.max(0, capacity) / used);
+    return min([1, ...fitting]);
+  });
+  return mean(shares) ?? 1;
+}

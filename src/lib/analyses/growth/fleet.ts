@@ -1,0 +1,273 @@
+// Resolves a scenario's growth settings, and projects the fleet's size and order deadlines for each month.
+
+import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ClusterProfile, FleetSizeMilestone} from "../../inputs/scenario/field-kinds.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {DEFAULT_GROWTH_PERCENT, type GrowthFieldKey} from "../../inputs/scenario/growth-fields.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import {addDays, addMonths, countDaysBetweenIsoDates, countMonthsUntil, getFirstDayOfNextMonth} from "./dates.js";
+
+/**
+ * A scenario's growth settings, normalized to one growth mode and rate with all defaults filled in. `step` is the
+ * number of months of growth that each purchase covers.
+ */
+export type ResolvedFleetGrowthSettings = Pick<Scenario, Exclude<GrowthFieldKey, "startsOnDelivery">> & {
+  readonly clustersPercent: number;
+  readonly step: number;
+};
+
+/** Everything that is needed to project a fleet: the scenario, its resolved growth settings and the dates. */
+export interface GrowthForecastInputs {
+  readonly scenario: Scenario;
+  /** The ISO date of month 0, in UTC. */
+  readonly start: string;
+  /** Today's ISO date. A purchase order whose deadline is earlier is marked late. */
+  readonly today: string;
+  readonly settings: ResolvedFleetGrowthSettings;
+  /** Whether the default growth rate is used because the scenario specifies none. */
+  readonly isAssumed: boolean;
+}
+
+/**
+ * Resolves the start date, planning horizon and growth model of a scenario.
+ *
+ * @param today the current ISO date, which the caller supplies because the model has no clock
+ */
+export function resolveForecastInputs(scenario: Scenario, today: string): GrowthForecastInputs {
+  const start = scenario.start === "auto" ? getFirstDayOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
+  const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
+  const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
+  const clustersPercent = scenario.clustersPercent === "auto" ? DEFAULT_GROWTH_PERCENT : scenario.clustersPercent;
+  const months = by === "none" ? scenario.horizon : Math.max(1, countMonthsUntil(by, start));
+
+  const settings: ResolvedFleetGrowthSettings = {
+    start: scenario.start,
+    mode,
+    per,
+    clustersPercent,
+    machinesPercent,
+    clustersNumber,
+    machinesNumber,
+    milestones,
+    horizon: Math.min(MAX_HORIZON_MONTHS, months),
+    leadMonths,
+    leadDays,
+    step,
+    ...(to !== "none"
+      ? {mode: "linear", per: "month", clustersNumber: (to - clusters) / months, machinesNumber: "auto"}
+      : growthPercent !== "auto" && {mode: "compound", per: "year", clustersPercent: growthPercent})
+  };
+  return {scenario, start, today, isAssumed: !specifiesGrowth(scenario), settings};
+}
+
+/**
+ * Returns a copy of a scenario with an explicit start date, so that its deadlines do not move when it is opened later.
+ */
+export function withExplicitStartDate(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
+  return {...input, start: resolveForecastInputs(completeScenario(input, catalog), today).start};
+}
+
+/** Returns the ISO date on which hardware arrives if it is ordered today. Cloud instances have no lead time. */
+export function computeDeliveryDate({priceBook, leadMonths, leadDays}: Scenario, today: string): string {
+  return priceBook === "onprem" ? addDays(addMonths(today, leadMonths), leadDays) : today;
+}
+
+/**
+ * Returns the earliest ISO date on which a forecast can start. This is today, or the server delivery date if a new
+ * deployment buys servers and sets `startsOnDelivery`. A fleet with a target size or milestones always starts today;
+ * its first purchase also covers the growth until delivery.
+ */
+function findEarliestStart(scenario: Scenario, today: string): string {
+  const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
+  const hasTargetDates = to !== "none" || mode === "milestones";
+  const waitsForDelivery = startsOnDelivery && hosts === "new" && !hasTargetDates && !Object.keys(ownNodes).length;
+  return waitsForDelivery ? computeDeliveryDate(scenario, today) : today;
+}
+
+/** The longest planning horizon, in months. */
+export const MAX_HORIZON_MONTHS = scenarioFields.horizon.max;
+
+/** Returns the first growth field that the user changed from its default, or `undefined` if there is none. */
+export const findFieldThatSpecifiesGrowth = (
+  input: ScenarioInput
+): "to" | "growthPercent" | "mode" | "clustersPercent" | undefined =>
+  (["to", "growthPercent", "mode", "clustersPercent"] as const).find(
+    (key) => input[key] !== undefined && input[key] !== scenarioFields[key].default
+  );
+
+/** Returns whether a scenario specifies its own growth instead of relying on the default rate. */
+export const specifiesGrowth = (input: ScenarioInput): boolean => findFieldThatSpecifiesGrowth(input) !== undefined;
+
+/**
+ * Uses the first growth milestone as the fleet size if the scenario gives no size. If that milestone is in the future
+ * and no start date is set, its date also becomes the start date.
+ */
+export function defaultFleetSizeToFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
+  const {mode, start = "auto", milestones: [first] = []} = input;
+  if (mode !== "milestones" || !first || input.clusters !== undefined || input.classes?.length) return input;
+  const {date, clusters, machines} = first;
+  const isInFuture = start === "auto" && date > getFirstDayOfNextMonth(today);
+  return {...input, clusters, ...(machines && {machines}), ...(isInFuture && {start: date})};
+}
+
+/** The projected size of the fleet in one month of a forecast. */
+export interface MonthlyFleetSize {
+  readonly month: number;
+  readonly date: string;
+  readonly clusters: number;
+  readonly machines: number;
+  /**
+   * The fleet's cluster profiles (groups of same-size clusters). The list is empty if all clusters have the same size.
+   */
+  readonly classes: readonly ClusterProfile[];
+  /** Whether the projection was outside the supported fleet sizes and was clamped to the nearest one. */
+  readonly bounded: boolean;
+}
+
+/** The projected fleet size before rounding. `machines` is `undefined` if machines grow in proportion to clusters. */
+interface Projection {
+  readonly clusters: number;
+  readonly machines?: number | undefined;
+}
+
+/**
+ * Projects the fleet a number of months after the start, rounded to whole clusters and machines.
+ *
+ * Compound growth is `base × (1 + rate)^periods`, and linear growth is `base + increment × periods`. Milestones are
+ * interpolated by day, because months differ in length. The scenario's own fleet is the first point, unless a milestone
+ * is on or before the start date. After the last milestone, the fleet stays the same.
+ */
+export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs): MonthlyFleetSize {
+  const date = addMonths(growth.start, month);
+  const projection = projectFleet(month, date, growth);
+  const clusters = clamp(scenarioFields.clusters, Math.round(projection.clusters));
+  const proportional = scaleScenarioToClusterCount(growth.scenario, clusters);
+  const projectedMachines = projection.machines === undefined ? proportional.machines : Math.round(projection.machines);
+  const machines = clamp({min: clusters, max: scenarioFields.machines.max}, projectedMachines);
+
+  return {
+    month,
+    date,
+    clusters,
+    machines,
+    classes: selectProfiles(growth.scenario, proportional, {clusters, machines}),
+    bounded:
+      clusters !== Math.round(projection.clusters) ||
+      machines !== projectedMachines ||
+      exceedsMaxMachines(growth, projection, proportional)
+  };
+}
+
+/** Returns whether a fleet has no more clusters and no more machines than another. */
+export function isFleetSmallerOrEqual(
+  fleet: Pick<MonthlyFleetSize, "clusters" | "machines">,
+  other: typeof fleet
+): boolean {
+  return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
+}
+
+/**
+ * The scenario fields that change as a fleet grows: the cluster count, the machine count and the cluster profiles
+ * (groups of same-size clusters).
+ */
+export type FleetSize = Pick<MonthlyFleetSize, "clusters" | "machines" | "classes">;
+
+/** Returns a copy of a scenario with another fleet size. */
+export function withFleetSize(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
+  return {...scenario, clusters, machines, classes};
+}
+
+/**
+ * Returns the cluster profiles (groups of same-size clusters) of a projected fleet. The list is empty if machines did
+ * not grow in proportion to clusters, because the scaled profiles would not add up to the projected machine count.
+ */
+function selectProfiles(
+  scenario: Scenario,
+  proportional: Scenario,
+  {clusters, machines}: Pick<MonthlyFleetSize, "clusters" | "machines">
+): readonly ClusterProfile[] {
+  if (clusters === scenario.clusters && machines === scenario.machines) return scenario.classes;
+  return machines === proportional.machines ? proportional.classes : [];
+}
+
+/** Returns whether machines that grow in proportion to clusters would exceed the supported maximum. */
+function exceedsMaxMachines({scenario}: GrowthForecastInputs, {machines}: Projection, proportional: Scenario): boolean {
+  const density = scenario.machines / scenario.clusters;
+  return machines === undefined && Math.round(density * proportional.clusters) > scenarioFields.machines.max;
+}
+
+function projectFleet(month: number, date: string, {scenario, start, settings}: GrowthForecastInputs): Projection {
+  const {mode, per, clustersPercent, machinesPercent, clustersNumber, machinesNumber, milestones} = settings;
+  const {clusters, machines} = scenario;
+  const periods = month / (per === "year" ? MONTHS_PER_YEAR : 1);
+  if (mode === "milestones")
+    return interpolateMilestones(withStartingPoint(milestones, {date: start, clusters, machines}), date);
+
+  const grow = (base: number, change: number) =>
+    mode === "compound" ? base * (1 + change / 100) ** periods : base + change * periods;
+  const [clusterGrowth, machineGrowth] =
+    mode === "compound" ? [clustersPercent, machinesPercent] : [clustersNumber, machinesNumber];
+  return {
+    clusters: grow(clusters, clusterGrowth),
+    machines: machineGrowth === "auto" ? undefined : grow(machines, machineGrowth)
+  };
+}
+
+function withStartingPoint(
+  milestones: readonly FleetSizeMilestone[],
+  fleet: FleetSizeMilestone
+): readonly FleetSizeMilestone[] {
+  const [first] = milestones;
+  return first && first.date <= fleet.date ? milestones : [fleet, ...milestones];
+}
+
+/** Interpolates the fleet on a date between sorted milestones. Outside their range, the nearest milestone applies. */
+function interpolateMilestones(points: readonly FleetSizeMilestone[], date: string): Projection {
+  const first = points[0];
+  const last = points.at(-1);
+  if (!first || !last) throw new Error("the forecast has no milestones to interpolate");
+
+  const to = points.find((point) => point.date > date);
+  if (!to) return last;
+  const from = points[points.indexOf(to) - 1];
+  if (!from) return first;
+
+  const share = countDaysBetweenIsoDates(from.date, date) / countDaysBetweenIsoDates(from.date, to.date);
+  const interpolate = (a: number, b: number) => a + share * (b - a);
+  const machines = from.machines && to.machines && interpolate(from.machines, to.machines);
+  return {clusters: interpolate(from.clusters, to.clusters), machines};
+}
+
+function clamp({min, max}: {readonly min: number; readonly max: number}, value: number): number {
+  return Math.min(max, Math.max(min, value));
+}
+
+/** Returns the last day to order something that is needed on a date, subtracting first the months and then the days. */
+export function subtractLeadTime(
+  date: string,
+  {months, days}: {readonly months: number; readonly days: number}
+): string {
+  return addDays(addMonths(date, -months), -days);
+}
+
+/** The date on which something is needed, and the last day to order hardware for it. */
+export interface OrderDeadline {
+  readonly month: number;
+  readonly date: string;
+  /** The last day to order: `date` minus the hardware lead time. */
+  readonly orderBy: string;
+  readonly late: boolean;
+}
+
+/** Returns the order deadline for hardware that is needed in a month. Cloud instances have no lead time. */
+export function computeOrderDeadline(
+  {month, date}: Pick<MonthlyFleetSize, "month" | "date">,
+  {settings, scenario, today}: GrowthForecastInputs
+): OrderDeadline {
+  const lead =
+    scenario.priceBook === "onprem" ? {months: settings.leadMonths, days: settings.leadDays} : {months: 0, days: 0};
+  const orderBy = subtractLeadTime(date, lead);
+  return {month, date, orderBy, late: orderBy < today};
+}

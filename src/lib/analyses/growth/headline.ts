@@ -1,0 +1,290 @@
+// Writes the sentences that summarize a forecast: what the fleet needs now, when that stops being enough, and what each
+// purchase contains.
+
+import {rollup, sum} from "d3-array";
+import {defineLazyProperties} from "../../common/engine/value.js";
+import {formatList, formatNumber, formatScaleTierName, upperFirst} from "../../common/text/format.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {priceBookLabels} from "../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {findProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
+import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
+import {describeInstanceChanges, sumInstanceChangesByType} from "../../model/cost/purchase-summary.js";
+import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import {findMaxSupportedWorkloadClusters} from "../../model/plan/capacity.js";
+import {isSmallFleet} from "../../model/plan/demand-notices.js";
+import {describeInfeasibility, describeManagementClusters} from "../../model/plan/headline.js";
+import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
+import {formatForecastDate} from "./dates.js";
+import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "./fleet.js";
+import type {GrowthForecast} from "./forecast.js";
+import {measureScalingLimitUsage} from "./headroom/gauges.js";
+import {
+  type CapacityShortage,
+  getBottleneckName,
+  getFleetCapacityCalculator,
+  type MaxSupportedFleet
+} from "./headroom/search.js";
+import {buildHardwareResourceQuantities, type GrowthForecastMonth} from "./inventory.js";
+import type {ScheduledHardwarePurchase} from "./purchases.js";
+
+/** The summary of a forecast that the site and the CLI show first. */
+export interface ForecastHeadline {
+  /** The hardware that the current fleet needs, and when it stops being enough. */
+  readonly heading: string;
+  /** The paragraph below the heading, on how long the management clusters last and which resource runs out first. */
+  readonly lead: string;
+  /** Whether the fleet is so small that the minimum management cluster is enough. */
+  readonly isSmall: boolean;
+}
+
+/** Summarizes what the current fleet needs, when that stops being enough, and what runs out first. */
+export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadline {
+  const {growth, months, purchases, catalog} = forecast;
+  const {plan} = months[0] as GrowthForecastMonth;
+  const last = months.at(-1) as GrowthForecastMonth;
+  const {initialCeiling, shortagesIn} = getFleetCapacityCalculator(forecast);
+  const nextShortageMonth = months.find(({fleet}) => shortagesIn(fleet.month).length)?.fleet.month;
+  const [shortage] = nextShortageMonth === undefined ? [] : shortagesIn(nextShortageMonth);
+
+  const hardware = getPlanHardwareTotals(plan);
+  const params = {
+    clusters: plan.scenario.clusters,
+    nodes: hardware.nodes.plan,
+    vcpu: hardware.vcpu.plan,
+    memoryGiB: hardware.memoryGiB.plan,
+    servers: hardware.hosts?.plan,
+    own: sum(listExistingNodeGroups(plan.scenario), ({nodes}) => nodes),
+    service: plan.scenario.managedControlPlane && findProviderMetadata(plan.scenario.priceBook)?.managedService,
+    book: priceBookLabels[plan.scenario.priceBook],
+    isShort: shortagesIn(0).some(({kind}) => kind === "hardware")
+  };
+
+  const smallFleetLimit = getModelParameterRow(catalog, "small-fleet-clusters").value + 1;
+  const isSmall = (candidate: Plan) => isSmallFleet(candidate, catalog);
+  if (isSmall(plan) && nextShortageMonth !== 0 && !params.own && (growth.isAssumed || isSmall(last.plan))) {
+    return {
+      heading: formatMessage(catalog, "answer/small", params),
+      lead: formatMessage(catalog, "answer/small-lead", {...params, again: smallFleetLimit}),
+      isSmall: true
+    };
+  }
+
+  const {mode, clustersPercent, per} = growth.settings;
+  const to = projectFleetAtMonth(growth.settings.horizon, growth).clusters;
+  const growthParams = {
+    percent: mode === "compound" && clustersPercent > 0 && clustersPercent,
+    per,
+    to: to !== params.clusters && to
+  };
+
+  const reserved = !hasExistingHostInventory(plan.scenario) && !params.own && purchases[0]?.reserved?.after;
+  const isLimitedByHardware = !shortage || shortage.kind === "hardware";
+  const reservesGrowth = reserved && (reserved.vcpu > params.vcpu || reserved.memoryGiB > params.memoryGiB);
+  const leadsWithReservation = isLimitedByHardware && reservesGrowth;
+  const until = formatForecastDate((months[purchases[0]?.lastsTo ?? 0] as GrowthForecastMonth).fleet.date);
+
+  const due = months[nextShortageMonth ?? 0] as GrowthForecastMonth;
+  const isAtOnce = shortage && isOutgrownBeforeDelivery(shortage, forecast);
+  const variant =
+    nextShortageMonth === 0
+      ? "now"
+      : isAtOnce
+        ? "at-once"
+        : leadsWithReservation
+          ? "reserve"
+          : shortage
+            ? "later"
+            : "enough";
+  const outlookSentence = formatMessage(catalog, `answer/${variant}`, {
+    ...growthParams,
+    ...reserved,
+    until,
+    date: formatForecastDate((shortage ?? last.fleet).date),
+    managers: due.plan.management.clusters,
+    need: shortage && describeRemedy(shortage, forecast)
+  });
+
+  const {forGrowth, servers: ordered} = forecast.money ?? {};
+  const requirement = `${formatMessage(catalog, `answer/${getInfrastructureKind(plan)}`, {...params, ordered, forGrowth, until})} ${outlookSentence}`;
+  const obstacle = describeInfeasibility(plan, catalog);
+
+  // The action plan always lists the reservation, so the lead states it if the heading does not.
+  const reservation =
+    reservesGrowth && variant !== "reserve" && formatMessage(catalog, "answer/reserve", {...reserved, until});
+  const lead = () =>
+    [obstacle && requirement, reservation, writeLead(forecast, nextShortageMonth === 0 ? shortage : initialCeiling())]
+      .filter(Boolean)
+      .join(" ");
+  return defineLazyProperties({heading: obstacle || requirement, isSmall: false}, {lead});
+}
+
+/** Returns whether the fleet outgrows its management clusters before servers that are ordered today can arrive. */
+export function isOutgrownBeforeDelivery(
+  {kind, month}: CapacityShortage,
+  {months, money, growth}: GrowthForecast
+): boolean {
+  const isLate = month > 0 && computeOrderDeadline((months[month] as GrowthForecastMonth).fleet, growth).late;
+  return kind === "management" && Boolean(money?.servers) && isLate;
+}
+
+/**
+ * Writes the paragraph on which resource runs out first, how long the management clusters last, and any caveats about
+ * the first purchase.
+ */
+function writeLead({months, money, catalog}: GrowthForecast, ceiling: MaxSupportedFleet | undefined): string {
+  const {plan} = months[0] as GrowthForecastMonth;
+  const last = months.at(-1) as GrowthForecastMonth;
+  const {scenario, management} = plan;
+  const finalCount = last.plan.management.clusters;
+  const {clusters} = last.fleet;
+  const hardwareCapacity =
+    hasExistingHostInventory(scenario) &&
+    ceiling &&
+    ceiling.clusters >= clusters &&
+    findMaxSupportedWorkloadClusters(plan, catalog).onHardware;
+  const hardwareGrowsAt = hardwareCapacity && hardwareCapacity < ceiling.clusters && hardwareCapacity + 1;
+  const isEnough =
+    finalCount <= management.clusters &&
+    !measureScalingLimitUsage(last.plan, catalog).some(({isExceeded}) => isExceeded);
+
+  const managers = formatMessage(catalog, `answer/${isEnough ? "managers" : "more-managers"}`, {
+    managers: describeManagementClusters(plan, catalog),
+    later: finalCount > management.clusters && finalCount,
+    clusters,
+    date: clusters > scenario.clusters && formatForecastDate(last.fleet.date),
+    isShort: ceiling && ceiling.kind !== "account" && ceiling.clusters < clusters
+  });
+
+  const hasHosts = hasExistingHostInventory(scenario);
+  const caveats = {
+    hasGrowth: Boolean(money?.forGrowth),
+    isRunning: listExistingNodeGroups(scenario).length > 0,
+    hasHosts
+  };
+  const managersComeFirst =
+    ceiling?.kind === "management" && finalCount > management.clusters && management.clusters > 1;
+  const capacitySentence =
+    ceiling &&
+    formatMessage(catalog, "answer/room", {
+      ...ceiling,
+      bottleneck: getBottleneckName(ceiling),
+      grows: hardwareGrowsAt,
+      first: managersComeFirst && management.clusters
+    });
+
+  const sentences = [capacitySentence ?? formatMessage(catalog, "answer/endless"), upperFirst(managers)];
+  return (
+    (managersComeFirst ? sentences.reverse() : sentences).join(" ") + formatMessage(catalog, "answer/rest", caveats)
+  );
+}
+
+function getInfrastructureKind({scenario, cost}: Plan): string {
+  if (listExistingNodeGroups(scenario).length) return "nodes";
+  if (cost?.priceBook !== "onprem") return "cloud";
+  return hasExistingHostInventory(scenario) ? "hosts" : scenario.hosts;
+}
+
+/** Says in a few words what to add when a resource or limit runs out, such as "9 more servers". */
+function describeRemedy({kind, month}: CapacityShortage, forecast: GrowthForecast): string {
+  const {months, purchases, scaleOuts, catalog} = forecast;
+  const purchase = purchases.find((candidate) => candidate.month === month);
+  const {plan} = months[month] as GrowthForecastMonth;
+  const added = sum(scaleOuts, (scaleOut) => (scaleOut.month === month ? scaleOut.to - scaleOut.from : 0));
+  return formatMessage(catalog, `need/${kind === "hardware" ? getInfrastructureKind(plan) : kind}`, {
+    managers: added || plan.management.clusters - 1,
+    hosts: sum(purchase?.hosts ?? [], (host) => host.added),
+    hasDrives: Boolean(purchase?.drives.length),
+    machines: Math.max(0, purchase?.added.nodes ?? 0)
+  });
+}
+
+/**
+ * Returns a one-paragraph summary of a forecast: the hardware needed and how long it lasts, the fleet's growth, and the
+ * next scale tier.
+ */
+export function formatForecastSummaryParagraph(forecast: GrowthForecast, catalog: Catalog): string {
+  const {heading, lead} = buildForecastHeadline(forecast);
+  const [tier] = getSizingMethodTraits(forecast.growth.scenario).usesScaleTiers ? forecast.tiers : [];
+  const tierSentence =
+    tier &&
+    formatMessage(catalog, "growth-tier", {tier: formatScaleTierName(tier.to), date: formatForecastDate(tier.date)});
+  return [heading, lead, describeFleetGrowth(forecast.growth, catalog), tierSentence].filter(Boolean).join(" ");
+}
+
+/** Returns a sentence that states the fleet's size at the start and at the planning horizon. */
+export function describeFleetGrowth(growth: GrowthForecastInputs, catalog: Catalog): string {
+  const from = projectFleetAtMonth(0, growth);
+  const to = projectFleetAtMonth(growth.settings.horizon, growth);
+  const {clusters, machines} = from;
+  const isSame = clusters === to.clusters && machines === to.machines;
+  return formatMessage(catalog, `growth-fleet/${isSame ? "same" : "changes"}`, {
+    clusters,
+    machines,
+    from: formatForecastDate(from.date),
+    toClusters: to.clusters,
+    toMachines: to.machines,
+    to: formatForecastDate(to.date)
+  });
+}
+
+/**
+ * Describes a purchase in a few words, such as "3 servers" or "20 × m6a.xlarge in place of 10 × r6i.xlarge". If the
+ * forecast has no prices, it describes the added nodes or resources instead. Cloud disks and object storage are left
+ * out, because they grow on demand.
+ */
+export function describePurchase(purchase: ScheduledHardwarePurchase, catalog: Catalog): string {
+  const {onHosts, reserved, hosts, drives, quotas, machines, added, ordersObjects} = purchase;
+  const servers = sum(hosts, (host) => host.added);
+  if (reserved && servers)
+    return formatMessage(catalog, "ordered/hosts", {hosts: servers, usd: Math.round(purchase.upfront ?? 0)});
+  if (reserved) {
+    const {after, before} = reserved;
+    const diskGiB = purchase.reservedDiskGiB ?? 0;
+    const objectTB = Math.round(10 * after.objectTB) / 10;
+    return formatMessage(catalog, "ordered/room", {...after, diskGiB, objectTB, isMore: before.vcpu > 0});
+  }
+
+  const changes = sumInstanceChangesByType(machines.map(({item, added: {nodes}}) => ({item, added: nodes})));
+  if (quotas.length)
+    return (
+      describeInstanceChanges(changes, catalog) ||
+      describeCommitments(purchase, catalog) ||
+      formatMessage(catalog, "ordered/other")
+    );
+
+  const increase = buildHardwareResourceQuantities((amount) => Math.max(0, added[amount]));
+  const objectTB = ordersObjects && increase.objectTB;
+  const withDrives = sum(drives, (host) => host.added);
+  if (onHosts)
+    return (
+      formatMessage(catalog, "ordered/servers", {servers, withDrives, objectTB}) ||
+      formatMessage(catalog, "ordered/anew")
+    );
+  return formatMessage(catalog, `ordered/${increase.nodes ? "nodes" : "larger"}`, {...increase, objectTB});
+}
+
+/**
+ * Describes the reserved instances or other cloud commitments that a purchase starts, such as "16 vCPU of r6i". Returns
+ * "" if the purchase adds no instances, or commits to exactly as many vCPU as it adds.
+ */
+export function describeNewCommitments(purchase: ScheduledHardwarePurchase, catalog: Catalog): string {
+  const addedVcpu = sum(purchase.machines, ({added}) => Math.max(0, added.vcpu));
+  const matchesInstances = sum(purchase.terms, ({vcpu}) => vcpu) === addedVcpu;
+  return addedVcpu && !matchesInstances ? describeCommitments(purchase, catalog) : "";
+}
+
+/**
+ * Describes a purchase's new cloud commitments as vCPU per instance family, such as "16 vCPU of r6i and 8 vCPU of m6a".
+ */
+function describeCommitments({terms}: ScheduledHardwarePurchase, catalog: Catalog): string {
+  const families = rollup(
+    terms,
+    (familyTerms) => sum(familyTerms, ({vcpu}) => vcpu),
+    ({family}) => family
+  );
+  const phrases = Array.from(families, ([family, vcpu]) => `${formatNumber(vcpu)} vCPU of ${family}`);
+  return phrases.length ? formatMessage(catalog, "ordered/terms", {terms: formatList(phrases)}) : "";
+}

@@ -1,0 +1,84 @@
+// Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
+
+import {getPlanHardwareTotals} from "../../model/plan/plan.js";
+import {type ActionPlanStep, buildActionPlan} from "./actions.js";
+import type {GrowthForecast} from "./forecast.js";
+import {describeFleetGrowth} from "./headline.js";
+import {forecastRemainingCapacity, type ResourceHeadroomRow} from "./headroom/table.js";
+import type {LimitUtilizationTimeline} from "./limit-timelines.js";
+
+/** One forecast month as the site's Limits page shows it: fleet size, hardware, payment and limit utilization. */
+export interface MonthlyLimitUtilization {
+  /** The number of months since the start. */
+  readonly month: number;
+  readonly date: string;
+  readonly clusters: number;
+  readonly machines: number;
+  readonly managementClusters: number;
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  /** The recurring payment in USD; `undefined` without prices. */
+  readonly monthly: number | undefined;
+  /** Maps each limit's ID to its utilization, where 1 means 100%. */
+  readonly utilization: Readonly<Record<string, number>>;
+}
+
+/** The months in which one limit is approached and exceeded. */
+export interface LimitCrossingDates extends Pick<LimitUtilizationTimeline, "id" | "label" | "last" | "mend"> {
+  /** The first month in which usage is close to the limit, or `undefined` if there is none. */
+  readonly nearLimitDate: string | undefined;
+  /** The first month in which the limit is exceeded, or `undefined` if there is none. */
+  readonly exceededDate: string | undefined;
+}
+
+/** The forecast data that the Limits page shows. */
+export interface LimitUtilizationForecast {
+  /** How the fleet grows, in one sentence. */
+  readonly growth: string;
+  readonly months: readonly MonthlyLimitUtilization[];
+  /** When each limit is approached and exceeded, assuming that management clusters are added as planned. */
+  readonly limits: readonly LimitCrossingDates[];
+  /** The capacity of each resource, assuming that nothing is added after the first purchase. */
+  readonly resources: readonly ResourceHeadroomRow[];
+  readonly orders: readonly ActionPlanStep[];
+}
+
+const orderKinds: readonly ActionPlanStep["kind"][] = ["order", "reserve", "management-clusters"];
+
+/**
+ * Extracts what the Limits page shows: monthly utilization, when each limit is reached, and what to order or reserve.
+ */
+export function buildLimitUtilizationForecast(forecast: GrowthForecast): LimitUtilizationForecast {
+  const months = forecast.months.map(({fleet, plan, paid}): MonthlyLimitUtilization => {
+    const {vcpu, memoryGiB} = getPlanHardwareTotals(plan);
+    return {
+      month: fleet.month,
+      date: fleet.date,
+      clusters: fleet.clusters,
+      machines: fleet.machines,
+      managementClusters: plan.management.clusters,
+      vcpu: vcpu.plan,
+      memoryGiB: memoryGiB.plan,
+      monthly: paid?.byMonth,
+      utilization: Object.fromEntries(plan.limits.map(({id, utilisation}) => [id, utilisation]))
+    };
+  });
+  const limits = forecast.limits.map(
+    ({id, label, last, mend, tight, over}): LimitCrossingDates => ({
+      id,
+      label,
+      last,
+      mend,
+      nearLimitDate: tight?.date,
+      exceededDate: over?.date
+    })
+  );
+
+  return {
+    growth: describeFleetGrowth(forecast.growth, forecast.catalog),
+    months,
+    limits,
+    resources: forecastRemainingCapacity(forecast).rows,
+    orders: buildActionPlan(forecast, forecast.catalog).filter(({kind}) => orderKinds.includes(kind))
+  };
+}

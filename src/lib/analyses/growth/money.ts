@@ -1,0 +1,274 @@
+// Adds up a forecast's payments into the headline costs (upfront, monthly and TCO) and the cash flow table.
+
+import {sum} from "d3-array";
+import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
+import {formatCount} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal, sumOneTimeCosts} from "../../model/cost/cost.js";
+import type {Plan} from "../../model/plan/plan.js";
+import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
+import {formatForecastDate} from "./dates.js";
+import {computeExistingHostDepreciation} from "./depreciation.js";
+import {type GrowthForecastMonth, roundToNearestCent, type ServerOrCloudCommitment} from "./inventory.js";
+import {buildPaymentScheduleRows, type PaymentTotalsForPeriod} from "./purchases.js";
+
+// The label is defined one layer down because the plan's cost headline uses it too.
+export {formatTcoLabel};
+
+/**
+ * The payments for a growing fleet from its start to the planning horizon, in USD. `atStart + allMonths + later` equals
+ * `total` to the cent. Unlike a plan's monthly cost, payments are not amortized.
+ */
+export interface ForecastCostTotals {
+  /** The upfront payment for servers, prepaid commitments and one-time costs. */
+  readonly atStart: number;
+  /** The part of `atStart` that is for one-time costs that the user entered. */
+  readonly ownAtStart: number;
+  /** The recurring payment for the first month's fleet with a full metrics bucket, excluding amortization. */
+  readonly eachMonth: number;
+  /** The recurring payment at the planning horizon. */
+  readonly lastMonth: number;
+  /** The first month's recurring payment plus amortized hardware and prepayments. It equals the plan's `cost.month`. */
+  readonly amortizedMonthly: number;
+  /** The part of each monthly payment that is for recurring costs that the user entered. */
+  readonly ownEachMonth: number;
+  /** The sum of all recurring payments before the planning horizon. */
+  readonly allMonths: number;
+  /** The sum of the one-time payments after the start, for expansions and renewals. */
+  readonly later: number;
+  /** Everything that is paid within the planning horizon. */
+  readonly total: number;
+  /** The depreciation, within the horizon, of the existing hosts that the plan uses. It is a cost but not a payment. */
+  readonly depreciation: number;
+  /** The total cost of ownership: `total` plus `depreciation`. */
+  readonly tco: number;
+  /** The ISO date of the planning horizon. */
+  readonly until: string;
+  /** The number of months from the start to the planning horizon. */
+  readonly months: number;
+  /** The number of workload clusters at the planning horizon, or `null` if it is the same as at the start. */
+  readonly toClusters: number | null;
+  /** The number of servers that are bought at the start. */
+  readonly servers: number;
+  /** Whether the plan runs on premises, so that recurring payments include operating the hosts. */
+  readonly isOnHosts: boolean;
+  readonly lacksLicences: boolean;
+  /** Whether the plan buys servers but omits their networking cost, because the user has not entered it. */
+  readonly lacksNetwork: boolean;
+  /** How many of the initial servers are bought for growth that occurs before a second purchase could be delivered. */
+  readonly forGrowth: number;
+  /** The ISO date from which a node's high estimate exceeds the initial server model. The TCO includes new servers. */
+  readonly serversOutgrownOn?: string;
+}
+
+/**
+ * Computes a forecast's upfront cost, monthly cost and TCO, or returns `undefined` without prices.
+ *
+ * @param payments the upfront payment, followed by the payments of each calendar year
+ */
+export function summarizeForecastCosts(
+  months: readonly GrowthForecastMonth[],
+  payments: readonly PaymentTotalsForPeriod[],
+  catalog: Catalog
+): ForecastCostTotals | undefined {
+  const [start, ...years] = payments;
+  const first = months[0];
+  const last = months.at(-1);
+  if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
+
+  const sumUsd = (paid: readonly PaymentTotalsForPeriod[], getAmount: (payment: PaymentTotalsForPeriod) => number) =>
+    roundToNearestCent(sum(paid, getAmount));
+  const total = sumUsd(payments, (payment) => payment.total);
+  const depreciation = roundToNearestCent(
+    sum(months.slice(0, -1), ({plan}) => computeExistingHostDepreciation(plan, catalog))
+  );
+  const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
+  return {
+    ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
+    atStart: start.total,
+    ownAtStart: sumOneTimeCosts(first.plan.cost),
+    eachMonth: roundToNearestCent(first.paid.byMonth + first.unbilledStorage),
+    lastMonth: last.paid.byMonth,
+    amortizedMonthly: first.plan.cost.month.plan,
+    ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
+    allMonths: sumUsd(years, ({byMonth}) => byMonth),
+    later: sumUsd(years, ({purchased, renewed}) => purchased + renewed),
+    total,
+    depreciation,
+    tco: roundToNearestCent(total + depreciation),
+    until: last.fleet.date,
+    months: months.length - 1,
+    toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
+    servers: countServers(first.newAssets),
+    isOnHosts: first.plan.scenario.priceBook === "onprem",
+    lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
+    lacksLicences: lacksLicenseCosts(first.plan.cost),
+    forGrowth: first.plan.cost.hosts.length && countServers(listHardwareBoughtForGrowth(first))
+  };
+}
+
+const countServers = (assets: readonly ServerOrCloudCommitment[]) =>
+  sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
+
+/** Lists the servers and drives bought in a month in excess of that month's total need, such as for future growth. */
+export function listHardwareBoughtForGrowth({newAssets, plan: {cost}}: GrowthForecastMonth): ServerOrCloudCommitment[] {
+  return (cost?.priceBook === "onprem" ? newAssets : []).flatMap((asset) => {
+    const planned = cost?.hosts.find(({region}) => region === asset.region);
+    const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
+    return units > 0 ? {...asset, units} : [];
+  });
+}
+
+/**
+ * Returns the depreciation of existing hosts in whole USD. It is computed as the rounded TCO minus the rounded
+ * payments, so that the displayed amounts add up.
+ */
+export function computeDepreciationInWholeUsd({total, tco}: Pick<ForecastCostTotals, "total" | "tco">): number {
+  return Math.round(tco) - Math.round(total);
+}
+
+/**
+ * One row of the cost summary, such as the upfront cost or the TCO, in whole USD. Each note consists of full sentences.
+ */
+export interface CostSummaryRow {
+  readonly id: "start" | "month" | "amortized" | "total";
+  readonly name: string;
+  readonly usd: number;
+  readonly notes: readonly string[];
+}
+
+/**
+ * Returns the cost summary rows: upfront, monthly, amortized monthly and TCO. If `budget` is given, a note on the TCO
+ * row states it as the P90 budget.
+ */
+export function buildCostSummaryRows(
+  money: ForecastCostTotals,
+  catalog: Pick<Catalog, "sentences">,
+  budget?: number
+): CostSummaryRow[] {
+  const upfront = Math.round(money.atStart);
+  const monthly = Math.round(money.eachMonth);
+  const amortized = Math.round(money.amortizedMonthly);
+  const later = Math.round(money.later);
+  const lastMonth = Math.round(money.lastMonth);
+  const buysUpfront = money.atStart > money.ownAtStart;
+
+  const included = formatMessage(catalog, "money/total-includes", {
+    depreciation: computeDepreciationInWholeUsd(money),
+    laterHardware: money.isOnHosts && later,
+    laterTerms: !money.isOnHosts && later
+  });
+  const params = {
+    ...money,
+    until: formatForecastDate(money.until),
+    isPaid: upfront > 0,
+    own: buysUpfront && Math.round(money.ownAtStart),
+    ownEachMonth: Math.round(money.ownEachMonth),
+    hasTerms: !money.isOnHosts && buysUpfront,
+    lastMonth: lastMonth !== monthly && lastMonth,
+    running: money.forGrowth && money.servers - money.forGrowth,
+    spread: amortized - monthly,
+    isOnlyExistingHosts: money.depreciation > 0 && money.servers === 0,
+    included,
+    budget
+  };
+  const text = (id: string) => formatMessage(catalog, `money/${id}`, params);
+
+  const tcoNotes = [text("total-note"), describeOutgrownServers(money, catalog), budget ? text("budget") : ""].filter(
+    Boolean
+  );
+  return [
+    {id: "start", name: text("start"), usd: upfront, notes: [text("start-note")]},
+    {id: "month", name: text("month"), usd: monthly, notes: [text("month-note")]},
+    {id: "amortized", name: text("amortized"), usd: amortized, notes: [text("amortized-note")]},
+    {id: "total", name: formatTcoLabel(money.months), usd: Math.round(money.tco), notes: tcoNotes}
+  ];
+}
+
+/** Warns that the nodes outgrow the initial servers within the planning horizon. Returns "" if they do not. */
+export function describeOutgrownServers(
+  {serversOutgrownOn}: ForecastCostTotals,
+  catalog: Pick<Catalog, "sentences">
+): string {
+  return serversOutgrownOn
+    ? formatMessage(catalog, "money/outgrown", {date: formatForecastDate(serversOutgrownOn)})
+    : "";
+}
+
+/** One row of the cash flow table in whole USD. The keys are the column headings. */
+export type CashFlowRow = {
+  readonly Period: string;
+  readonly "One-time": number | "";
+  readonly Recurring: number | "";
+  readonly Total: number;
+};
+
+/**
+ * Returns cash flow rows for the upfront payment, each year and the total. Rounding differences go into the recurring
+ * payments, so that rows and columns add up.
+ */
+export function buildYearlyPaymentRows(payments: readonly PaymentTotalsForPeriod[]): CashFlowRow[] {
+  const [start, ...rows] = buildPaymentScheduleRows(payments);
+  const years = rows.slice(0, -1);
+  const totalRow = rows.at(-1);
+  if (!start || !totalRow) return [];
+
+  const oneTimeAmounts = [
+    Math.round(start.total),
+    ...roundPreservingTotal(years.map(({purchased, renewed}) => purchased + renewed))
+  ];
+  const monthly = years.map(({byMonth}) => byMonth);
+  const byMonth = [0, ...roundPreservingTotal(monthly, Math.round(totalRow.total) - sum(oneTimeAmounts))];
+  return [start, ...rows].map(({name}, index) => {
+    // The last row is the total.
+    const oneTime = oneTimeAmounts[index] ?? sum(oneTimeAmounts);
+    const recurring = byMonth[index] ?? sum(byMonth);
+    return {Period: name, "One-time": oneTime, Recurring: recurring, Total: oneTime + recurring};
+  });
+}
+
+/** Returns the cash flow table: the payments by year, then rows for total payments, any depreciation, and the TCO. */
+export function buildCashFlow(
+  payments: readonly PaymentTotalsForPeriod[],
+  money: ForecastCostTotals
+): {readonly years: CashFlowRow[]; readonly totals: CashFlowRow[]} {
+  const paid = buildYearlyPaymentRows(payments);
+  const depreciation = computeDepreciationInWholeUsd(money);
+  const totalRow = (name: string, usd: number): CashFlowRow => ({
+    Period: name,
+    "One-time": "",
+    Recurring: "",
+    Total: usd
+  });
+
+  return {
+    years: paid.slice(0, -1),
+    totals: [
+      ...paid.slice(-1),
+      ...(depreciation ? [totalRow("Depreciation of existing hosts", depreciation)] : []),
+      totalRow(formatTcoLabel(money.months), Math.round(money.tco))
+    ]
+  };
+}
+
+/**
+ * Returns the USD paid upfront for hosts on top of the plan's own upfront cost: hosts added because the existing ones
+ * are full, or servers bought early for growth. It is 0 in a cloud.
+ */
+export function computeExtraHostUpfrontCost({cost}: Pick<Plan, "cost">, money: ForecastCostTotals | undefined): number {
+  return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
+}
+
+/**
+ * Returns a label, such as "2 servers for growth", and the USD amount for hosts bought at the start on top of the
+ * plan's own upfront cost. Returns `undefined` if there are none.
+ */
+export function findExtraHostPurchase(
+  plan: Pick<Plan, "cost">,
+  money: ForecastCostTotals | undefined
+): HardwarePrepurchasedForGrowth | undefined {
+  const usd = computeExtraHostUpfrontCost(plan, money);
+  if (!usd) return undefined;
+  return {name: money?.forGrowth ? `${formatCount(money.forGrowth, "servers")} for growth` : "Additional hosts", usd};
+}

@@ -1,0 +1,64 @@
+// Describes the hardware to reserve or order now, for pages and files that also show what is required today.
+
+import {greatest} from "d3-array";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import type {Plan} from "../../model/plan/plan.js";
+import {formatForecastDate} from "./dates.js";
+import type {GrowthForecast} from "./forecast.js";
+
+/** The hardware to reserve or order now, which also covers growth up to a stated month. */
+export type HardwareToReserveNow = {
+  /** The last month that the hardware covers, such as "July 2028". */
+  readonly until: string;
+  /** The hardware as text, such as "196 vCPU, 872 GiB RAM" or "20 servers". */
+  readonly hardware: string;
+  /** The vCPUs to reserve on existing hosts, or 0 if servers are ordered instead. */
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+};
+
+/**
+ * Describes the hardware to reserve or order now, and the last month of growth that it covers. Returns `undefined` if
+ * that hardware is no more than today's fleet requires.
+ */
+export function describeHardwareToReserveNow({
+  purchases,
+  months,
+  money,
+  catalog
+}: GrowthForecast): HardwareToReserveNow | undefined {
+  const [first] = purchases;
+  const plan = months[0]?.plan;
+  const lastCovered = first && months[first.lastsTo];
+  if (first?.month !== 0 || !lastCovered || !plan?.provisioned || listExistingNodeGroups(plan.scenario).length > 0)
+    return undefined;
+
+  const {vcpu = 0, memoryGiB = 0} = first.reserved?.after ?? {};
+  const today = plan.provisioned.totals;
+  const servers = money?.forGrowth ? money.servers : 0;
+  if (!servers && vcpu <= today.vcpu.plan && memoryGiB <= today.memoryGiB.plan) return undefined;
+
+  return {
+    until: formatForecastDate(lastCovered.fleet.date),
+    hardware: formatMessage(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB}),
+    vcpu,
+    memoryGiB
+  };
+}
+
+/**
+ * Returns the plan of the largest fleet that the first purchase or reservation supports, or `undefined` if that
+ * purchase covers only today's fleet.
+ */
+export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan | undefined {
+  if (!describeHardwareToReserveNow(forecast)) return undefined;
+
+  // Among plans of the same size, the latest has the most disk and object storage.
+  const covered = forecast.months.slice(0, (forecast.purchases[0]?.lastsTo ?? 0) + 1).reverse();
+  const size = ({provisioned}: Plan, key: "vcpu" | "memoryGiB") => provisioned?.totals[key].plan ?? 0;
+  return greatest(
+    covered.map(({plan}) => plan),
+    (a, b) => size(a, "vcpu") - size(b, "vcpu") || size(a, "memoryGiB") - size(b, "memoryGiB")
+  );
+}

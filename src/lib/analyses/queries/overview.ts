@@ -1,0 +1,59 @@
+// Summarizes a growth forecast for the Overview, the BOM page and the decision memo.
+
+import type {Plan} from "../../model/plan/values.js";
+import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
+import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
+import {describeEtcdQuotaAlarm} from "../growth/existing-node-check.js";
+import type {GrowthForecast} from "../growth/forecast.js";
+import {buildForecastHeadline} from "../growth/headline.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/headroom/table.js";
+import type {GrowthForecastMonth} from "../growth/inventory.js";
+import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
+import {
+  describeHardwareToReserveNow,
+  findLargestPlanOnInitialHardware,
+  type HardwareToReserveNow
+} from "../growth/reserve.js";
+
+/** The capacity, cost and action plan that the Overview page shows. */
+export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForecast, "enough" | "months" | "shortages"> {
+  /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
+  readonly money: ForecastCostTotals | undefined;
+  readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
+  readonly reserve: HardwareToReserveNow | undefined;
+  /**
+   * The largest future fleet that the hardware reserved today must support, and the hardware that it inherits. It is
+   * `undefined` if no hardware is reserved for growth.
+   */
+  readonly reservedFor: Pick<Plan, "scenario" | "constraints"> | undefined;
+
+  readonly actions: readonly ActionPlanStep[];
+  /** A sentence or two on whether the planned hardware is sufficient for the growing fleet, and until when. */
+  readonly verdict: string;
+}
+
+/** Extracts the capacity, cost and action plan for the Overview page from a forecast. */
+export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): OverviewPageGrowthForecast {
+  const {money, catalog} = forecast;
+  const {plan} = forecast.months[0] as GrowthForecastMonth;
+  const {enough, months, shortages} = forecastRemainingCapacity(forecast);
+  const reserved = findLargestPlanOnInitialHardware(forecast);
+  return {
+    enough,
+    months,
+    shortages,
+    money,
+    addedPurchase: findExtraHostPurchase(plan, money),
+    reserve: describeHardwareToReserveNow(forecast),
+    reservedFor: reserved && {scenario: reserved.scenario, constraints: reserved.constraints},
+
+    actions: buildActionPlan(forecast, catalog),
+    verdict: [
+      describeEtcdQuotaAlarm(plan, catalog),
+      money && describeOutgrownServers(money, catalog),
+      buildForecastHeadline(forecast).heading
+    ]
+      .filter(Boolean)
+      .join(" ")
+  };
+}

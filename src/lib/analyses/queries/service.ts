@@ -1,0 +1,113 @@
+// Answers the queries that pages send to the planning Web Worker. Each calculation's code is loaded on first use.
+
+import {memoize} from "../../common/engine/memoize.js";
+import type {PriceBook, PriceBookId} from "../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {findManagementClusterCountBreakpoints} from "../../model/plan/design-zones.js";
+import {resolveForecastInputs} from "../growth/fleet.js";
+import {forecastGrowth} from "../growth/forecast.js";
+import {planFleetSizesForScaleMap} from "../sweep/fleet-summary.js";
+import type {PlannerQuery, PlannerQueryInputs, PlannerQueryName, PlannerQueryResults} from "./protocol.js";
+import type {CachedMonteCarloRun} from "./simulation.js";
+
+interface CatalogLoaders {
+  readonly catalog: () => Promise<Catalog>;
+  readonly book: (id: PriceBookId) => Promise<PriceBook>;
+}
+
+/** The service that runs slow calculations for the pages, normally inside a Web Worker. */
+export interface PlannerQueryService {
+  /**
+   * Runs one query against a scenario.
+   *
+   * @throws Error if the catalog or a price book cannot be loaded
+   */
+  answer<S extends PlannerQueryName>(
+    setting: PlannerQueryInputs,
+    query: PlannerQuery & {readonly type: S}
+  ): Promise<PlannerQueryResults[S]>;
+}
+
+/** Creates the query service. It caches the latest simulation, so only the first query about a scenario is slow. */
+export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryService {
+  const catalogFor = createCatalogCache(tables);
+  let simulationKey: string | undefined;
+  let simulation: CachedMonteCarloRun | undefined;
+
+  async function getSimulation(setting: PlannerQueryInputs): Promise<CachedMonteCarloRun> {
+    const key = JSON.stringify(setting);
+    if (key !== simulationKey || !simulation) {
+      simulation = (await import("./simulation.js")).simulateScenario(setting, await catalogFor(setting));
+      simulationKey = key;
+    }
+    return simulation;
+  }
+
+  async function answer(
+    setting: PlannerQueryInputs,
+    query: PlannerQuery
+  ): Promise<PlannerQueryResults[PlannerQueryName]> {
+    if (query.type === "outcome" || query.type === "growth")
+      return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
+
+    const {input, uncertainty} = setting;
+    const catalog = await catalogFor(setting);
+    if (query.type === "zones")
+      return findManagementClusterCountBreakpoints(completeScenario(input, catalog), query.kind, query.range, catalog);
+    if (query.type === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
+    if (query.type === "marginal")
+      return (await import("../whatif/marginal-cost.js")).computeCostOfAddingClusters(input, catalog);
+    if (query.type === "ineffectiveOverrides")
+      return (await import("../growth/override-effects.js")).findIneffectiveOverrides(input, catalog, query.today);
+    if (query.type === "alternatives")
+      return (await import("./layout-forecast.js")).forecastAlternativeLayouts(input, catalog, query.today);
+    if (query.type === "budget") {
+      const growth = resolveForecastInputs(completeScenario(input, catalog), query.today);
+      const money = query.money ?? forecastCached(input, catalog, query.today).money;
+      return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery({growth, money, catalog}, uncertainty);
+    }
+
+    const forecast = forecastCached(input, catalog, query.today);
+    if (query.type === "layouts") {
+      const {compareClusterLayoutsOverForecast} = await import("./layout-forecast.js");
+      return compareClusterLayoutsOverForecast(input, catalog, query.today, forecast, query.alternatives);
+    }
+    if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
+    if (query.type === "limits")
+      return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
+    if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
+    if (query.type === "overview") return (await import("./overview-details.js")).computeOverviewPageDetails(forecast);
+    return forecast.money;
+  }
+
+  return {answer: answer as PlannerQueryService["answer"]};
+}
+
+/**
+ * Forecasts a scenario's growth. It caches two forecasts, because pages alternate between a scenario and its baseline.
+ */
+const forecastCached = memoize(
+  (input: PlannerQueryInputs["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
+  (input, catalog, today) => [catalog, JSON.stringify([input, today])],
+  2
+);
+
+function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQueryInputs) => Promise<Catalog> {
+  const cache = new Map<string, Promise<Catalog>>();
+  const load = async ({book: requested}: PlannerQueryInputs): Promise<Catalog> => {
+    if (!requested) return catalog();
+    const [tables, shipped] = await Promise.all([catalog(), book(requested.id)]);
+    if (!requested.custom) return {...tables, prices: shipped};
+    const {applyCustomPriceBookIfValid: withOwnBook} = await import("../../model/cost/custom-price-book.js");
+    return {...tables, prices: withOwnBook(requested.custom.text, shipped, requested.custom.name)};
+  };
+  return (setting) => {
+    const key = JSON.stringify(setting.book ?? null);
+    const pending = cache.get(key) ?? load(setting);
+    cache.set(key, pending);
+    pending.catch(() => cache.delete(key)); // The next query retries a failed load.
+    return pending.then((priced) => applyOverrides(priced, setting.input));
+  };
+}

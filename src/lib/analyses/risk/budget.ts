@@ -1,0 +1,92 @@
+// Estimates the P90 budget of a forecast, which is the TCO that 90% of simulations stay below.
+
+import {max, sum} from "d3-array";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {reuseBinPacking} from "../../model/cost/hosts.js";
+import {plan} from "../../model/plan/plan.js";
+import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
+import {runMonteCarloForEachMonth} from "./growth-risk.js";
+import {parseSimulationUrlQuery} from "./link.js";
+import {keepValidDistributionOverrides} from "./overrides.js";
+import {defaultSimulationSettings, listUncertainModelParameters, type SimulationSettings} from "./parameters.js";
+import {type CostsPerSimulation, simulateCosts} from "./simulate.js";
+import {roundSimulatedValue, summarizeSamples} from "./summary.js";
+
+/** The parts of a growth forecast needed to simulate its 90th percentile total cost of ownership (the P90 budget). */
+export type ForecastInputsForP90Budget = Pick<GrowthForecast, "growth" | "money" | "catalog">;
+
+/**
+ * Returns the P90 budget in USD, which is the TCO that 90% of simulations stay below, or `undefined` without prices.
+ * The budget is rounded to three significant digits and is never below the planned TCO.
+ */
+export function simulateP90Budget(
+  {growth, money, catalog}: ForecastInputsForP90Budget,
+  uncertainty: SimulationSettings = defaultSimulationSettings
+): number | undefined {
+  if (!money) return undefined;
+
+  // Simulate only the first and last month. Each simulation then scales the planned purchases, monthly payments and
+  // depreciation by its ratio to the plan in those two months. New servers keep the planned server model and the
+  // planned capacity lost to fragmentation.
+  const ends = [0, money.months].map((month) => {
+    const {scenario, cost} = buildPlanForForecastMonth(month, growth, catalog);
+    const packing = reuseBinPacking(cost?.hosts);
+    const simulate: typeof simulateCosts = (input, tables, draws) => simulateCosts(input, tables, draws, packing);
+    const [results] = runMonteCarloForEachMonth([month], growth, catalog, uncertainty, simulate) as [
+      CostsPerSimulation
+    ];
+    return {results, cost: plan(scenario, catalog, packing).cost};
+  });
+
+  const simulatedResults = ends.map(({results}) => results);
+  const planned = ends.map(({cost}) => cost);
+  const costRatio = (
+    key: "upfront" | "eachMonth" | "month",
+    draw: number,
+    aggregate: (usd: number[]) => number | undefined
+  ) =>
+    (aggregate(simulatedResults.map((results) => results[key][draw] ?? 0)) ?? 0) /
+    (aggregate(planned.map((cost) => cost?.[key].plan ?? 0)) || Number.NaN);
+  const plannedHardware = sum(planned, (cost) => cost && cost.month.plan - cost.eachMonth.plan);
+  const hardwareRatio = (draw: number) =>
+    sum(simulatedResults, ({month, eachMonth}) => (month[draw] ?? 0) - (eachMonth[draw] ?? 0)) / plannedHardware;
+
+  const totals = Float64Array.from({length: uncertainty.draws}, (_, draw) => {
+    // Hosts that are added to existing ones are in no plan's upfront cost, so they scale with the amortized cost.
+    const purchases = costRatio("upfront", draw, max) || costRatio("month", draw, max) || 1;
+    const payments =
+      (money.atStart + money.later) * purchases + money.allMonths * (costRatio("eachMonth", draw, sum) || 1);
+    return payments + (money.depreciation && money.depreciation * hardwareRatio(draw));
+  });
+  return Math.max(Math.round(money.tco), roundSimulatedValue(summarizeSamples(totals)?.p90 ?? 0));
+}
+
+/** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
+export function simulateP90BudgetFromUrlQuery(forecast: ForecastInputsForP90Budget, query: string): number | undefined {
+  const {uncertainty} = parseSimulationUrlQuery(query);
+  const marks = keepValidDistributionOverrides(
+    uncertainty.marks,
+    listUncertainModelParameters(plan(forecast.growth.scenario, forecast.catalog), forecast.catalog, {})
+  );
+  return simulateP90Budget(forecast, {...uncertainty, marks});
+}
+
+/** A growth forecast together with its P90 budget. */
+export interface ForecastWithP90Budget extends GrowthForecast {
+  /** The P90 budget in USD, or `undefined` without prices. */
+  readonly budget: number | undefined;
+}
+
+/** Forecasts a scenario and adds its P90 budget. Passing a known budget skips the simulation. */
+export function forecastGrowthWithP90Budget(
+  input: ScenarioInput,
+  catalog: Catalog,
+  today: string,
+  query = "",
+  knownBudget?: number
+): ForecastWithP90Budget {
+  const forecast = forecastGrowth(input, catalog, today);
+  return Object.assign(forecast, {budget: knownBudget ?? simulateP90BudgetFromUrlQuery(forecast, query)});
+}

@@ -1,0 +1,83 @@
+// Reduces the plan of one fleet size to the figures that the scale map shows.
+
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {type Plan, plan} from "../../model/plan/plan.js";
+import {describeInfeasibilityOrExceededLimit} from "../../model/plan/summary.js";
+import {buildBom} from "../bom/bom.js";
+import {type BomTotals, sumBomLines} from "../bom/groups.js";
+
+/** A fleet's cluster and machine count, which is one point on the scale map (the chart of plans by fleet size). */
+export interface ScaleMapFleetSize {
+  readonly clusters: number;
+  readonly machines: number;
+}
+
+/** The results that the scale map shows for the plan of one fleet size. */
+export interface ScaleMapPlanSummary extends ScaleMapFleetSize {
+  readonly tier: ScalingGuideTierId;
+  readonly managementClusters: number;
+  /** The name of the limit with the highest utilization. */
+  readonly closestLimit: string;
+  readonly utilization: number;
+  /** Why the plan is infeasible or exceeds a limit, or "" if neither is the case. */
+  readonly problem: string;
+  /** The BOM's totals in the display currency; `undefined` if the plan was not priced. */
+  readonly bom: BomTotals | undefined;
+}
+
+/** Returns a scenario without its cluster count, machine count and cluster profiles, which the scale map varies. */
+export function withoutFleetSize({clusters, machines, classes, ...settings}: ScenarioInput): ScenarioInput {
+  return settings;
+}
+
+/**
+ * Reduces a plan to the results that the scale map shows, such as its management cluster count and first bottleneck.
+ *
+ * @param isPriced whether to include the BOM totals, which doubles the time to plan a fleet
+ */
+export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPriced: boolean): ScaleMapPlanSummary {
+  const closest = planned.limits.find(({id}) => id === planned.binding);
+  return {
+    clusters: planned.scenario.clusters,
+    machines: planned.scenario.machines,
+    tier: planned.tier.id,
+    managementClusters: planned.management.clusters,
+    closestLimit: closest?.label ?? "None",
+    utilization: closest?.utilisation ?? 0,
+    problem: describeInfeasibilityOrExceededLimit(planned, catalog),
+    bom: isPriced ? sumBomLines(buildBom(planned).lines) : undefined
+  };
+}
+
+/**
+ * The size of a fleet to plan, with optional cluster profiles (groups of equally sized clusters) that add up to that
+ * size.
+ */
+export type FleetSizeWithClusterProfiles = ScaleMapFleetSize & Pick<ScenarioInput, "classes">;
+
+/** Plans each fleet size with the same settings, and returns the results that the scale map shows. */
+export function planFleetSizesForScaleMap(
+  settings: ScenarioInput,
+  fleets: readonly FleetSizeWithClusterProfiles[],
+  catalog: Catalog,
+  isPriced: boolean
+): ScaleMapPlanSummary[] {
+  return fleets.map((fleet) => summarizePlanForScaleMap(plan({...settings, ...fleet}, catalog), catalog, isPriced));
+}
+
+/**
+ * Sizing results for a grid of fleet sizes, computed at build time so that the scale map appears immediately.
+ * `settingsKey` identifies the scenario settings for which they are valid.
+ */
+export interface PrecomputedScaleMap {
+  readonly settingsKey: string;
+  readonly summaries: readonly ScaleMapPlanSummary[];
+}
+
+/** Returns a key that is equal for scenarios that differ only in fleet size, whether or not they spell out defaults. */
+export function getScenarioKeyIgnoringFleetSize(input: ScenarioInput, catalog: Catalog): string {
+  return JSON.stringify(completeScenario(withoutFleetSize(input), catalog));
+}

@@ -1,0 +1,80 @@
+// Lists the differences between a baseline and a what-if scenario.
+
+import {sum} from "d3-array";
+import {getDisplayCurrency, USD} from "../../common/text/currency.js";
+import {formatCount, formatDelta, formatPercent, formatUpToTenDecimals} from "../../common/text/format.js";
+import type {Catalog} from "../catalog/tables.js";
+import {type NameToNumberMap, splitHostSpecsByHostType} from "./field-kinds.js";
+import {type FieldKey, fieldKeys, type Scenario, type ScenarioInput, scenarioFields} from "./fields.js";
+import {getSettingEntryLabel} from "./forms/amount-labels.js";
+import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
+import {completeScenario, pickNonDefaultFields} from "./scenario.js";
+
+/**
+ * Lists the settings that the user changed between two scenarios. Defaults that changed as a side effect, such as the
+ * price book after a change of provider, are omitted. Changed cluster and machine counts are always listed.
+ */
+export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {
+  const before = completeScenario(baseline, catalog);
+  const after = completeScenario(input, catalog);
+  const isSet = {...pickNonDefaultFields(baseline, catalog), ...pickNonDefaultFields(input, catalog)};
+  return fieldKeys.filter(
+    (key) => (isSize(key) || key in isSet) && serializeFieldValue(key, before) !== serializeFieldValue(key, after)
+  );
+}
+
+/** Returns one phrase per changed setting, such as "+600 clusters" or "Provider: AWS". */
+export function describeScenarioChanges(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): string[] {
+  const before = completeScenario(baseline, catalog);
+  const after = completeScenario(input, catalog);
+  const changed = findChangedSettings(baseline, input, catalog);
+
+  const sizes = changed.filter(isSize).map((key) => {
+    const change = after[key] - before[key];
+    return `${formatDelta(change)} ${Math.abs(change) === 1 ? key.slice(0, -1) : key}`;
+  });
+  const settings = changed
+    .filter((key) => !isSize(key))
+    .map((key) => `${scenarioFields[key].label}: ${describeSettingValue(key, after)}`);
+  return [...sizes, ...settings];
+}
+
+function isSize(key: FieldKey): key is "clusters" | "machines" {
+  return key === "clusters" || key === "machines";
+}
+
+/** Returns a setting's value as readable text, such as "on" or "us 70%, eu 30%". */
+export function describeSettingValue(key: FieldKey, scenario: Scenario): string {
+  const value = scenario[key];
+  if (typeof value === "boolean") return value ? "on" : "off";
+  return (
+    describeStructured(key, scenario) ||
+    (typeof value === "object" ? "none" : formatFieldForDisplay(key, scenario) || "none")
+  );
+}
+
+function describeStructured(key: FieldKey, scenario: Scenario): string {
+  if (key === "classes" || key === "milestones") return formatFieldForDisplay(key, scenario);
+  if (key === "residency") return scenario.residency.join(", ");
+  if (key === "regions" || key === "environments") return describeShares(scenario[key]);
+  if (key === "currency") {
+    const currency = getDisplayCurrency(scenario);
+    return currency === USD ? USD.code : `${currency.code} (${formatUpToTenDecimals(currency.rate)} per USD)`;
+  }
+  if (key === "ownHosts") {
+    const hosts = sum(splitHostSpecsByHostType(scenario.ownHosts), (size) => size.hosts);
+    return hosts ? formatCount(hosts, "hosts") : "";
+  }
+  if (scenarioFields[key].type !== "amounts") return "";
+
+  const amounts = Object.entries(scenario[key] as NameToNumberMap);
+  return amounts
+    .map(([name, amount]) => `${getSettingEntryLabel(key, name)} ${formatUpToTenDecimals(amount)}`)
+    .join(", ");
+}
+
+/** Lists names with their percentages of the fleet, or only the names if all percentages are equal. */
+function describeShares(items: readonly {readonly name: string; readonly share?: number}[]): string {
+  const isEven = new Set(items.map(({share}) => share)).size === 1;
+  return items.map(({name, share = 0}) => (isEven ? name : `${name} ${formatPercent(share)}`)).join(", ");
+}

@@ -1,0 +1,216 @@
+// Reads and writes scenario files, growth files and the list of scenarios that is saved in the browser.
+
+import {
+  extractSettingsDocument,
+  isObject,
+  makeUniqueName,
+  parseJson,
+  tryParseJson,
+  unwrapParseResult,
+  withErrorPrefix
+} from "../../common/text/parse.js";
+import type {Catalog} from "../catalog/tables.js";
+import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
+import {findGrowthFieldKey} from "./growth-fields.js";
+import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION, getLegacyDefaults} from "./legacy-defaults.js";
+import {
+  applyVersion3DefaultsAndOfferVersion2,
+  attachAlternativeInterpretations,
+  type ScenarioWithAlternatives
+} from "./link.js";
+import {findOverrideProblem} from "./overrides/validate.js";
+import {parseFieldFromJson} from "./parse.js";
+import {
+  findConflictBetweenScenarioFields,
+  formatFieldValidationError,
+  omitFieldsAtDerivedDefaults
+} from "./scenario.js";
+
+export const scenarioSchemaId = "headroom.scenario/2";
+const planSchemaId = "headroom.plan/2";
+const firstScenarioId = "headroom.scenario/1";
+const firstPlanId = "headroom.plan/1";
+
+/**
+ * Parses a scenario file, or extracts the scenario from a plan file. Omitted fields get the defaults of the version
+ * that saved the file. A file without a `schema` is assumed to be handwritten and gets the current defaults.
+ *
+ * @param catalog If given, a plan file's fields that equal their calculated defaults are left unset.
+ * @throws Error that names the invalid field and its allowed values
+ */
+export function parseScenarioFile(text: string, catalog?: Catalog): ScenarioWithAlternatives {
+  const content = parseJson(extractSettingsDocument(text));
+  if (!isObject(content)) throw new Error(`must contain a scenario object, such as {"clusters": 300, ...}`);
+
+  const {schema, version, ...rest} = content;
+  if (schema === planSchemaId || schema === firstPlanId) return {input: extractPlanScenario(rest, catalog)};
+  if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
+    throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
+
+  const input = validateScenario(rest, catalog);
+  if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
+  if (schema && version === undefined && catalog) return applyVersion3DefaultsAndOfferVersion2(input, catalog);
+  if (version === undefined) return attachAlternativeInterpretations(input);
+  return {input: applyLegacyDefaults(input, checkVersion(version))};
+}
+
+function checkVersion(version: unknown): number {
+  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= CURRENT_DEFAULTS_VERSION)
+    return version;
+  throw new Error(
+    `version must be a whole number from 1 to ${CURRENT_DEFAULTS_VERSION}, got ${JSON.stringify(version)}`
+  );
+}
+
+/**
+ * Extracts the scenario from a plan file, resetting the values that Headroom calculated to "auto". A plan file lists
+ * every field that existed when it was written, so a missing field gets its legacy default.
+ */
+function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
+  if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
+
+  const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
+  const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)}, catalog);
+  const withDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
+  return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
+}
+
+/**
+ * Validates an object as a scenario and returns its normalized fields.
+ *
+ * @param catalog If given, the IDs and values of overrides are checked too.
+ * @throws Error that names the first invalid or unknown field
+ */
+export function validateScenario(object: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
+  const entries = Object.entries(object).map(([key, value]) => {
+    if (!Object.hasOwn(scenarioFields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
+    return [
+      key,
+      withErrorPrefix(key, () => unwrapParseResult(parseFieldFromJson(scenarioFields[key as FieldKey], value)))
+    ];
+  });
+
+  const input: ScenarioInput = Object.fromEntries(entries);
+  const problem = findConflictBetweenScenarioFields(input);
+  if (problem) throw new Error(formatFieldValidationError(problem));
+  const overrideProblem = catalog && findOverrideProblem(input, catalog);
+  if (overrideProblem) throw new Error(`${overrideProblem.field}: ${overrideProblem.message}`);
+  return input;
+}
+
+export const growthSettingsFileSchemaId = "headroom.growth-input/1";
+
+/**
+ * The version of the scenario defaults to assume for a `--growth` file that records none. Files written with later
+ * defaults always record their version.
+ */
+const UNVERSIONED_GROWTH_FILE = 4;
+
+export interface ParsedGrowthSettingsFile {
+  /** The settings in the file. */
+  readonly input: ScenarioInput;
+  /** The legacy growth defaults that applied when the file was written. Scenario fields and flags override them. */
+  readonly defaults: ScenarioInput;
+}
+
+/**
+ * Parses the JSON file that `--growth` names.
+ *
+ * @throws Error that names the invalid field and its allowed values
+ */
+export function parseGrowthSettingsFile(text: string): ParsedGrowthSettingsFile {
+  const content = parseJson(extractSettingsDocument(text));
+  if (!isObject(content)) throw new Error('must contain growth settings, such as {"clustersPercent": 20, ...}');
+  const {schema = growthSettingsFileSchemaId, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
+  if (schema !== growthSettingsFileSchemaId)
+    throw new Error(`schema must be ${growthSettingsFileSchemaId}, got ${JSON.stringify(schema)}`);
+  const unknown = Object.keys(settings).find((name) => !findGrowthFieldKey(name));
+  if (unknown !== undefined) throw new Error(`${JSON.stringify(unknown)} is not a valid growth field`);
+
+  const retired = Object.entries(getLegacyDefaults(checkVersion(version)));
+  return {
+    input: validateScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
+    defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || findGrowthFieldKey(key)))
+  };
+}
+
+export function formatScenarioFile(input: ScenarioInput): string {
+  return `${JSON.stringify({schema: scenarioSchemaId, version: CURRENT_DEFAULTS_VERSION, ...input}, null, 2)}\n`;
+}
+
+export interface SavedScenario {
+  readonly name: string;
+  readonly query: string;
+}
+
+/** The scenarios that are saved in the browser. */
+export interface SavedScenarios {
+  readonly scenarios: readonly SavedScenario[];
+  /** The entries that could not be parsed. They are written back unchanged. */
+  readonly unparsedEntries: readonly unknown[];
+  /** The error message if the stored text as a whole is invalid. Callers must not overwrite the text in that case. */
+  readonly problem?: string;
+}
+
+const SAVED_SCENARIOS_SCHEMA_ID = "headroom.saved/1";
+export const MAX_SAVED_SCENARIOS = 50;
+const MAX_SAVED_NAME_LENGTH = 80;
+const MAX_SAVED_QUERY_LENGTH = 20_000;
+
+/** Parses the list of scenarios in browser storage. It reports invalid text in `problem` instead of throwing. */
+export function parseSavedScenarios(text: string): SavedScenarios {
+  if (text === "") return {scenarios: [], unparsedEntries: []};
+  const content = tryParseJson(text);
+  if (!isObject(content) || content.schema !== SAVED_SCENARIOS_SCHEMA_ID || !Array.isArray(content.scenarios))
+    return {
+      scenarios: [],
+      unparsedEntries: [],
+      problem: `the saved scenarios are not in the supported format (${SAVED_SCENARIOS_SCHEMA_ID})`
+    };
+  const entries: unknown[] = content.scenarios;
+  return {
+    scenarios: entries.filter(isSavedScenario),
+    unparsedEntries: entries.filter((entry) => !isSavedScenario(entry))
+  };
+}
+
+export function serializeSavedScenarios({scenarios, unparsedEntries: unread}: SavedScenarios): string {
+  return JSON.stringify({schema: SAVED_SCENARIOS_SCHEMA_ID, scenarios: [...scenarios, ...unread]});
+}
+
+/**
+ * Returns the saved scenarios with one added, under a unique name. An identical entry is not added twice.
+ *
+ * @throws Error if the list is full or the scenario's query string is too long
+ */
+export function addSavedScenario(saved: SavedScenarios, {name, query}: SavedScenario): SavedScenarios {
+  const {scenarios} = saved;
+  if (scenarios.some((other) => other.name === name && other.query === query)) return saved;
+
+  if (scenarios.length >= MAX_SAVED_SCENARIOS)
+    throw new Error(
+      `you have reached the limit of ${MAX_SAVED_SCENARIOS} saved scenarios. Delete a scenario on the Decision memo page`
+    );
+  if (query.length > MAX_SAVED_QUERY_LENGTH)
+    throw new Error(
+      `the scenario link exceeds ${MAX_SAVED_QUERY_LENGTH} characters. Save the scenario as a file instead`
+    );
+
+  const existingNames = scenarios.map((other) => other.name);
+  return {
+    ...saved,
+    scenarios: [...scenarios, {name: makeUniqueName(name, existingNames, MAX_SAVED_NAME_LENGTH), query}]
+  };
+}
+
+function isSavedScenario(entry: unknown): entry is SavedScenario {
+  if (!isObject(entry)) return false;
+  const {name, query} = entry;
+  return (
+    typeof name === "string" &&
+    name.trim() !== "" &&
+    name.length <= MAX_SAVED_NAME_LENGTH &&
+    typeof query === "string" &&
+    query.length <= MAX_SAVED_QUERY_LENGTH
+  );
+}

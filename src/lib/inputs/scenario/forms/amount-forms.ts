@@ -1,0 +1,201 @@
+// Defines the forms for settings that map names to numbers: one input per name if there are few, or else a row list.
+
+import {cross} from "d3-array";
+import {formatQuantity} from "../../../common/text/format.js";
+import type {PriceBook} from "../../catalog/price-books.js";
+import type {NameToNumberMap, NameToNumberMapField} from "../field-kinds.js";
+import {scenarioFields} from "../fields.js";
+import {indexOverridableParameters} from "../overrides/parameters.js";
+import {getAllowedRangeForMapKey} from "../parse.js";
+import {entryLabelsBySetting} from "./amount-labels.js";
+import {
+  type FormOption,
+  formatNumberCell,
+  parseNumberCell,
+  type ScenarioFormContext,
+  type SettingFormDefinition,
+  toValidatedScenarioChanges
+} from "./form.js";
+
+type FixedAmountsKey = keyof typeof entryLabelsBySetting;
+type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices" | "overrides";
+
+function createFixedForm(key: FixedAmountsKey, hint: string): SettingFormDefinition {
+  const field: NameToNumberMapField = scenarioFields[key];
+  const labels = Object.entries(entryLabelsBySetting[key]);
+  return {
+    label: field.label,
+    layout: "cards",
+    hint: () => hint,
+    columns: () => labels.map(([name, label]) => ({name, label})),
+    toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, formatNumberCell(scenario[key][name])]))],
+    toChanges(rows) {
+      const entries = labels.flatMap(([name, label]) => {
+        const unit = field.unit ?? field.entryUnits?.[name]?.[0] ?? "";
+        const options = {...getAllowedRangeForMapKey(field, name), unit};
+        const value = parseNumberCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
+        return value === undefined ? [] : [[name, value] as const];
+      });
+      return toValidatedScenarioChanges(key, Object.fromEntries(entries));
+    }
+  };
+}
+
+interface ListOptions {
+  readonly noun: string;
+  readonly nameLabel: string;
+  readonly valueLabel: string;
+  readonly hint: string;
+  /** Returns the options of the dropdown in which each row selects its name. */
+  readonly names: (context: ScenarioFormContext) => readonly FormOption[];
+  /** The initial text of a new row's value. Rows with an empty value are ignored. */
+  readonly initial?: string;
+}
+
+function createListForm(
+  key: ListKey,
+  {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions
+): SettingFormDefinition {
+  const field: NameToNumberMapField = scenarioFields[key];
+  return {
+    label: field.label,
+    layout: "table",
+    hint: () => hint,
+    list: {noun, maxRows: field.maxItems, add: (rows) => [...rows, {name: "", value: initial}]},
+    columns(context, rows, index) {
+      const usedNames = new Set(rows.toSpliced(index, 1).map(({name}) => name));
+      const options: FormOption[] = [["", "Select…"], ...names(context).filter(([name]) => !usedNames.has(name))];
+      return [
+        {name: "name", label: nameLabel, control: "select", options, width: 3},
+        {name: "value", label: valueLabel}
+      ];
+    },
+    toRows: ({scenario}) =>
+      Object.entries(scenario[key] as NameToNumberMap).map(([name, value]) => ({name, value: formatNumberCell(value)})),
+    toChanges(rows) {
+      const entries = rows.flatMap(({name = ""}, row) => {
+        const options = {...getAllowedRangeForMapKey(field, name), unit: field.unit ?? ""};
+        const value = parseNumberCell(
+          rows,
+          {row, column: "value"},
+          `${field.label}, row ${row + 1}: ${valueLabel}`,
+          options
+        );
+        return name && value !== undefined ? [[name, value] as const] : [];
+      });
+      return toValidatedScenarioChanges(key, Object.fromEntries(entries));
+    }
+  };
+}
+
+/** Lists the provider's quotas. With `byRegion`, a regional quota is also listed once for each region. */
+function listQuotaOptions({scenario, catalog}: ScenarioFormContext, byRegion: boolean): FormOption[] {
+  const {provider, regions} = scenario;
+  const quotas = catalog.providerLimits.filter((row) => row.provider === provider && row.remedy && row.against);
+  return quotas.flatMap(({id, limit, against}): FormOption[] => {
+    const isRegional = byRegion && regions.length > 1 && against.endsWith("-per-region");
+    const regional = isRegional
+      ? regions.map(({name}): FormOption => [`${id}@${name}`, `${limit} (${name} only)`])
+      : [];
+    return [[id, limit], ...regional];
+  });
+}
+
+export const providerHasQuotas = (context: ScenarioFormContext): boolean => listQuotaOptions(context, false).length > 0;
+
+/**
+ * Lists each pair of regions once, such as "us/eu", for the round-trip time dropdown. If the scenario already stores
+ * the pair as "eu/us", that spelling is used.
+ */
+function listRegionPairs({scenario: {regions, regionRtt}}: ScenarioFormContext): FormOption[] {
+  const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
+  return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
+}
+
+function listPriceOptions(book: PriceBook | undefined): FormOption[] {
+  if (!book) return [];
+  const inputs = [...book.host, ...book.traffic].map(
+    ({id, label, likely, unit}): FormOption => [id, `${label}: ${formatQuantity(likely, unit, String)}`]
+  );
+  const prices = [...book.instances, ...book.services].map(({id, item, region, term, above, usd, unit}): FormOption => {
+    const name = [item, region !== "all" && region, term, above > 0 && `above ${above}`].filter(Boolean).join(", ");
+    return [id, `${name}: ${formatQuantity(usd, unit)}`];
+  });
+  return [...prices, ...inputs];
+}
+
+/** The forms for the settings that map names to numbers, such as quotas and price overrides. */
+export const nameNumberPairFormsBySetting: Readonly<Record<FixedAmountsKey | ListKey, SettingFormDefinition>> = {
+  free: createFixedForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
+  machineSizes: createFixedForm(
+    "machineSizes",
+    "Used for quotas and licenses. The defaults are 8 vCPU and 32 GiB per worker, and half of that per control plane machine."
+  ),
+  hostedFigures: createFixedForm(
+    "hostedFigures",
+    "Leave a field blank to use the published value for the control plane type."
+  ),
+  tenants: createFixedForm(
+    "tenants",
+    "Additional objects that the management cluster stores for each workload cluster."
+  ),
+  ownTenant: createFixedForm("ownTenant", "Load from your own operators. Leave a field blank to use an estimate."),
+  ownNodes: createFixedForm(
+    "ownNodes",
+    "Enter the nodes in your current management cluster, or load a snapshot on the Health check page."
+  ),
+  measured: createFixedForm("measured", "Measured value divided by predicted value. Blank fields default to 1."),
+  licences: createFixedForm("licences", "USD per year. One core equals 2 vCPU."),
+  ownCosts: createFixedForm("ownCosts", "USD per month, for costs that the price book does not cover."),
+  oneTimeCosts: createFixedForm("oneTimeCosts", "USD, for upfront costs that the price book does not cover."),
+  components: createListForm("components", {
+    noun: "component",
+    nameLabel: "Component",
+    valueLabel: "Instances",
+    hint: "Enter the number of instances per management cluster, or 0 to remove a component from the platform.",
+    names: ({catalog}) =>
+      catalog.components
+        .map(({id, label}): FormOption => [id, id.startsWith("nkp-") && !/NKP/.test(label) ? `NKP: ${label}` : label])
+        .sort(([, a], [, b]) => a.localeCompare(b, "en")),
+    initial: "1"
+  }),
+  quota: createListForm("quota", {
+    noun: "quota",
+    nameLabel: "Quota",
+    valueLabel: "Limit",
+    hint: "Your account's quotas replace the provider's defaults.",
+    names: (context) => listQuotaOptions(context, true)
+  }),
+  quotaEach: createListForm("quotaEach", {
+    noun: "usage override",
+    nameLabel: "Quota",
+    valueLabel: "Usage",
+    hint: "Quota consumed per cluster or machine, if it differs from the provider's default cluster template. Enter 0 for a shared resource, such as a VPC.",
+    names: (context) => listQuotaOptions(context, false)
+  }),
+  overrides: createListForm("overrides", {
+    noun: "override",
+    nameLabel: "Parameter and default",
+    valueLabel: "Your value",
+    hint: "You can also click a number in the plan and override a parameter in its explanation.",
+    names: ({catalog}) =>
+      Array.from(indexOverridableParameters(catalog).values(), ({id, label, unit, defaultValue}): FormOption => {
+        const builtIn = defaultValue === undefined ? "" : `: ${formatQuantity(defaultValue, unit, String)}`;
+        return [id, `${label}${builtIn} (${id})`];
+      })
+  }),
+  regionRtt: createListForm("regionRtt", {
+    noun: "region pair",
+    nameLabel: "Regions",
+    valueLabel: "RTT (ms)",
+    hint: "For region pairs that you do not list, RTT is estimated from distance.",
+    names: listRegionPairs
+  }),
+  prices: createListForm("prices", {
+    noun: "price override",
+    nameLabel: "Item and list value",
+    valueLabel: "Your value",
+    hint: "Prices are in USD. You can also edit them on the Cost page.",
+    names: ({catalog}) => listPriceOptions(catalog.prices)
+  })
+};

@@ -1,0 +1,366 @@
+// Converts scenarios to and from the query string of a link, including links that earlier releases wrote.
+
+import {omitDayIfFirstOfMonth} from "../../common/text/dates.js";
+import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "../../common/text/format.js";
+import {joinCommaSeparatedList, quoteForMessage} from "../../common/text/parse.js";
+import {priceBookLabels} from "../catalog/price-books.js";
+import type {Catalog} from "../catalog/tables.js";
+import {formatEnvironments} from "./environments.js";
+import {
+  type ClusterProfile,
+  type FieldDefinition,
+  type FleetSizeMilestone,
+  formatFieldLabelWithUnit,
+  type NameToNumberMap,
+  splitHostSpecsByHostType
+} from "./field-kinds.js";
+import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
+import {findGrowthFieldKey} from "./growth-fields.js";
+import {
+  applyLegacyDefaults,
+  CURRENT_DEFAULTS_VERSION,
+  inferOnPremPriceBookFromOverrides,
+  legacyVersionEndDates,
+  usesOnlyVersion2Fields
+} from "./legacy-defaults.js";
+import {formatMilestones} from "./milestones.js";
+import {findOverrideProblem} from "./overrides/validate.js";
+import {
+  type FieldValidationResult,
+  formatClusterProfiles,
+  formatNameNumberPairs,
+  formatRegions,
+  parseFieldText
+} from "./parse.js";
+import {
+  completeScenario,
+  findConflictBetweenScenarioFields,
+  formatFieldValidationError,
+  pickNonDefaultFields,
+  resolvePriceBookId
+} from "./scenario.js";
+
+/** A scenario that was read from a share link or file. */
+export interface ScenarioWithAlternatives {
+  readonly input: ScenarioInput;
+  /**
+   * Other scenarios that the share link or file could mean, such as one with older defaults if it states no version.
+   */
+  readonly readings?: readonly AlternativeScenarioInterpretation[];
+}
+
+/** Another scenario that an ambiguous share link or file could mean, which the user can choose instead. */
+export interface AlternativeScenarioInterpretation {
+  readonly input: ScenarioInput;
+  /** The message that says when this interpretation applies and what differs. */
+  readonly note: string;
+  /** The label of the button that selects this interpretation. */
+  readonly buttonLabel: string;
+  /** The JSON to add to a scenario file to select this interpretation, such as `"version": 2`. */
+  readonly fileProperty: string;
+}
+
+/** A scenario parsed from a share link, with one message for each parameter that was ignored or corrected. */
+export interface ParsedScenarioQuery extends ScenarioWithAlternatives {
+  readonly problems: readonly string[];
+}
+
+/**
+ * Formats a scenario as the query string of a share link, with the defaults version and the nondefault fields.
+ *
+ * The query is never empty, because a URL without a query opens the example scenario. It always includes `basis`,
+ * because early releases recognize a share link by that parameter.
+ */
+export function formatScenarioQuery(input: ScenarioInput, catalog: Catalog): string {
+  const changed = {basis: scenarioFields.basis.default, ...pickNonDefaultFields(input, catalog)};
+  const parameters = fieldKeys.flatMap((key) =>
+    changed[key] === undefined ? [] : `${key}=${encode(serializeFieldValue(key, changed))}`
+  );
+  return `?${parameters.join("&")}&v=${CURRENT_DEFAULTS_VERSION}`;
+}
+
+/** Formats a field's value as it is written in URL parameters and CLI flags. */
+export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string {
+  if (key === "classes") return formatClusterProfiles(input.classes ?? []);
+  if (key === "environments") return formatEnvironments(input.environments ?? []);
+  if (key === "milestones") return formatMilestones(input.milestones ?? []);
+  const {type} = scenarioFields[key];
+  if (type === "amounts") return formatNameNumberPairs((input[key] ?? {}) as NameToNumberMap);
+  if (type === "date") return omitDayIfFirstOfMonth(String(input[key]));
+  if (type === "names") return joinCommaSeparatedList((input[key] ?? []) as readonly string[]);
+  return key === "regions" ? formatRegions(input.regions ?? scenarioFields.regions.default) : String(input[key]);
+}
+
+/** Formats a field's value as a user would type it, such as "4 hosts, 16 cores, 64 GiB" instead of key:number pairs. */
+export function formatFieldAsEditableText(key: FieldKey, input: ScenarioInput): string {
+  const field: FieldDefinition = scenarioFields[key];
+  if (field.type !== "amounts" || !field.entryUnits) return serializeFieldValue(key, input);
+  const units = Object.entries(field.entryUnits);
+  const formatSize = (size: NameToNumberMap) =>
+    units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
+  return splitHostSpecsByHostType((input[key] ?? {}) as NameToNumberMap)
+    .map((size) => formatSize(size).join(", "))
+    .join("; ");
+}
+
+/** URL-encodes a value, but keeps commas, colons, at signs and slashes readable because a query allows them. */
+function encode(text: string): string {
+  return encodeURIComponent(text)
+    .replace(/%(2C|3A|40|2F)/g, decodeURIComponent)
+    .replace(/%20/g, "+");
+}
+
+/**
+ * Parses a share link's query string into a scenario, and never throws. Out-of-range numbers are clamped, and other
+ * invalid values fall back to their defaults.
+ */
+export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScenarioQuery {
+  const {input, problems, readings: alternatives} = parseFields(query, catalog);
+
+  const findKey = (name: string) => findGrowthFieldKey(name.slice(2));
+  const growthParameters = listQueryParameters(query).filter(
+    ([name, text]) => name.startsWith("g.") && findKey(name) && `${name}=${text}` !== "g.step=auto"
+  );
+  const {input: growth, problems: growthProblems} = parseQueryParameters(
+    growthParameters,
+    "growth",
+    findKey,
+    parseParameter
+  );
+
+  const withGrowth = alternatives?.map((alternative) => ({...alternative, input: {...alternative.input, ...growth}}));
+  return {
+    input: {...input, ...growth},
+    problems: [...problems, ...growthProblems],
+    ...(withGrowth && {readings: withGrowth})
+  };
+}
+
+/**
+ * Parses the scenario fields in a share link, and applies the defaults of the release that wrote it. Growth parameters
+ * (prefix `g.`) are skipped, because they mean the same in every release and cannot help to date the link.
+ */
+function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
+  const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");
+  const {input, problems} = parseQueryParameters(parameters, "a scenario", findFieldKey, parseParameter);
+
+  const version = new URLSearchParams(query).get("v");
+  const isKnownVersion =
+    version !== null && /^\d+$/.test(version) && Number(version) >= 1 && Number(version) <= CURRENT_DEFAULTS_VERSION;
+  if (version !== null && !isKnownVersion)
+    problems.push(
+      `v must be a version from 1 to ${CURRENT_DEFAULTS_VERSION}, got ${quoteForMessage(version, 40)}. Using the current defaults`
+    );
+
+  const resolved = resolveConflicts(input, problems, catalog);
+  if (isKnownVersion) return {...resolved, input: applyLegacyDefaults(resolved.input, Number(version))};
+  return {
+    ...resolved,
+    ...(hasSizingMethodParameter(query) ? applyVersion3DefaultsAndOfferVersion2 : interpretAsCurrentOrVersion1)(
+      resolved.input,
+      catalog
+    )
+  };
+}
+
+/**
+ * Parses a query string that Headroom itself wrote, such as a saved scenario. If it has neither a `basis` nor a `v`
+ * parameter, it comes from the first release, so the defaults of version 1 apply.
+ */
+export function parseSavedScenarioQuery(query: string, catalog: Catalog): ParsedScenarioQuery {
+  const link = parseScenarioQuery(query, catalog);
+  const isVersion1 =
+    !hasSizingMethodParameter(query) && !new URLSearchParams(query).has("v") && usesOnlyVersion2Fields(link.input);
+  return isVersion1 ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
+}
+
+export function hasSizingMethodParameter(query: string): boolean {
+  return listQueryParameters(query).some(([name]) => findFieldKey(name) === "basis");
+}
+
+/** Handles a share link of unknown age: uses the current defaults, and offers the first release's as an alternative. */
+const interpretAsCurrentOrVersion1 = (original: ScenarioInput, catalog: Catalog) =>
+  attachAlternativeInterpretations(original, listLegacyAlternatives(original, original, 1, catalog));
+
+/**
+ * Applies the defaults of version 3 to a scenario, and offers those of version 2 as an alternative. Use it for input
+ * that either version could have written: a share link with `basis` but no `v`, or a `headroom.scenario/2` file without
+ * `version`.
+ */
+export function applyVersion3DefaultsAndOfferVersion2(
+  original: ScenarioInput,
+  catalog: Catalog
+): ScenarioWithAlternatives {
+  const input = applyLegacyDefaults(original, 3);
+  return attachAlternativeInterpretations(input, listLegacyAlternatives(original, input, 2, catalog));
+}
+
+/**
+ * Returns a scenario together with the alternatives that the user can choose instead. If a cloud scenario overrides an
+ * on-premises price, on-premises pricing is added as an alternative. It is not applied automatically, because the
+ * override may be left over from another provider.
+ */
+export function attachAlternativeInterpretations(
+  input: ScenarioInput,
+  older: readonly AlternativeScenarioInterpretation[] = []
+): ScenarioWithAlternatives {
+  const onPremInput = inferOnPremPriceBookFromOverrides(input);
+  const note = `This plan uses ${priceBookLabels[resolvePriceBookId(input)]} prices, but it also overrides an on-premises price`;
+  const onPremAlternative: AlternativeScenarioInterpretation = {
+    input: onPremInput,
+    note,
+    buttonLabel: "Use on-premises prices",
+    fileProperty: '"priceBook": "onprem"'
+  };
+  const alternatives = [...(onPremInput === input ? [] : [onPremAlternative]), ...older];
+  return alternatives.length ? {input, readings: alternatives} : {input};
+}
+
+/** The scenario fields whose former defaults change a plan the most, compared with the current defaults. */
+const highImpactFields = ["basis", "platform", "headroomPercent", "hosts", "priceBook"] as const;
+
+/**
+ * Builds the "Use the older defaults" option for a share link or file that records no version. Returns an empty list if
+ * the scenario uses fields added after version 2, or if the older defaults make no major difference.
+ */
+function listLegacyAlternatives(
+  original: ScenarioInput,
+  newer: ScenarioInput,
+  version: 1 | 2,
+  catalog: Catalog
+): AlternativeScenarioInterpretation[] {
+  const input = applyLegacyDefaults(original, version);
+  const current = completeScenario(newer, catalog);
+  const legacy = completeScenario(input, catalog);
+  const differing = highImpactFields.filter((key) => current[key] !== legacy[key]);
+  if (!differing.length || !usesOnlyVersion2Fields(original)) return [];
+
+  const differences = differing
+    .map((key) => `${scenarioFields[key].label}: ${formatFieldForDisplay(key, legacy)}`)
+    .join(", ");
+  const note = `If this plan was created before ${legacyVersionEndDates[version]}, it used different defaults (${differences})`;
+  return [{input, note, buttonLabel: "Use the older defaults", fileProperty: `"version": ${version}`}];
+}
+
+function parseParameter(key: FieldKey, text: string): FieldValidationResult {
+  const checked = parseFieldText(scenarioFields[key], text, "link");
+  // The real minimum is the cluster count, so the default is a better guess than clamping to the field's minimum.
+  const isBelowMinimum = key === "machines" && "problem" in checked && checked.nearest === scenarioFields.machines.min;
+  return isBelowMinimum ? {problem: checked.problem} : checked;
+}
+
+/** Drops fields that conflict with others, one at a time, until the scenario is valid, and reports each one. */
+function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): ParsedScenarioQuery {
+  const invalid = findOverrideProblem(input, catalog);
+  if (invalid) {
+    const {[invalid.id]: _ignored, ...others} = input[invalid.field] ?? {};
+    return resolveConflicts(
+      {...input, [invalid.field]: others},
+      [
+        ...problems,
+        `${invalid.field === "overrides" ? "An override" : "A component count"} was ignored: ${invalid.message}`
+      ],
+      catalog
+    );
+  }
+
+  const problem = findConflictBetweenScenarioFields(input);
+  if (!problem) return {input, problems};
+  const key = problem.field;
+  const {[key]: _, ...rest} = input;
+  const fallback = completeScenario(rest, catalog)[key];
+  const fallbackText =
+    key === "classes" ? "a single cluster size" : typeof fallback === "object" ? "the default" : fallback;
+  return resolveConflicts(
+    rest,
+    [...problems, `${formatFieldValidationError(problem)}. Using ${fallbackText} instead`],
+    catalog
+  );
+}
+
+/** Returns whether a URL parameter has a one-letter prefix, as in "w.nodes", which marks it as specific to one page. */
+const isPageParameter = (name: string) => /^[a-z]\./.test(name);
+
+export const listQueryParameters = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];
+
+/** The field values read from URL parameters, with one message for each parameter that was ignored or corrected. */
+export interface QueryParameterParseResult<Input = Record<string, unknown>> {
+  readonly input: Input;
+  readonly problems: string[];
+}
+
+/**
+ * Parses URL parameters into field values, reporting unknown, repeated and invalid parameters instead of throwing.
+ *
+ * @param subject What the fields configure, such as "a scenario", for error messages.
+ * @param prefix The text that precedes a field's key in messages, such as "w.".
+ */
+export function parseQueryParameters<Key extends string>(
+  parameters: readonly (readonly [name: string, text: string])[],
+  subject: string,
+  findKey: (name: string) => Key | undefined,
+  parse: (key: Key, text: string) => FieldValidationResult,
+  prefix = ""
+): QueryParameterParseResult {
+  const input: Record<string, unknown> = {};
+  const problems = parameters.flatMap(([name, text]) => {
+    const key = findKey(name);
+    if (!key) return `${quoteForMessage(name, 40)} is not a valid setting for ${subject} and was ignored`;
+    if (key in input) return `${prefix}${key} appears more than once. Using the first value`;
+    const checked = parse(key, text);
+    const value = "value" in checked ? checked.value : checked.nearest;
+    if (value !== undefined) input[key] = value;
+    return "problem" in checked ? `${prefix}${key} ${checked.problem}. Using ${value ?? "the default"} instead` : [];
+  });
+  return {input, problems};
+}
+
+/** Returns the page-specific parameters of a query unchanged, such as "w.nodes=500", or "" if there are none. */
+export function extractPageSpecificQueryParams(query: string): string {
+  return query
+    .replace(/^\?/, "")
+    .split("&")
+    .filter((parameter) => isPageParameter(parameter) && !parameter.startsWith("g."))
+    .join("&");
+}
+
+export function appendQueryParameters(link: string, parameters: string): string {
+  if (!parameters) return link;
+  return link ? `${link}&${parameters}` : `?${parameters}`;
+}
+
+/** Formats a field's value for display, such as "5 min" or "yes". It adds the unit unless the field's label has it. */
+export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): string {
+  const field: FieldDefinition = scenarioFields[key];
+  const value: unknown = input[key];
+  if (key === "milestones") return formatList((input.milestones ?? []).map(describeMilestone));
+
+  if (key === "classes") return formatList((input.classes ?? []).map(describeProfile));
+  if (field.type === "choice") return getOptionLabel(field, String(value));
+  if (typeof value === "boolean") return value ? "yes" : "no";
+  if (typeof value === "number")
+    return formatQuantity(value, formatFieldLabelWithUnit(field) === field.label ? "" : (field.unit ?? ""));
+  if (field.type === "amounts" && field.unit)
+    return formatList(formatNamedAmounts(value as NameToNumberMap | undefined, field.unit));
+  return formatFieldAsEditableText(key, input);
+}
+
+/** Formats each amount with its name and unit: "licenses $5,000/month". */
+function formatNamedAmounts(amounts: NameToNumberMap = {}, unit: string): string[] {
+  return Object.entries(amounts).map(([name, value]) =>
+    unit === "USD/month"
+      ? `${name.replaceAll("-", " ").replace("licences", "licenses")} ${formatUsd(value)}/month`
+      : `${name} ${formatQuantity(value, unit)}`
+  );
+}
+
+export function getOptionLabel({labels}: Extract<FieldDefinition, {type: "choice"}>, option: string): string {
+  return labels?.[option] ?? option;
+}
+
+const describeMilestone = ({date, clusters}: FleetSizeMilestone) =>
+  `${formatCount(clusters, "clusters")} by ${omitDayIfFirstOfMonth(date)}`;
+
+function describeProfile({name, clusters, controlPlaneMachines, workers}: ClusterProfile): string {
+  return `${formatNumber(clusters)} ${name} (${formatCount(controlPlaneMachines + workers, "machines")} each)`;
+}

@@ -1,0 +1,190 @@
+// Defines the lines of the bill of materials (BOM), the selectors that filter them, and the notices of a plan.
+
+import {productFormula} from "../../common/engine/common-formulas.js";
+import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  figure,
+  isNumberEvaluatorActive,
+  type ModelValue,
+  type ModelValuesAsNumbers
+} from "../../common/engine/value.js";
+import type {ScalingGuideBomRow} from "../../inputs/catalog/schemas.js";
+import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
+import type {FieldKey} from "../../inputs/scenario/fields.js";
+import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
+
+/** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
+export interface BomLineHardware {
+  readonly role: BomComponentRole;
+  readonly component: string;
+  readonly hostsEtcd: boolean;
+  readonly nodes: LowPlanHigh<ModelValue>;
+  readonly vcpu: LowPlanHigh<ModelValue>;
+  readonly memoryGiB: LowPlanHigh<ModelValue>;
+  readonly storageGB: LowPlanHigh<ModelValue>;
+  /**
+   * The vCPU, memory and disk of the whole BOM line: each size times the node or instance count, whichever is larger.
+   */
+  readonly total: {
+    readonly vcpu: LowPlanHigh<ModelValue>;
+    readonly memoryGiB: LowPlanHigh<ModelValue>;
+    readonly storageGB: LowPlanHigh<ModelValue>;
+  };
+  /**
+   * The vCPUs that etcd and the control plane need without hypervisor overcommit, on each node that also runs other
+   * pods. If this property is absent, all vCPUs of a control plane or etcd node are exempt from overcommit.
+   */
+  readonly unsharedVcpu?: ModelValue;
+  readonly storageClass: string;
+  /** The sizing method that determined this line: the NKP scaling guide ("guide") or calculated load ("demand"). */
+  readonly basis: "guide" | "demand";
+  readonly source: string;
+}
+
+/**
+ * A BOM line with its region, management cluster and disk requirements. Its quantities are model values, which can be
+ * numbers, explanation trees or Monte Carlo samples.
+ */
+export interface TraceableBomLine extends BomLineHardware {
+  readonly id: string;
+  readonly region: string;
+  readonly managementCluster: string | null;
+  readonly instances?: ModelValue;
+  /** The low, planned and high instance counts, for components that scale out instead of up. */
+  readonly instanceRange?: LowPlanHigh<ModelValue>;
+  readonly objectTB?: LowPlanHigh<ModelValue>;
+  /** The peak IOPS that each disk must sustain, or `null` if the line has no write load. */
+  readonly iops: ModelValue | null;
+  readonly writeMBps?: ModelValue;
+  /** The p99 write latency that each disk must meet. For etcd, this is the fsync latency. */
+  readonly latencyMs: ModelValue | null;
+}
+
+/** A BOM line with plain numbers, as it appears in a plan. */
+export type PlanBomLine = ModelValuesAsNumbers<TraceableBomLine>;
+
+export const SCALING_GUIDE_BOM_FILE = "guide/bill.csv";
+
+type LineSizes = Pick<TraceableBomLine, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
+
+/** Builds a BOM line's hardware from a row of the NKP scaling guide, with totals for `count` nodes or instances. */
+export function createBomHardwareFromScalingGuide(
+  row: ScalingGuideBomRow,
+  sizes: LineSizes,
+  count: LowPlanHigh<ModelValue>
+): BomLineHardware {
+  const {component, hostsEtcd, storageClass, source} = row;
+  const role = row.role as BomComponentRole;
+  return createBomLineHardware({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
+}
+
+/** Builds a BOM line's hardware, with totals that are the size of one node or instance multiplied by `count`. */
+export function createBomLineHardware(
+  row: LineIdentity,
+  sizes: LineSizes,
+  count: LowPlanHigh<ModelValue>
+): BomLineHardware {
+  const total = isNumberEvaluatorActive() ? computeSharedTotals(row, sizes, count) : computeTotals(row, sizes, count);
+  const {role, component, hostsEtcd, storageClass, basis, source} = row;
+  const {nodes, vcpu, memoryGiB, storageGB} = sizes;
+  return {role, component, hostsEtcd, nodes, vcpu, memoryGiB, storageGB, total, storageClass, basis, source};
+}
+
+type LineIdentity = Omit<BomLineHardware, keyof LineSizes | "total">;
+
+/**
+ * Returns the same totals object for all lines of one role and size. Sizes are rounded, so they repeat across plans,
+ * and pricing caches its results by this object.
+ */
+const computeSharedTotals = memoize(
+  computeTotals,
+  ({role}, {nodes, vcpu, memoryGiB, storageGB}, count) => [
+    role,
+    [count, nodes, vcpu, memoryGiB, storageGB].map(({low, plan, high}) => `${low} ${plan} ${high}`).join()
+  ],
+  500
+);
+
+function computeTotals(row: LineIdentity, sizes: LineSizes, count: LowPlanHigh<ModelValue>): BomLineHardware["total"] {
+  const total = (resource: string, unit: string, size: LowPlanHigh<ModelValue>) =>
+    figure(`${row.component}: total ${resource}`, unit, productFormula, count, size);
+  return {
+    vcpu: total("vCPU", "vCPU", sizes.vcpu),
+    memoryGiB: total("memory", "GiB", sizes.memoryGiB),
+    storageGB: total("disk", "GB", sizes.storageGB)
+  };
+}
+
+/** Returns the instance count of a BOM line, or its node count if it has no instances. */
+export const getNodeOrInstanceCount = <V>(line: {
+  nodes: LowPlanHigh<V>;
+  instances?: V | undefined;
+  instanceRange?: LowPlanHigh<V> | undefined;
+}): LowPlanHigh<V> =>
+  line.instanceRange ?? (line.instances === undefined ? line.nodes : createExactLowPlanHigh(line.instances));
+
+/** Returns the machines that a BOM line requires: its nodes or instances, or none for a bucket. */
+export const countNodesAndInstances = (line: TraceableBomLine): LowPlanHigh<ModelValue> =>
+  line.objectTB ? line.nodes : getNodeOrInstanceCount(line);
+
+/**
+ * Returns the BOM lines that match a selector such as `role=etcd&region=us-east`. "|" separates alternative values, and
+ * `like=mc1-etcd` matches every line with the same role and sizes as that line.
+ */
+export function filterBomLinesByQuery(bill: readonly PlanBomLine[], selector: string): PlanBomLine[] {
+  const conditions = selector.split("&").map((condition) => {
+    const [key = "", values = ""] = condition.split("=");
+    return {key, values: values.split("|").map(decodeURIComponent)};
+  });
+  return bill.filter((line) =>
+    conditions.every(({key, values}) =>
+      key === "like" ? isSizedLikeAny(bill, line, values) : values.includes(getPropertyText(line, key))
+    )
+  );
+}
+
+/**
+ * Builds a BOM line selector such as `role=etcd&region=us-east`. Dots are escaped, because selectors are embedded in
+ * dotted paths to plan values.
+ */
+export function formatBomLineFilterQuery(conditions: Readonly<Record<string, string | readonly string[]>>): string {
+  const encode = (value: string) => encodeURIComponent(value).replaceAll(".", "%2E");
+  return Object.entries(conditions)
+    .map(([key, values]) => `${key}=${[values].flat().map(encode).join("|")}`)
+    .join("&");
+}
+
+/** Returns a key that is equal for BOM lines with the same role, component and sizes, regardless of their location. */
+export function getBomLineHardwareSpecKey(line: PlanBomLine): string {
+  const {role, component, instances, nodes, vcpu, memoryGiB, storageGB, objectTB, iops, latencyMs} = line;
+  const ranges = [nodes, vcpu, memoryGiB, storageGB, objectTB].map(
+    (range) => range && [range.low, range.plan, range.high]
+  );
+  return JSON.stringify([role, component, instances, ranges, iops, latencyMs]);
+}
+
+function isSizedLikeAny(bill: readonly PlanBomLine[], line: PlanBomLine, ids: readonly string[]): boolean {
+  const referenceLines = bill.filter(({id}) => ids.includes(id));
+  return referenceLines.some((reference) => getBomLineHardwareSpecKey(reference) === getBomLineHardwareSpecKey(line));
+}
+
+function getPropertyText(line: PlanBomLine, key: string): string {
+  return String(Object.hasOwn(line, key) ? line[key as keyof PlanBomLine] : "");
+}
+
+/** A warning or informational message about a plan. */
+export interface Notice {
+  readonly level: "info" | "warning";
+  readonly code: string;
+  readonly message: string;
+  /** The scenario field that the user can change to resolve the notice. */
+  readonly field?: FieldKey;
+  readonly source?: string;
+  /** The reason why the plan cannot be built as requested, and what it requires. It is absent if it can be built. */
+  readonly obstacle?: string;
+}
+
+/** Returns whether a managed control plane, such as that of EKS, would replace a BOM line's VMs. */
+export const isReplaceableByManagedControlPlane = ({role}: Pick<TraceableBomLine, "role">): boolean =>
+  getBomComponentRoleDefinition(role).isCloudManaged === true;

@@ -1,0 +1,464 @@
+// Defines the context that every sizing formula reads its inputs from. Also converts a share of the fleet into counts
+// of machines and Kubernetes objects.
+
+import {nonNegativeDifferenceFormula, sumOfProductsFormula, sumValues} from "../../common/engine/common-formulas.js";
+import type {LowLikelyHigh} from "../../common/engine/estimates.js";
+import type {Formula} from "../../common/engine/formula.js";
+import {memoize, memoizeUnbounded} from "../../common/engine/memoize.js";
+import {
+  createValueCitingScenarioField,
+  createValueCitingTableCell,
+  type DataRowWithCitation,
+  type Evaluator,
+  figure,
+  getActiveEvaluator,
+  labelValueWithPlanSection,
+  type ModelValue,
+  type Operand,
+  toLowLikelyHigh
+} from "../../common/engine/value.js";
+import type {
+  EtcdFootprintRow,
+  ManagementClusterLimitRow,
+  UncertainParameterRow
+} from "../../inputs/catalog/demand-schemas.js";
+import {getModelParameterValue, getRowById, getThreePointEstimateByRowId} from "../../inputs/catalog/lookup.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {isVersionAtLeast} from "../../inputs/catalog/versions.js";
+import {
+  getProviderMetadata,
+  type InfrastructureProviderId,
+  type PredictedLoadMetricKey,
+  predictedLoadMetricDefinitions,
+  scalingUnitIds,
+  scalingUnitLabels
+} from "../../inputs/catalog/vocabulary.js";
+import type {ClusterProfile, FieldDefinition} from "../../inputs/scenario/field-kinds.js";
+import {type FieldKey, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
+import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
+
+const CONSTANTS_FILE = "demand/constants.csv";
+const LIMITS_FILE = "limits.csv";
+
+/**
+ * The data that every sizing formula reads: the user's inputs (`scenario`) and Headroom's data tables (`catalog`). The
+ * accessors return a number together with its source, for use in explanations.
+ */
+export interface SizingContext {
+  readonly scenario: Scenario;
+  readonly catalog: Catalog;
+  /** Returns the low, likely and high estimates of a load model constant, by its ID in demand/constants.csv. */
+  readonly constant: (id: string) => LowLikelyHigh<ModelValue>;
+  /** Returns a sizing rule's number, such as the Prometheus replica count, by its ID in rules.csv. */
+  readonly rule: (id: string) => ModelValue;
+  /** Returns the value of a capacity limit, by its ID in limits.csv. */
+  readonly limit: (id: string) => ModelValue;
+  readonly counts: UnitCounts;
+  /** Whether a management cluster can have more machines than any benchmark has tested. */
+  readonly ignoresMachineBenchmark?: boolean | undefined;
+  /** Returns the value of a numeric scenario field. */
+  readonly input: (key: FieldKey) => ModelValue;
+}
+
+/**
+ * Returns the accessors for constants, rules, limits and object counts. They are cached per catalog, so plans share
+ * them.
+ */
+const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
+  constant: memoizeUnbounded((id: string) =>
+    getLoadCoefficientEstimate(resolveCoefficientIdForCapiVersion(id, isBeforeV15, catalog), catalog)
+  ),
+  rule: memoizeUnbounded((id: string) => getModelParameterValue(catalog, id)),
+  limit: memoizeUnbounded((id: string) =>
+    createValueCitingTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")
+  ),
+  getUnitCounts: memoize((provider: InfrastructureProviderId) => computeUnitCounts(catalog, provider))
+}));
+
+/** Bundles a scenario and a catalog for the sizing formulas. The result is cached, so it can be a memoization key. */
+export const createSizingContext = memoize(
+  (scenario: Scenario, tables: Catalog): SizingContext => {
+    const catalog = applyOverrides(tables, scenario);
+    const isBeforeV15 = isBeforeCapiV1_5(scenario.capiVersion);
+    const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
+    const input = memoizeUnbounded((key: FieldKey) => {
+      const {label, unit = ""}: FieldDefinition = scenarioFields[key];
+      return createValueCitingScenarioField(key, label, unit, Number(scenario[key]));
+    });
+    return {scenario, catalog, constant, rule, limit, counts: getUnitCounts(scenario.provider), input};
+  },
+  (scenario, catalog) => [getActiveEvaluator(), catalog, scenario]
+);
+
+/** Returns whether a Cluster API version is older than v1.5, like the releases that Metal3 benchmarked in 2023. */
+export const isBeforeCapiV1_5 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
+
+/**
+ * Returns the ID under which demand/constants.csv lists a coefficient for a Cluster API version. Some coefficients have
+ * a separate row, `<id>-to-v1.4`, for versions before v1.5.
+ */
+export function resolveCoefficientIdForCapiVersion(id: string, isBeforeV15: boolean, {constants}: Catalog): string {
+  const baseId = id.replace(/-to-v1\.4$/, "");
+  return (isBeforeV15 && constants.find((row) => row.id === `${baseId}-to-v1.4`)?.id) || baseId;
+}
+
+export function getCapacityLimitRow(id: string, catalog: Catalog): ManagementClusterLimitRow {
+  return getRowById(catalog.limits, id, LIMITS_FILE);
+}
+
+export function getLoadCoefficientRow(id: string, catalog: Catalog): UncertainParameterRow {
+  return getRowById(catalog.constants, id, CONSTANTS_FILE);
+}
+
+export function getLoadCoefficientEstimate(id: string, catalog: Catalog): LowLikelyHigh<ModelValue> {
+  return getThreePointEstimateByRowId(CONSTANTS_FILE, catalog.constants, id);
+}
+
+/**
+ * Calculates a load metric, such as `etcdDbMB`, from a formula and gives the result that metric's label and unit. Write
+ * the formula as a tagged template, or pass a `Formula` and its operands after `key`.
+ */
+export function evaluateLoadMetricFormula(
+  key: PredictedLoadMetricKey
+): (template: TemplateStringsArray, ...terms: Operand[]) => LowLikelyHigh<ModelValue>;
+export function evaluateLoadMetricFormula(
+  key: PredictedLoadMetricKey,
+  rule: Formula,
+  ...terms: Operand[]
+): LowLikelyHigh<ModelValue>;
+export function evaluateLoadMetricFormula(key: PredictedLoadMetricKey, rule?: Formula, ...terms: Operand[]): unknown {
+  const {label, unit} = predictedLoadMetricDefinitions[key];
+  if (rule) return toLowLikelyHigh(figure(label, unit, rule, ...terms));
+  return (template: TemplateStringsArray, ...operands: Operand[]) =>
+    toLowLikelyHigh(figure(label, unit)(template, ...operands));
+}
+
+const defaultSizeRules = {
+  workerGiB: "worker-memory",
+  controlPlaneVcpu: "workload-control-plane-vcpu",
+  controlPlaneGiB: "workload-control-plane-memory"
+} as const;
+
+const machineSizeLabels = {
+  workerVcpu: "vCPU per worker",
+  workerGiB: "Memory per worker (GiB)",
+  controlPlaneVcpu: "vCPU per control plane machine",
+  controlPlaneGiB: "Memory per control plane machine (GiB)"
+} as const;
+
+/** Returns the vCPU or memory (GiB) of a workload cluster machine: the scenario's value, or else the default. */
+export function getWorkloadMachineVcpuOrMemory(
+  key: "workerVcpu" | keyof typeof defaultSizeRules,
+  context: SizingContext
+): ModelValue {
+  const entered = context.scenario.machineSizes[key];
+  if (entered !== undefined) return createValueCitingScenarioField("machineSizes", machineSizeLabels[key], "", entered);
+  return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(defaultSizeRules[key]);
+}
+
+/** Returns the vCPU per workload cluster worker: the scenario's value, or else a range of typical sizes. */
+export const getWorkloadWorkerVcpu = (context: SizingContext): Operand =>
+  context.scenario.machineSizes.workerVcpu
+    ? getWorkloadMachineVcpuOrMemory("workerVcpu", context)
+    : context.constant("vcpu-per-worker");
+
+/**
+ * The workload clusters that one management cluster manages, with their control plane machines, worker nodes and
+ * MachineDeployments or machine pools.
+ */
+export interface ManagedMachineCountsByRole extends ManagementClusterFleetShare {
+  readonly controlPlaneMachines: ModelValue;
+  readonly workers: ModelValue;
+  readonly machineDeployments: ModelValue;
+  /** The machine pools, if the workers run in pools instead of MachineDeployments. */
+  readonly pools?: {
+    readonly kind: keyof typeof poolUnits;
+    readonly count: ModelValue;
+    /** The number of machines in machine pools that are represented by a Cluster API Machine object. */
+    readonly machineObjects: ModelValue;
+  };
+}
+
+/**
+ * Counts the control plane machines, worker nodes and MachineDeployments or machine pools that one management cluster
+ * manages. Counts can be fractional, because every management cluster is assumed to have the fleet's mix of cluster
+ * profiles.
+ */
+export function countManagedMachines(
+  fleetShare: ManagementClusterFleetShare,
+  context: SizingContext
+): ManagedMachineCountsByRole {
+  const {id, region, clusters, machines} = fleetShare;
+  const {scenario} = context;
+  const {controlPlaneMachines, machineDeployments} = scenario.classes.length
+    ? countProfileShare(fleetShare, context)
+    : countUniformClusters(fleetShare, context);
+
+  const workers = figure("Workers", "machines", nonNegativeDifferenceFormula, machines, controlPlaneMachines);
+  return withPools({id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments}, context);
+}
+
+/** Counts control plane machines and MachineDeployments in a fleet without cluster profiles. */
+function countUniformClusters({clusters, machines}: ManagementClusterFleetShare, {input}: SizingContext) {
+  // MachineDeployments are capped at the machines left after subtracting at most one control plane machine per cluster.
+  // Subtracting all of them would make demand fall when the same machines are spread over more clusters.
+  return {
+    controlPlaneMachines: figure("Control plane machines", "machines")`
+      min({machines}${machines}, {control plane machines per cluster}${input("controlPlaneMachines")}
+      × {clusters}${clusters})`,
+    machineDeployments: figure("MachineDeployments", "MachineDeployments")`
+      min({MachineDeployments per cluster}${input("machineDeployments")} × {clusters}${clusters},
+      max(0, {machines}${machines} − min(1, {control plane machines per cluster}${input("controlPlaneMachines")})
+      × {clusters}))`
+  };
+}
+
+function countProfileShare({clusters, machines}: ManagementClusterFleetShare, {scenario: {classes}}: SizingContext) {
+  const sums = sumClustersAndMachinesInProfiles(classes);
+  const total = (quantity: string, unit: string, number: number) =>
+    createValueCitingScenarioField("classes", `${quantity} in all cluster profiles`, unit, number);
+  const sumOverProfiles = (getCount: (row: ClusterProfile) => number) =>
+    classes.reduce((sum, row) => sum + row.clusters * getCount(row), 0);
+  const controlPlane = sumOverProfiles((row) => row.controlPlaneMachines);
+  const deployments = sumOverProfiles(({machineDeployments, workers}) => Math.min(machineDeployments, workers));
+
+  return {
+    controlPlaneMachines: figure("Control plane machines", "machines")`
+      {machines}${machines} / {fleet machines}${total("Machines", "machines", sums.machines)}
+      × {fleet control plane machines}${total("Control plane machines", "machines", controlPlane)}`,
+    machineDeployments: figure("MachineDeployments", "MachineDeployments")`
+      {clusters}${clusters} / {fleet clusters}${total("Clusters", "clusters", sums.clusters)}
+      × {fleet MachineDeployments}${total("MachineDeployments", "MachineDeployments", deployments)}`
+  };
+}
+
+/**
+ * Estimates how many of `clusters` belong to `profiles` (groups of same-size clusters). For example, if the profiles
+ * make up 25% of the fleet, the result for 100 clusters is 25.
+ */
+export function countClustersInProfiles(
+  label: string,
+  clusters: ModelValue,
+  profileDescription: string,
+  profiles: readonly ClusterProfile[],
+  {classes}: Scenario
+): ModelValue {
+  const total = (description: string, rows: readonly ClusterProfile[]) =>
+    createValueCitingScenarioField(
+      "classes",
+      `Clusters in ${description}`,
+      "clusters",
+      sumClustersAndMachinesInProfiles(rows).clusters
+    );
+  return figure(label, "clusters")`
+    {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", classes)}
+    × {matching fleet clusters}${total(`profiles ${profileDescription}`, profiles)}`;
+}
+
+/**
+ * Returns the cluster, machine and MachineDeployment counts of the whole fleet, as if one management cluster managed
+ * it.
+ */
+export const countFleetMachines = (context: SizingContext): ManagedMachineCountsByRole =>
+  countManagedMachines(
+    {id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")},
+    context
+  );
+
+const poolUnits = {"machine-pools": "machinePool", "managed-pools": "managedPool"} as const;
+
+/**
+ * Replaces each MachineDeployment with a machine pool if the scenario uses pools and the provider supports them.
+ * Source: Cluster API v1.14.0, core/reconcilers/machinepool.
+ */
+function withPools(load: ManagedMachineCountsByRole, {scenario, catalog}: SizingContext): ManagedMachineCountsByRole {
+  const {provider, workersIn} = scenario;
+  if (workersIn === "machine-deployments") return load;
+  const kind = workersIn === "pool-machines" ? "machine-pools" : workersIn;
+  const units = listProviderObjectKinds(catalog, provider).flatMap((row) =>
+    row.provider === provider ? [row.per] : []
+  );
+  if (!units.includes(poolUnits[kind])) return load;
+
+  const none = (label: string) => createValueCitingScenarioField("workersIn", label, "objects", 0);
+  const wantsMachineObjects =
+    workersIn === "pool-machines" || (kind === "machine-pools" && getProviderMetadata(provider).poolsHaveMachines);
+  const hasMachines = wantsMachineObjects && units.includes("poolMachine");
+  const machineObjects = hasMachines ? load.workers : none("Machine objects in pools");
+
+  return {
+    ...load,
+    machineDeployments: none("MachineDeployments"),
+    pools: {kind, count: load.machineDeployments, machineObjects}
+  };
+}
+
+/**
+ * Returns a copy of `load` that counts only machines with a Machine object. Machines in a machine pool may have none.
+ */
+export function keepOnlyMachinesWithMachineObject(load: ManagedMachineCountsByRole): ManagedMachineCountsByRole {
+  const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
+  if (!pools) return load;
+  const machines = sumValues("Machine objects", "machines", [controlPlaneMachines, pools.machineObjects]);
+  return {id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments, pools};
+}
+
+/** A number of workload clusters and the total number of their machines. */
+export interface ClusterAndMachineCounts {
+  readonly clusters: ModelValue;
+  readonly machines: ModelValue;
+}
+
+/** The workload clusters and machines that one management cluster manages. */
+export interface ManagementClusterFleetShare extends ClusterAndMachineCounts {
+  /** The ID of the management cluster, such as "mc1". */
+  readonly id: string;
+  readonly region: string;
+}
+
+type LoadUnit = (typeof scalingUnitIds)[number];
+
+/**
+ * One number for each unit that load scales with: cluster, MachineDeployment, worker and so on. It holds either the
+ * count of each unit or an amount per unit, such as Secrets per cluster.
+ */
+export type ValuesByScalingUnit = Readonly<Record<LoadUnit, ModelValue>>;
+
+/** The objects, bytes and metric series that each cluster, machine or other unit adds to a management cluster. */
+interface UnitCounts {
+  readonly objects: ValuesByScalingUnit;
+  readonly customResources: ValuesByScalingUnit;
+  readonly secrets: ValuesByScalingUnit;
+  /** The stored size of custom resources, in kB. */
+  readonly customKB: ValuesByScalingUnit;
+  /** The stored size of built-in Kubernetes objects, in kB. */
+  readonly nativeKB: ValuesByScalingUnit;
+  /** The number of custom resources that belong to the infrastructure provider. */
+  readonly providerObjects: ValuesByScalingUnit;
+  /** The size of the objects that the infrastructure provider caches, in kB. */
+  readonly cachedKB: ValuesByScalingUnit;
+  readonly series: ValuesByScalingUnit;
+}
+
+const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
+
+/**
+ * Returns the etcd storage in kB that one kind of object adds per cluster, worker or other unit (`row.per`). A row with
+ * a count of 0 stands for an existing object that grows by `bytes`.
+ */
+export function computeEtcdFootprintKB(row: EtcdFootprintRow): ModelValue {
+  const size = figure(`${row.type} size`, "kB");
+  const bytes = createValueCitingTableCell(OBJECT_KINDS_FILE, row, "bytes");
+  return row.count
+    ? size`(${createValueCitingTableCell(OBJECT_KINDS_FILE, row, "count")} × ${bytes}) / 1000`
+    : size`${bytes} / 1000`;
+}
+
+/** Returns the etcd storage in bytes that one kind of object adds per cluster, worker or other unit. */
+export const computeEtcdFootprintBytes = ({count, bytes}: EtcdFootprintRow): number => (count || 1) * bytes;
+
+function computeUnitCounts(catalog: Catalog, provider: InfrastructureProviderId): UnitCounts {
+  const kinds = listProviderObjectKinds(catalog, provider);
+  const customResources = kinds.filter(({customResource}) => customResource);
+  const native = kinds.filter(({customResource}) => !customResource);
+  const secrets = kinds.filter(({type}) => type === "Secret");
+  const count = (row: EtcdFootprintRow) => createValueCitingTableCell(OBJECT_KINDS_FILE, row, "count");
+
+  return {
+    objects: sumByUnit("Objects", "objects", kinds, count),
+    customResources: sumByUnit("Custom resources", "objects", customResources, count),
+    secrets: sumByUnit("Secrets", "objects", secrets, count),
+    customKB: sumByUnit("Custom resource size", "kB", customResources, computeEtcdFootprintKB),
+    nativeKB: sumByUnit("Built-in object size", "kB", native, computeEtcdFootprintKB),
+    providerObjects: sumByUnit("Provider objects", "objects", listProviderResourceKinds(catalog, provider), count),
+    cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), computeEtcdFootprintKB),
+    series: sumByUnit("Series", "series", catalog.seriesPerObject, (row) =>
+      createValueCitingTableCell("demand/series-per-object.csv", row, "series")
+    )
+  };
+
+  function sumByUnit<R extends DataRowWithCitation & {per: LoadUnit}>(
+    quantity: string,
+    unit: string,
+    rows: readonly R[],
+    value: (row: R) => ModelValue
+  ): ValuesByScalingUnit {
+    const terms = (per: LoadUnit) =>
+      rows.flatMap((row) => (row.per === per ? [labelValueWithPlanSection(row.id, value(row))] : []));
+    const sum = (per: LoadUnit) => sumValues(`${quantity} per ${scalingUnitLabels[per]}`, unit, terms(per));
+    return Object.fromEntries(scalingUnitIds.map((per) => [per, sum(per)])) as ValuesByScalingUnit;
+  }
+}
+
+/**
+ * Returns the counts in `load` under the names that data tables use in their `per` column, such as `{cluster: 10,
+ * machineDeployment: 10, controlPlaneMachine: 30, worker: 170}`. Units that do not apply are omitted.
+ */
+export function getCountsByScalingUnit(load: ManagedMachineCountsByRole): Partial<ValuesByScalingUnit> {
+  const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
+  if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
+  const {kind, count, machineObjects} = pools;
+  return kind === "machine-pools"
+    ? {cluster, controlPlaneMachine, machinePool: count, poolMachine: machineObjects}
+    : {cluster, controlPlaneMachine, managedPool: count};
+}
+
+/**
+ * Totals a per-unit quantity for a management cluster, such as objects per cluster × clusters + objects per worker node
+ * × worker nodes. `rule` replaces the formula, for example to convert kB to MB.
+ */
+export function sumOverClustersAndMachines(
+  {label, unit}: {label: string; unit: string},
+  counts: ValuesByScalingUnit,
+  load: ManagedMachineCountsByRole,
+  rule = sumOfProductsFormula
+): ModelValue {
+  const units = getCountsByScalingUnit(load);
+  const terms: ModelValue[] = [];
+  for (const per of scalingUnitIds) if (units[per] !== undefined) terms.push(counts[per], units[per]);
+  return figure(label, unit, rule, ...terms);
+}
+
+/** Returns the Kubernetes object kinds that exist for clusters on a provider. Repeated calls return the same array. */
+export const listProviderObjectKinds = memoize(
+  ({objectKinds}: Pick<Catalog, "objectKinds">, provider: InfrastructureProviderId): readonly EtcdFootprintRow[] =>
+    objectKinds.filter((row) => row.provider === null || row.provider === provider)
+);
+
+function listProviderResourceKinds(
+  catalog: Pick<Catalog, "objectKinds">,
+  provider: InfrastructureProviderId
+): readonly EtcdFootprintRow[] {
+  return listProviderObjectKinds(catalog, provider).filter((row) => row.provider === provider && row.customResource);
+}
+
+/**
+ * Returns the object kinds that the infrastructure provider's controller caches, including its own custom resources.
+ */
+function listCachedKinds(
+  catalog: Pick<Catalog, "objectKinds" | "cachedKinds">,
+  provider: InfrastructureProviderId
+): readonly EtcdFootprintRow[] {
+  const providerKinds = listProviderResourceKinds(catalog, provider);
+  const others = catalog.cachedKinds.filter((row) => row.provider === null || row.provider === provider);
+  return listProviderObjectKinds(catalog, provider).filter(
+    (row) => providerKinds.includes(row) || others.some(({type}) => type === row.type)
+  );
+}
+
+/**
+ * Estimates the work, such as etcd writes or CPU seconds, to create all clusters and machines. Clusters count in
+ * addition to machines, because their objects are rewritten repeatedly until the control plane is ready.
+ *
+ * @param id the prefix of the `-per-cluster` and `-per-machine` constants
+ */
+export function estimateTotalLoadToCreateClusters(
+  quantity: {readonly label: string; readonly unit: string},
+  id: string,
+  {clusters, machines}: ClusterAndMachineCounts,
+  {constant}: SizingContext
+): LowLikelyHigh<ModelValue> {
+  return figure(quantity.label, quantity.unit)`
+    ${constant(`${id}-per-cluster`)} × ${clusters} + ${constant(`${id}-per-machine`)} × ${machines}`;
+}

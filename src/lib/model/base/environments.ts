@@ -1,0 +1,274 @@
+// Splits a fleet into subfleets: the environments and customers that have separate management clusters. Also builds
+// the sizing context of the canary.
+
+import {groups, range, sum} from "d3-array";
+import {apportionByWeight, createWeightedSplitFormula} from "../../common/engine/apportion.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  branchOnModelValues,
+  createValueCitingScenarioField,
+  figure,
+  toNumberFromOneSample
+} from "../../common/engine/value.js";
+import {formatList} from "../../common/text/format.js";
+import type {ClusterProfile, FleetDeploymentEnvironment, Region} from "../../inputs/scenario/field-kinds.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
+import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "./context.js";
+
+/**
+ * A part of the fleet that has its own management clusters and is sized separately, such as the production environment.
+ * If the fleet is not split, its only subfleet is named "".
+ */
+export interface SeparatelySizedSubfleet {
+  readonly name: string;
+  readonly context: SizingContext;
+}
+
+/** A share of the fleet's workload clusters: one environment, such as staging, or one customer's part of production. */
+interface SubfleetMember extends Pick<FleetDeploymentEnvironment, "regions" | "classes"> {
+  /** The name of the environment or customer that owns the management clusters serving this part of the fleet. */
+  readonly owner: string;
+  readonly name: string;
+  readonly weight: number;
+  readonly isProduction: boolean;
+}
+
+/** Returns whether the scenario divides the fleet by environment or by customer. */
+export const isSplitByEnvironmentOrCustomer = ({environments, customers}: Scenario): boolean =>
+  environments.length > 0 || customers !== "none";
+
+/** Returns whether at least two environments have separate management clusters. */
+export const hasSeparatelyManagedEnvironments = ({environments}: Pick<Scenario, "environments">): boolean =>
+  environments.filter(({sharesWith}) => !sharesWith).length > 1;
+
+/** Returns whether the plan includes a canary, a small management cluster that is upgraded first. */
+export const hasCanaryCluster = (scenario: Scenario): boolean =>
+  scenario.upgradeFirst === "canary" ||
+  (scenario.upgradeFirst === "auto" && hasSeparatelyManagedEnvironments(scenario));
+
+/**
+ * Splits a fleet into subfleets: the environments or customers that have their own management clusters. Production
+ * comes first, and subfleets without workload clusters are omitted.
+ */
+export const splitIntoSubfleets = (context: SizingContext): SeparatelySizedSubfleet[] =>
+  isSplitByEnvironmentOrCustomer(context.scenario) ? buildSubfleets(context) : [{name: "", context}];
+
+const buildSubfleets = memoize((context: SizingContext): SeparatelySizedSubfleet[] => {
+  const {scenario} = context;
+  const members = listMembers(scenario);
+  const clustersByMember = allocateProfiles(members, scenario.classes);
+  const owners = groups(members, ({owner}) => owner).map(([, ownedMembers]) => ({
+    ownedMembers,
+    name: formatList([...new Set(ownedMembers.map(({name}) => name))]),
+    weight: sum(ownedMembers, ({weight}) => weight),
+    classes: scenario.classes.flatMap((row, index) => {
+      const clusters = sum(ownedMembers, (member) => clustersByMember.get(member)?.[index]);
+      return clusters ? {...row, clusters} : [];
+    })
+  }));
+
+  const loads = scenario.classes.length ? owners.map(sumProfileLoad) : divideLoadByWeight(owners, context);
+  const getMemberSize = (member: SubfleetMember) =>
+    scenario.classes.length ? sum(clustersByMember.get(member) ?? []) : member.weight;
+
+  return owners.flatMap(({ownedMembers, name, classes}, index) => {
+    const load = loads[index];
+    if (!load) return [];
+
+    const fields: Partial<Scenario> = {
+      classes,
+      regions: computeRegionShares(ownedMembers, getMemberSize, scenario.regions),
+      managementClusters: "auto",
+      ...(loads.filter(Boolean).length > 1 && {upgradeFirst: "all"}), // Another subfleet is upgraded first.
+      ...(!ownedMembers.some(({isProduction}) => isProduction) && {outageMinutes: "none"})
+    };
+    return {name, context: createSubfleetContext(load, fields, context)};
+  });
+});
+
+function listMembers({environments, customers}: Scenario): SubfleetMember[] {
+  const listed: readonly FleetDeploymentEnvironment[] = environments.length ? environments : [{name: ""}];
+  const getOwner = ({name, sharesWith = name}: FleetDeploymentEnvironment) => sharesWith;
+
+  return listed.flatMap((environment) => {
+    const {share, clusters = 1} = environment;
+    const owner = getOwner(environment);
+    const member = {...environment, owner, weight: share ?? clusters, isProduction: owner === listed.map(getOwner)[0]};
+    if (!member.isProduction || customers === "none") return member;
+    const names = range(1, customers + 1).map((number) => `customer ${number}`);
+    return names.map((name) => ({...member, name, owner: `:${name}`, weight: member.weight / customers}));
+  });
+}
+
+/**
+ * Returns how many clusters of each profile (`classes`) each environment or customer (`members`) gets. A profile is
+ * split by weight among the members that list it. An unlisted profile goes to the members without a list, or to all
+ * members if each has a list.
+ */
+function allocateProfiles(
+  members: readonly SubfleetMember[],
+  classes: readonly ClusterProfile[]
+): Map<SubfleetMember, number[]> {
+  const allocations = classes.map(({name, clusters}) => {
+    const candidates = [
+      members.filter((other) => other.classes?.includes(name)),
+      members.filter((other) => !other.classes)
+    ];
+    const recipients = candidates.find(({length}) => length) ?? members;
+    const counts = apportionByWeight(
+      clusters,
+      recipients.map(({weight}) => weight)
+    );
+    return (member: SubfleetMember) => counts[recipients.indexOf(member)] ?? 0;
+  });
+  return new Map(members.map((member) => [member, allocations.map((countFor) => countFor(member))]));
+}
+
+function sumProfileLoad({
+  name,
+  classes
+}: {
+  name: string;
+  classes: readonly ClusterProfile[];
+}): ClusterAndMachineCounts | undefined {
+  const sums = sumClustersAndMachinesInProfiles(classes);
+  const total = (quantity: string, key: keyof ClusterAndMachineCounts) =>
+    createValueCitingScenarioField("environments", `${quantity} in ${name}`, key, sums[key]);
+  return classes.length
+    ? {clusters: total("Workload clusters", "clusters"), machines: total("Machines", "machines")}
+    : undefined;
+}
+
+/**
+ * Divides the fleet's workload clusters among environments or customers (`owners`) in proportion to their weights.
+ * Machines follow the cluster counts, with at least one machine per cluster.
+ */
+function divideLoadByWeight(
+  owners: readonly {name: string; weight: number}[],
+  {input}: SizingContext
+): (ClusterAndMachineCounts | undefined)[] {
+  const weights = owners.map(({name, weight}) =>
+    createValueCitingScenarioField("environments", `Relative size of ${name}`, "", weight)
+  );
+  const counts = owners.map(({name}, index) =>
+    figure(
+      `Workload clusters in ${name}`,
+      "clusters",
+      createWeightedSplitFormula(index, "environment"),
+      input("clusters"),
+      ...weights
+    )
+  );
+  const hasClusters = counts.map((count) => branchOnModelValues((clusters) => clusters > 0, count));
+  const nonzeroCounts = counts.filter((_, index) => hasClusters[index]);
+
+  const extraMachines = figure(
+    "Machines beyond the first in each cluster",
+    "machines"
+  )`${input("machines")} − ${input("clusters")}`;
+
+  return counts.map((clusters, index) => {
+    if (!hasClusters[index]) return undefined;
+    const allocate = createWeightedSplitFormula(hasClusters.slice(0, index).filter(Boolean).length, "environment");
+    const allocatedExtra = figure(
+      "Additional machines in this environment",
+      "machines",
+      allocate,
+      extraMachines,
+      ...nonzeroCounts
+    );
+    return {
+      clusters,
+      machines: figure(`Machines in ${owners[index]?.name}`, "machines")`${clusters} + ${allocatedExtra}`
+    };
+  });
+}
+
+/** Returns the regions that a subfleet runs in, each with its fraction of the subfleet's workload clusters. */
+function computeRegionShares(
+  members: readonly SubfleetMember[],
+  getMemberSize: (member: SubfleetMember) => number,
+  regions: readonly Region[]
+) {
+  if (!members.some((member) => member.regions)) return regions;
+  const shareIn = (member: SubfleetMember, {name, share}: Region) =>
+    (member.regions?.includes(name) ?? true) ? share : 0;
+  const sizeIn = (region: Region) =>
+    sum(
+      members,
+      (member) => (getMemberSize(member) * shareIn(member, region)) / sum(regions, (other) => shareIn(member, other))
+    );
+
+  const total = sum(regions, sizeIn);
+  return regions.map((region) => ({...region, share: sizeIn(region) / total})).filter(({share}) => share > 0);
+}
+
+/**
+ * Creates the inputs for sizing one environment or customer as a fleet of its own, with the counts in `load`. The
+ * counts keep their link to the whole fleet's inputs, so explanations and simulations can trace them.
+ */
+function createSubfleetContext(
+  load: ClusterAndMachineCounts,
+  fields: Partial<Scenario>,
+  {scenario, catalog, ignoresMachineBenchmark}: SizingContext
+): SizingContext {
+  const size = {clusters: toNumberFromOneSample(load.clusters), machines: toNumberFromOneSample(load.machines)};
+  const subfleetContext = createSizingContext(
+    {...scenario, environments: [], customers: "none", ...size, ...fields},
+    catalog
+  );
+  return {
+    ...subfleetContext,
+    ignoresMachineBenchmark,
+    input: (key) => (key === "clusters" || key === "machines" ? load[key] : subfleetContext.input(key))
+  };
+}
+
+/**
+ * Creates the inputs for sizing the canary, a small management cluster that is upgraded first. The canary runs the
+ * fleet's platform with one workload cluster and no headroom, and ignores the user's measurements and existing nodes.
+ */
+export function createCanaryClusterSizingContext(context: SizingContext): SizingContext {
+  const clusters = createValueCitingScenarioField(
+    "upgradeFirst",
+    "Workload clusters managed by the canary",
+    "clusters",
+    1
+  );
+  const automaticTiers = {
+    etcdNodes: "auto",
+    observabilityNodes: "auto",
+    controllerNodes: "auto",
+    etcdMembers: "auto"
+  } as const;
+  const standalone = {
+    layout: "single",
+    headroomPercent: 0,
+    classes: [],
+    centraliseMetrics: false,
+    measured: {},
+    ownNodes: {}
+  } as const;
+  return createSubfleetContext(
+    {clusters, machines: context.rule("canary-machines")},
+    {...automaticTiers, ...standalone},
+    context
+  );
+}
+
+/**
+ * Returns the inputs that the management cluster `id` is sized from. The canary and each separately managed environment
+ * have their own inputs. Any other management cluster uses the fleet's `context`.
+ */
+export function findManagementClusterContext(
+  id: string,
+  {environments}: {readonly environments?: readonly {readonly ids: readonly string[]}[]},
+  context: SizingContext
+): SizingContext {
+  if (id === "canary") return createCanaryClusterSizingContext(context);
+  return (
+    (environments && splitIntoSubfleets(context)[environments.findIndex(({ids}) => ids.includes(id))]?.context) ??
+    context
+  );
+}

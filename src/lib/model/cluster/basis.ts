@@ -1,0 +1,79 @@
+// Defines one sizing strategy for each basis: calculated sizing, the NKP scaling guide, and the larger of the two.
+
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {globalBomTiers} from "../../inputs/tiers/registry.js";
+import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
+import type {SizingContext} from "../base/context.js";
+import {
+  buildScalingGuideBomLines,
+  computeScalingGuideRecommendedLayout,
+  type ScalingGuideRecommendedLayout,
+  type ScalingGuideTierAndPosition
+} from "../base/guide.js";
+import type {TraceableManagementClusterDemand} from "../demand/demand.js";
+import type {TraceablePerformanceTarget} from "../demand/targets.js";
+import {
+  raiseIopsTargetToDemand,
+  sizeNodeGroupsForEstimatedLoad,
+  upsizeScalingGuideBomToFitLoad
+} from "../nodes/node-groups.js";
+import {buildSharedServiceBomLines} from "./global-tiers.js";
+import {buildScalingGuideSharedServiceBomLines, type SharedServiceSizingInput} from "./shared-services.js";
+
+/**
+ * The inputs for sizing one management cluster. Inputs that are slow to compute are functions, called only if needed.
+ */
+interface Load {
+  readonly table: ScalingGuideTierAndPosition;
+  readonly demand: () => TraceableManagementClusterDemand;
+}
+
+/**
+ * The sizing steps that depend on the sizing method: calculated, from the NKP scaling guide, or the larger of the two.
+ */
+export interface SizingMethodImplementation {
+  /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
+  readonly advice: (context: SizingContext) => ScalingGuideRecommendedLayout | undefined;
+  readonly rows: (load: Load, context: SizingContext) => readonly BomLineHardware[];
+  readonly targets: (
+    published: readonly TraceablePerformanceTarget[],
+    load: Load,
+    context: SizingContext
+  ) => readonly TraceablePerformanceTarget[];
+  /** Returns the BOM lines of the services that all management clusters share. */
+  readonly globalTierLines: (fleet: SharedServiceSizingInput, context: SizingContext) => TraceableBomLine[];
+}
+
+const tiersOutsideGuide = globalBomTiers.filter(({isInGuide}) => !isInGuide);
+
+const guide: SizingMethodImplementation = {
+  advice: computeScalingGuideRecommendedLayout,
+  rows: ({table}, context) => buildScalingGuideBomLines(table, context),
+  targets: (published) => published,
+  globalTierLines: (fleet, context) => [
+    ...buildScalingGuideSharedServiceBomLines(fleet, context),
+    ...buildSharedServiceBomLines(tiersOutsideGuide, fleet, context)
+  ]
+};
+
+const demand: SizingMethodImplementation = {
+  advice: () => undefined,
+  rows: (load, context) => sizeNodeGroupsForEstimatedLoad(load.demand(), context),
+  targets: (published, load, context) => raiseIopsTargetToDemand(published, load.demand(), context),
+  globalTierLines: (fleet, context) => buildSharedServiceBomLines(globalBomTiers, fleet, context)
+};
+
+const larger: SizingMethodImplementation = {
+  ...guide,
+  rows: (load, context) => upsizeScalingGuideBomToFitLoad(guide.rows(load, context), load.demand(), context),
+  globalTierLines: (fleet, context) => {
+    const guideLines = buildScalingGuideSharedServiceBomLines(fleet, context);
+    const calculatedTiers = guideLines.length ? tiersOutsideGuide : globalBomTiers;
+    return [...guideLines, ...buildSharedServiceBomLines(calculatedTiers, fleet, context)];
+  }
+};
+
+const bases: Readonly<Record<Scenario["basis"], SizingMethodImplementation>> = {guide, demand, larger};
+
+export const getSizingMethodImplementation = ({scenario}: SizingContext): SizingMethodImplementation =>
+  bases[scenario.basis];

@@ -1,0 +1,184 @@
+// Estimates the IOPS, throughput and latency that each BOM line requires of its disks.
+
+import {greatest, group} from "d3-array";
+import {minFormula, sumValues} from "../../common/engine/common-formulas.js";
+import {
+  createValueCitingScenarioField,
+  createValueCitingTableCell,
+  figure,
+  type ModelValue,
+  toNumberFromOneSample
+} from "../../common/engine/value.js";
+import {getRowById} from "../../inputs/catalog/lookup.js";
+import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
+import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
+import type {SizingContext} from "../base/context.js";
+import type {TraceableManagementClusterDemand} from "../demand/demand.js";
+import {getPlatformWithEnabledComponents} from "../demand/platform.js";
+import {
+  findNumericPerformanceTarget,
+  selectPerformanceTargets,
+  type TraceablePerformanceTarget
+} from "../demand/targets.js";
+import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../evaluation/limit-usage.js";
+import {countPrometheusShards} from "../nodes/node-sizes.js";
+
+const DISK_WRITES_FILE = "demand/disk-writes.csv";
+
+/** The peak IOPS, peak throughput (MB/s) and 99th percentile write latency (ms) that a disk must support. */
+export type DiskWriteRequirements = Pick<TraceableBomLine, "iops" | "writeMBps" | "latencyMs">;
+
+export const noDiskWriteRequirements: DiskWriteRequirements = {iops: null, latencyMs: null};
+
+type Cell = "bytes" | "times" | "kBPerWrite" | "iopsAtLeast" | "writeMs";
+
+function getWriteParameters(id: string, {catalog}: SizingContext) {
+  const row = getRowById(catalog.diskWrites, id, DISK_WRITES_FILE);
+  return {row, cell: (column: Cell) => createValueCitingTableCell(DISK_WRITES_FILE, row, column)};
+}
+
+/**
+ * Estimates the disk IOPS, throughput and latency that a component such as Prometheus requires.
+ * @param id the component's row in disk-writes.csv
+ * @param load samples per second for a metrics store, or the node count for a log store
+ */
+export function estimateComponentDiskWrites(
+  id: string,
+  load: ModelValue,
+  context: SizingContext
+): DiskWriteRequirements {
+  const {row, cell} = getWriteParameters(id, context);
+  const writeMBps = figure(`${row.label}: peak write throughput`, "MB/s")`
+    ceil({bytes per sample or node}${cell("bytes")} × {samples/s or nodes}${load}
+    × {peak-to-average ratio}${cell("times")} / 10^6)`;
+  const iops = figure(`${row.label}: IOPS`, "IOPS")`
+    max({minimum}${cell("iopsAtLeast")}, 10 × ceil({MB/s}${writeMBps} × 100 / {kB per write}${cell("kBPerWrite")}))`;
+  return {iops, writeMBps, latencyMs: cell("writeMs")};
+}
+
+/** Returns etcd's disk requirements, derived from its IOPS and fsync latency targets. */
+export function estimateEtcdDiskWrites(
+  targets: readonly TraceablePerformanceTarget[],
+  context: SizingContext
+): DiskWriteRequirements {
+  const iops = findNumericPerformanceTarget(targets, "iops") ?? null;
+  const latencyMs = findNumericPerformanceTarget(targets, "fsync-p99") ?? null;
+  if (iops === null) return {iops, latencyMs};
+
+  const {cell} = getWriteParameters("etcd", context);
+  const writeMBps = figure("etcd: peak write throughput", "MB/s")`
+    ceil({IOPS}${iops} × {kB per write}${cell("kBPerWrite")} / 1000)`;
+  return {iops, writeMBps, latencyMs};
+}
+
+/** Returns the disk requirements of a hosted etcd. It serves a workload cluster, so they do not grow with the fleet. */
+function estimateHostedEtcdDiskWrites(context: SizingContext): DiskWriteRequirements {
+  const clusters = createValueCitingScenarioField(
+    "hostedControlPlanes",
+    "Clusters per hosted control plane",
+    "clusters",
+    1
+  );
+  return estimateEtcdDiskWrites(selectPerformanceTargets("small", clusters, context), context);
+}
+
+function combineWrites([
+  first = noDiskWriteRequirements,
+  ...others
+]: readonly DiskWriteRequirements[]): DiskWriteRequirements {
+  if (!others.length) return first;
+  const collect = (key: keyof DiskWriteRequirements) => [first, ...others].flatMap((writes) => writes[key] ?? []);
+  return {
+    iops: sumValues("IOPS", "IOPS", collect("iops")),
+    writeMBps: sumValues("Peak write throughput", "MB/s", collect("writeMBps")),
+    latencyMs: figure("Write latency (p99)", "ms", minFormula, ...collect("latencyMs"))
+  };
+}
+
+function computeSamplesPerSecond(series: ModelValue, {input}: SizingContext): ModelValue {
+  return figure("Samples per second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
+}
+
+/**
+ * Returns a function that estimates a BOM line's disk requirements by combining those of the components on its nodes:
+ * etcd, Prometheus and the log store.
+ */
+export function createDiskWriteEstimator(
+  rows: readonly BomLineHardware[],
+  demand: TraceableManagementClusterDemand,
+  targets: () => readonly TraceablePerformanceTarget[],
+  context: SizingContext
+): (row: BomLineHardware) => DiskWriteRequirements {
+  const platform = getPlatformWithEnabledComponents(context);
+  const prometheusRole = findPrometheusNodeRole(rows);
+  const workerRole = findNodeGroupRunningControllers(rows)?.row.role ?? "control-plane";
+  const hasLogs = platform.components.some(({row}) => row.topic === "logs");
+
+  return (row) => {
+    const {role, hostsEtcd} = row;
+    const writes: DiskWriteRequirements[] = [];
+    if (hostsEtcd) writes.push(estimateEtcdDiskWrites(targets(), context));
+    if (getBomComponentRoleDefinition(role).runsEtcdPods) writes.push(estimateHostedEtcdDiskWrites(context));
+    if (role === prometheusRole) {
+      writes.push(
+        estimateComponentDiskWrites(
+          "prometheus",
+          computeSamplesPerSecond(countSeriesPerNode(row, demand, context), context),
+          context
+        )
+      );
+    }
+    if (role === workerRole && hasLogs) {
+      const nodes = rows.map((row) => row.nodes.plan);
+      writes.push(estimateComponentDiskWrites("logs", sumValues("Nodes that send logs", "nodes", nodes), context));
+    }
+    return combineWrites(writes);
+  };
+}
+
+/**
+ * Returns the number of Prometheus series that one node writes. A node that Prometheus shares with other components
+ * runs one Prometheus shard, and a node dedicated to Prometheus can run several.
+ */
+function countSeriesPerNode(
+  {role, nodes}: BomLineHardware,
+  demand: TraceableManagementClusterDemand,
+  context: SizingContext
+): ModelValue {
+  const series = demand.series.likely;
+  if (role !== "observability")
+    return figure("Series per Prometheus shard", "series")`
+      {total series}${series} / {shards}${countPrometheusShards(demand, false, context)}`;
+  return figure("Series per Prometheus node", "series")`
+    {replicas}${context.rule("prometheus-replicas")} × {total series}${series} / {nodes}${nodes.plan}`;
+}
+
+const writeMetrics = [
+  ["write-iops", "iops", "IOPS"],
+  ["write-throughput", "writeMBps", "MB/s"],
+  ["write-p99", "latencyMs", "ms"]
+] as const;
+
+/**
+ * Returns the disk IOPS, throughput and latency targets for each kind of node in a BOM, taken from its line with the
+ * highest IOPS. Nodes that run etcd are skipped, because etcd has its own published targets.
+ */
+export function buildDiskPerformanceTargets(bill: readonly TraceableBomLine[]): TraceablePerformanceTarget[] {
+  const lines = bill.filter(({hostsEtcd, iops}) => !hostsEtcd && iops !== null);
+  return Array.from(group(lines, ({role}) => role)).flatMap(([role, roleLines]) => {
+    const line = greatest(roleLines, ({iops}) => toNumberFromOneSample(iops ?? 0)) as TraceableBomLine;
+    return writeMetrics.flatMap(([metric, key, unit]): TraceablePerformanceTarget[] => {
+      const value = line[key];
+      if (value === null || value === undefined) return [];
+      const provenance = {
+        source: "headroom",
+        section: "Disk writes",
+        kind: "estimate",
+        printed: "",
+        correction: ""
+      } as const;
+      const reason = `Based on peak write load (${line.component})`;
+      return [{role, metric, value, unit, source: provenance.source, reason, alternatives: [{...provenance, value}]}];
+    });
+  });
+}

@@ -1,0 +1,273 @@
+// Prices each BOM line in a cloud: its instances and disks, managed control plane, object storage and networking.
+
+import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {branchOnModelValues, branchOnNestedModelValues} from "../../common/engine/value.js";
+import type {MessageParams} from "../../common/text/message-template.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {isReplaceableByManagedControlPlane, type TraceableBomLine} from "../base/bill.js";
+import {canSplitBomRoleAcrossVms, needsDedicatedCores} from "./host-packing.js";
+import {type CloudInstanceCharge, listCloudInstanceCharges, priceCloudInstanceCharges} from "./instance-purchases.js";
+import {
+  type CloudRegionOfferings,
+  findCheapestInstance,
+  findSimilarLargerInstance,
+  getCloudRegionOfferings,
+  type InstanceRequirements,
+  type InstanceSearchResult,
+  type InstanceTypesChosenForBomLine,
+  type NoMatchingInstanceReason,
+  type PricedInstanceWithDisks,
+  shrinkInstanceDataDisk
+} from "./instances.js";
+import {createObjectDeduplicator, memoizeByBomLineSize} from "./price-cache.js";
+import {
+  type BomLineHardwareNeeds,
+  type BomLineNodeCountAndSize,
+  type CostLinesAndUnpricedItems,
+  copyCostLineToBomLine,
+  findPriceRegion,
+  findPriceTiers,
+  getBomLineNodeCountAndSize,
+  type PlanForPricing,
+  type PricingContext,
+  pickBomLineHardwareNeeds,
+  type TraceableCostLine,
+  type UnpricedItem
+} from "./pricing.js";
+import {priceCloudNetworking, priceCloudObjectStorage, priceManagedControlPlane} from "./services.js";
+
+interface CloudCost extends CostLinesAndUnpricedItems {
+  readonly fits: readonly InstanceTypesChosenForBomLine[];
+}
+
+/** Prices every BOM line in a cloud and reports the lines that have no price. Data transfer is priced separately. */
+export function priceCloudResources(plan: PlanForPricing, pricing: PricingContext): CloudCost {
+  const priced = plan.bill.flatMap((line) => priceLine(line, plan, pricing));
+  return {
+    lines: priced.flatMap(({lines = []}) => lines),
+    unpriced: priced.flatMap(({unpriced = []}) => unpriced),
+    fits: priced.flatMap(({fits = []}) => fits)
+  };
+}
+
+function priceLine(line: TraceableBomLine, plan: PlanForPricing, pricing: PricingContext): Partial<CloudCost>[] {
+  const priceRegion = findPriceRegion(line.region, pricing);
+  if (priceRegion === undefined)
+    return [reportUnpriced(line, "regions", "place", {known: pricing.book.regions[0]?.region}, pricing)];
+
+  const ifPriced = (item: string, lines: readonly TraceableCostLine[]) =>
+    findPriceTiers(pricing.book, priceRegion, item).length
+      ? {lines}
+      : reportMissingPrice(line, priceRegion, item, pricing);
+  const usage = {line, plan, place: priceRegion, pricing};
+  const network = {lines: priceCloudNetworking(usage)};
+  if (pricing.scenario.managedControlPlane && isReplaceableByManagedControlPlane(line))
+    return line.role === "etcd" ? [] : [ifPriced("control-plane/standard", priceManagedControlPlane(usage)), network]; // etcd is in the fee
+
+  const machines = needsVms(line) ? priceMachines(line, priceRegion, pricing) : {};
+  return [
+    machines,
+    line.objectTB ? ifPriced("object/capacity", priceCloudObjectStorage(usage, line.objectTB)) : {},
+    network
+  ];
+}
+
+/** Returns whether a BOM line needs at least one VM in its high estimate. */
+function needsVms({instances, nodes, vcpu}: TraceableBomLine): boolean {
+  return branchOnModelValues((count, cores) => count > 0 && cores > 0, instances ?? nodes.high, vcpu.high);
+}
+
+function priceMachines(line: TraceableBomLine, priceRegion: string, pricing: PricingContext): Partial<CloudCost> {
+  const priced = priceMachinesOfSize(line, priceRegion, pricing);
+  if (priced.fit === null) return reportNoFit(line, priceRegion, priced, pricing);
+  const fits = [{...priced.fit, lineId: line.id, region: line.region}];
+  return {lines: priced.lines.map((costLine) => copyCostLineToBomLine(line, costLine)), fits};
+}
+
+const getMarket = memoize((pricing: PricingContext, priceRegion: string) =>
+  getCloudRegionOfferings(pricing.book, priceRegion, pricing.scenario)
+);
+
+const priceMachinesOfSize = memoizeByBomLineSize((line, priceRegion: string, pricing: PricingContext) => {
+  const market = getMarket(pricing, priceRegion);
+  const intern = createObjectDeduplicator(getChoiceKey);
+  const {value: systemGB} = getModelParameterRow(pricing.catalog, "node-system-storage");
+  const chosen = branchOnNestedModelValues(pickBomLineHardwareNeeds(line), (sized) =>
+    intern(chooseInstances(line, sized, systemGB, market))
+  );
+  if (chosen.selection === null) {
+    const anyArchitecture = getCloudRegionOfferings(market.book, priceRegion, {
+      ...pricing.scenario,
+      architecture: "any"
+    });
+    return {
+      fit: null,
+      noMatch: chosen.noMatch,
+      otherArchitecture: findCheapestInstance(chosen.requirements, anyArchitecture).chosen !== null
+    };
+  }
+
+  const {selection, requirements, fitted} = chosen;
+  const candidates = buildLowPlanHigh((bound) => selection[bound].candidate);
+  const purchases = buildLowPlanHigh((bound) => selection[bound].purchases);
+  return {
+    fit: describeFit(line, candidates, requirements, fitted, market),
+    lines: priceCloudInstanceCharges(line, purchases, pricing)
+  };
+});
+
+/** The cloud instance and billable items for a BOM line's low, planned and high estimates, or why no instance fits. */
+type InstanceChoice =
+  | {readonly selection: null; readonly noMatch: NoMatchingInstanceReason; readonly requirements: InstanceRequirements}
+  | {
+      readonly selection: LowPlanHigh<{
+        readonly candidate: PricedInstanceWithDisks;
+        readonly purchases: CloudInstanceCharge[];
+      }>;
+      readonly requirements: LowPlanHigh<InstanceRequirements>;
+      readonly fitted: InstanceSearchResult;
+    };
+
+function chooseInstances(
+  line: TraceableBomLine,
+  sized: BomLineHardwareNeeds,
+  systemGB: number,
+  market: CloudRegionOfferings
+): InstanceChoice {
+  const requirements = buildLowPlanHigh((bound) =>
+    buildRequirements(line, getBomLineNodeCountAndSize(sized, bound), systemGB)
+  );
+  const fitted = findCheapestInstance(requirements.plan, market);
+  const highest = findCheapestInstance(requirements.high, market);
+  if (!fitted.chosen) return {selection: null, noMatch: fitted, requirements: requirements.plan};
+  if (!highest.chosen) return {selection: null, noMatch: highest, requirements: requirements.high};
+
+  const chosen = chooseConsistentInstances(fitted.chosen, highest.chosen, requirements, market);
+  const bought = buildLowPlanHigh((bound) => ({
+    candidate: chosen[bound],
+    purchases: listCloudInstanceCharges(chosen[bound], requirements[bound], market)
+  }));
+  return {selection: bought, requirements, fitted: chosen.plan === fitted.chosen ? fitted : highest};
+}
+
+/**
+ * Chooses a BOM line's cloud instance for its low, planned and high load estimates. Choosing each one independently
+ * could make a cost line fall as the load rises, so the three are kept similar:
+ * - Low: the planned instance, with its data disk shrunk to fit.
+ * - High: the cheapest similar instance that is large enough. If necessary, its payment option may differ. So may its
+ *   disk type, if the planned disks are free.
+ *
+ * If no similar instance is large enough, all three use `highest`, the cheapest instance for the high estimate.
+ */
+function chooseConsistentInstances(
+  plan: PricedInstanceWithDisks,
+  highest: PricedInstanceWithDisks,
+  needs: LowPlanHigh<InstanceRequirements>,
+  market: CloudRegionOfferings
+): LowPlanHigh<PricedInstanceWithDisks> {
+  const isSame = highest.instance === plan.instance && highest.disk.volume === plan.disk.volume;
+  const findSimilar = (changed: Partial<PricedInstanceWithDisks>) =>
+    findSimilarLargerInstance({...plan, ...changed}, needs.high, market);
+  const onOtherDisk = () =>
+    plan.disk.usdPerMonth || plan.system?.usdPerMonth ? undefined : findSimilar({disk: highest.disk});
+  const high =
+    isSame && highest.parts === plan.parts
+      ? highest
+      : (findSimilar({}) ?? findSimilar({allUpfront: !plan.allUpfront}) ?? onOtherDisk());
+
+  const planned = high ? plan : shrinkInstanceDataDisk(highest, needs.plan, market);
+  return {low: shrinkInstanceDataDisk(planned, needs.low, market), plan: planned, high: high ?? highest};
+}
+
+/**
+ * Returns a key that is equal for two cloud instance selections with the same instance types, volume types and price
+ * IDs.
+ */
+function getChoiceKey({selection}: InstanceChoice): string {
+  if (selection === null) return "nothing";
+  const names = ({candidate: {instance, parts, disk}, purchases}: (typeof selection)["plan"]) =>
+    `${instance} ${parts} ${disk.volume} ${purchases.map(({row}) => row.id)}`;
+  return lowPlanHighKeys.map((bound) => names(selection[bound])).join(", ");
+}
+
+function describeFit(
+  {id, region}: TraceableBomLine,
+  chosen: LowPlanHigh<PricedInstanceWithDisks>,
+  {plan: need}: LowPlanHigh<InstanceRequirements>,
+  fitted: InstanceSearchResult,
+  market: CloudRegionOfferings
+): InstanceTypesChosenForBomLine {
+  const {parts, vcpu, memoryGiB} = chosen.plan;
+  return {
+    lineId: id,
+    region,
+    priceRegion: market.region,
+    chosen,
+    runnersUp: fitted.chosen ? fitted.runnersUp : [],
+    rejected: fitted.rejected,
+    stranded: {vcpu: parts * vcpu - need.vcpu, memoryGiB: parts * memoryGiB - need.memoryGiB},
+    warnings: listFitWarnings(chosen.plan, need, market)
+  };
+}
+
+function listFitWarnings(
+  {disk, shorterTerm}: PricedInstanceWithDisks,
+  need: InstanceRequirements,
+  {volumes}: CloudRegionOfferings
+): InstanceTypesChosenForBomLine["warnings"] {
+  const volume = volumes.find(({name}) => name === disk.volume)?.volume;
+  const isLatencyUnknown = need.latencyMs !== null && (volume?.writeMsHigh ?? null) === null;
+  return [
+    ...(need.hostsEtcd && disk.volume === "local" ? (["ephemeral-etcd"] as const) : []),
+    ...(shorterTerm ? (["shorter-term"] as const) : []),
+    ...(isLatencyUnknown ? (["latency-unknown"] as const) : [])
+  ];
+}
+
+function buildRequirements(
+  {role, hostsEtcd}: TraceableBomLine,
+  size: BomLineNodeCountAndSize,
+  systemGB: number
+): InstanceRequirements {
+  const {vcpu, memoryGiB, storageGB, iops, writeMBps, latencyMs} = size;
+  const critical = hostsEtcd || needsDedicatedCores(role);
+  const divisible = canSplitBomRoleAcrossVms(role) && !hostsEtcd;
+  return {vcpu, memoryGiB, storageGB, systemGB, iops, writeMBps, latencyMs, critical, hostsEtcd, divisible};
+}
+
+type LineLocation = Pick<TraceableBomLine, "id" | "region">;
+type FitFailure = {readonly noMatch: NoMatchingInstanceReason; readonly otherArchitecture: boolean};
+
+function reportUnpriced(
+  line: LineLocation,
+  field: UnpricedItem["field"],
+  id: string,
+  params: MessageParams,
+  pricing: PricingContext
+) {
+  const {book, scenario, catalog} = pricing;
+  // The global tier runs in the first region.
+  const region = line.region === GLOBAL_REGION ? (scenario.regions[0]?.name ?? line.region) : line.region;
+  const named = scenario.regions.find(({name}) => name === region)?.priceRegion;
+  const lineParams = {line: line.id, region, named, book: book.customName || book.id};
+  const message = formatMessage(catalog, `unpriced/${id}`, {...lineParams, ...params});
+  return {unpriced: [{lineId: line.id, region: line.region, field, message}]};
+}
+
+const reportMissingPrice = (line: LineLocation, priceRegion: string, item: string, pricing: PricingContext) =>
+  reportUnpriced(line, pricing.book.customName ? "ownBook" : "regions", "item", {place: priceRegion, item}, pricing);
+
+function reportNoFit(
+  line: LineLocation,
+  priceRegion: string,
+  {noMatch, otherArchitecture: isOther}: FitFailure,
+  pricing: PricingContext
+) {
+  if (noMatch.constraint === "instances" && !isOther)
+    return reportMissingPrice(line, priceRegion, "instances", pricing);
+  const field = isOther ? "architecture" : noMatch.constraint === "size" ? "priceBook" : "regions";
+  return reportUnpriced(line, field, noMatch.constraint, {...noMatch.params, isOther}, pricing);
+}

@@ -1,0 +1,742 @@
+// Prices a sized plan. It collects the cost lines of a cloud or of on-premises hosts, totals them, and breaks the total
+// down by role, region, management cluster and BOM line.
+
+import {group, groups, sort, sum} from "d3-array";
+import {
+  exactCostSumFormula,
+  fractionOfTotalFormula,
+  MONTHS_PER_YEAR,
+  sumValues
+} from "../../common/engine/common-formulas.js";
+import {
+  buildLowPlanHigh,
+  createExactLowPlanHigh,
+  type LowPlanHigh,
+  lowPlanHighKeys
+} from "../../common/engine/estimates.js";
+import {type Formula, formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  createValueCitingScenarioField,
+  defineLazyProperties,
+  evaluateAsNumbers,
+  figure,
+  getModelValueCacheKey,
+  lazy,
+  type ModelValue,
+  type ModelValuesAsNumbers,
+  toLowPlanHigh,
+  toNumberBranchingOnSamples
+} from "../../common/engine/value.js";
+import {escapeDottedPathSegment, formatNumber} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {PriceBook, PriceBookId} from "../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {
+  type BomComponentRole,
+  type CommitmentTerm,
+  getProviderMetadata,
+  providers
+} from "../../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {licenseUnits} from "../../inputs/scenario/price-fields.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
+import type {PlanBomLine, TraceableBomLine} from "../base/bill.js";
+import {countFleetMachines, createSizingContext, getWorkloadWorkerVcpu} from "../base/context.js";
+import {priceCloudResources} from "./cloud.js";
+import {
+  computeBomLineCostWeights,
+  groupPricedBomLinesByRegion,
+  priceExternalObjectStorage,
+  priceNewServers,
+  priceVmsOnExistingHosts,
+  type ServersToBuyInRegion
+} from "./hosts.js";
+import type {InstanceTypesChosenForBomLine} from "./instances.js";
+import {
+  attributeCostToBomLine,
+  attributeCostToRegion,
+  type CostCategory,
+  type CostLinesAndUnpricedItems,
+  createCostLine,
+  type FleetToPriceRegionMapping,
+  fleetWideCostCategories,
+  getCostParameterEstimate,
+  getOverridablePriceIds,
+  mapToPriceRegion,
+  type PlanForPricing,
+  type PricingContext,
+  serverCostCategories,
+  sumCostAmounts,
+  type TraceableCostLine,
+  type UnpricedItem,
+  type UsdAmountWithId,
+  userSuppliedPriceCitation
+} from "./pricing.js";
+import {type CostLinesWithHardware, summarizeProvisionedHardware} from "./purchase-summary.js";
+import {computeDepreciationShareOfHostCost} from "./servers.js";
+import {priceManagedMetrics} from "./services.js";
+import {priceDataTransfer} from "./traffic.js";
+
+/**
+ * The cost of a plan in USD, as values that record their formulas and sources. Every total equals the sum of its lines
+ * to the cent.
+ */
+export interface TraceablePlanCost {
+  readonly currency: "USD";
+  readonly priceBook: PriceBookId;
+  readonly commitment: CommitmentTerm;
+  /** The name of the user's custom price book, or "" if none is used. */
+  readonly ownBook: string;
+  readonly bookVersion: string;
+  /** For each region of the fleet, the price book region whose prices it uses. The list is empty on premises. */
+  readonly places: readonly FleetToPriceRegionMapping[];
+  readonly changedPrices: number;
+  readonly month: LowPlanHigh<ModelValue>;
+  readonly year: LowPlanHigh<ModelValue>;
+  /**
+   * The upfront cost in USD. Servers and prepayments are also amortized into `month`, but one-time costs that the user
+   * entered are not.
+   */
+  readonly upfront: LowPlanHigh<ModelValue>;
+  /** The recurring payments in USD per month, without amortized prepayments or depreciation of existing hosts. */
+  readonly eachMonth: LowPlanHigh<ModelValue>;
+  /** The amortized monthly cost per workload cluster, in USD. */
+  readonly perCluster: LowPlanHigh<ModelValue>;
+  /** The amortized monthly cost per machine, in USD. */
+  readonly perMachine: LowPlanHigh<ModelValue>;
+  readonly lines: readonly TraceableCostLine[];
+  readonly byRole: readonly CostShare<CostAllocation["role"]>[];
+  readonly byRegion: readonly CostShare<string>[];
+  readonly byManagementCluster: readonly CostShare<string>[];
+  readonly byKind: readonly CostShare<CostCategory>[];
+  /** The cost of each BOM line. Costs that belong to no BOM line have the ID "fleet". */
+  readonly byLine: readonly (CostShare<string> & LinePayments)[];
+  /** The instance type and disks chosen for each BOM line. The list is empty on premises. */
+  readonly fits: readonly InstanceTypesChosenForBomLine[];
+  /** The servers to buy in each region. The list is empty in a cloud. */
+  readonly hosts: readonly ServersToBuyInRegion[];
+  readonly unpriced: readonly UnpricedItem[];
+  readonly notIncluded: readonly ExcludedCost[];
+}
+
+/** A plan's cost in USD: its line items, totals and breakdowns. Amounts are plain numbers, without formulas. */
+export type PlanCostBreakdown = ModelValuesAsNumbers<TraceablePlanCost>;
+/** One billed item of a plan, such as instance hours, with its unit price, quantity and cost as plain numbers. */
+export type CostLineItem = ModelValuesAsNumbers<TraceableCostLine>;
+
+/** The cost lines of a plan with their amortized, upfront and recurring totals. */
+export interface CostTotals extends CostLinesWithHardware, Pick<TraceablePlanCost, "month" | "upfront" | "eachMonth"> {}
+
+/** Prices a plan and returns only its cost lines and totals, without breakdowns by role, region or BOM line. */
+export function computeCostTotals(plan: PlanForPricing, pricing: PricingContext): CostTotals {
+  const infrastructure = priceInfrastructure(plan, pricing);
+  const metrics = priceManagedMetrics(pricing);
+  const lines = [
+    ...infrastructure.lines,
+    ...metrics.lines,
+    ...priceLicenses(plan, infrastructure, pricing),
+    ...priceUserCosts(pricing.scenario)
+  ];
+  const payments = splitPayments(lines, pricing);
+
+  return {
+    ...infrastructure,
+    lines,
+    unpriced: [...infrastructure.unpriced, ...metrics.unpriced],
+    month: sumCostAmounts("Amortized monthly", "USD/month", lines),
+    upfront: sumCostAmounts("Upfront (CapEx)", "USD", payments.atStart),
+    eachMonth: sumCostAmounts("Monthly (OpEx)", "USD/month", payments.eachMonth)
+  };
+}
+
+/** Computes the full cost of a plan. The breakdowns by role, region and BOM line are computed on first access. */
+export function computeCost(plan: PlanForPricing, pricing: PricingContext): TraceablePlanCost {
+  const {book, scenario, catalog} = pricing;
+  const {lines, month, upfront, eachMonth, unpriced, fits, hosts} = computeCostTotals(plan, pricing);
+  const allocations = lazy(() => allocateCosts({lines, unpriced}, plan, pricing));
+  const costPer = (label: string, field: "clusters" | "machines", fieldLabel: string) => {
+    const count = createValueCitingScenarioField(field, fieldLabel, field, scenario[field]);
+    return figure(label, "USD/month", fractionOfTotalFormula, month, count);
+  };
+
+  const eagerFields = {
+    currency: "USD",
+    priceBook: book.id,
+    commitment: scenario.commitment,
+    ownBook: book.customName,
+    bookVersion: book.version,
+    places: scenario.regions.flatMap((region) => mapToPriceRegion(region, book) ?? []),
+    changedPrices: Object.keys(scenario.prices).filter((id) => getOverridablePriceIds(book).has(id)).length,
+    month,
+    year: figure("Amortized annual cost", "USD/year", annualCostFormula, month),
+    upfront,
+    eachMonth,
+    perCluster: costPer("Amortized monthly cost per workload cluster", "clusters", "Workload clusters"),
+    perMachine: costPer("Amortized monthly cost per machine", "machines", "Machines"),
+    lines,
+    fits,
+    hosts,
+    unpriced
+  } as const;
+
+  return defineLazyProperties(eagerFields, {
+    notIncluded: () => listUnmodeledCosts(scenario, catalog, book),
+    byRole: () => groupCostShares("role", allocations(), ({role}) => role, month),
+    byRegion: () => groupCostShares("region", lines, ({region}) => region, month),
+    byManagementCluster: () =>
+      groupCostShares(
+        "management cluster",
+        allocations(),
+        (allocation) => allocation.managementCluster ?? FLEET_WIDE_COST_GROUP_ID,
+        month
+      ),
+    byKind: () => groupCostShares("cost type", lines, ({kind}) => kind, month),
+    byLine: () =>
+      withPayments(groupCostShares("BOM line", allocations(), getBomLineId, month), {lines, unpriced}, plan, pricing)
+  });
+}
+
+const getBomLineId = ({lineId}: CostAllocation) => lineId ?? FLEET_WIDE_COST_GROUP_ID;
+
+/** The upfront payment and the recurring monthly payment for one item, in USD. */
+interface LinePayments {
+  readonly atStart: LowPlanHigh<ModelValue>;
+  readonly eachMonth: LowPlanHigh<ModelValue>;
+}
+
+const costWithoutDepreciation = formula("{amortized monthly cost} × (1 − {depreciation share}), to the cent");
+
+/**
+ * Splits cost lines into upfront payments (`atStart`) and monthly payments (`eachMonth`). In both lists, the amount is
+ * in each line's `month` property, despite its name.
+ */
+function splitPayments(lines: readonly TraceableCostLine[], pricing: PricingContext) {
+  const depreciationShare = lines.some(({kind}) => kind === "hosts") ? computeDepreciationShareOfHostCost(pricing) : 0;
+  const monthly = ({kind, month}: TraceableCostLine) =>
+    kind === "hosts" ? figure("Monthly (OpEx)", "USD/month", costWithoutDepreciation, month, depreciationShare) : month;
+  return {
+    atStart: lines.filter(({upfront}) => upfront).map((line) => ({...line, month: line.upfront ?? line.month})),
+    eachMonth: lines.filter(({upfront}) => !upfront).map((line) => ({...line, month: monthly(line)}))
+  };
+}
+
+/** Returns the recurring payment in USD per month for each cost line ID. Lines that are paid upfront are omitted. */
+export function computeMonthlyPaymentsByCostLine(
+  {lines}: Pick<PlanCostBreakdown, "lines">,
+  pricing: PricingContext
+): ReadonlyMap<string, number> {
+  return new Map(
+    evaluateAsNumbers(() =>
+      splitPayments(lines, pricing).eachMonth.map(
+        ({id, month}) => [id, toNumberBranchingOnSamples(month.plan)] as const
+      )
+    )
+  );
+}
+
+/**
+ * Adds two lazily computed properties to each BOM line's cost: `atStart` (upfront payment) and `eachMonth` (monthly
+ * payment).
+ */
+function withPayments(
+  byLine: readonly CostShare<string>[],
+  priced: CostLinesAndUnpricedItems,
+  plan: PlanForPricing,
+  pricing: PricingContext
+) {
+  const payments = splitPayments(priced.lines, pricing);
+  const allocations = memoize((key: keyof LinePayments) =>
+    group(allocateCosts({...priced, lines: payments[key]}, plan, pricing, key === "atStart"), getBomLineId)
+  );
+  return byLine.map((line) =>
+    defineLazyProperties(line, {
+      atStart: () => sumCostAmounts("Upfront (CapEx)", "USD", allocations("atStart").get(line.id) ?? []),
+      eachMonth: () => sumCostAmounts("Monthly (OpEx)", "USD/month", allocations("eachMonth").get(line.id) ?? [])
+    })
+  );
+}
+
+function priceInfrastructure(plan: PlanForPricing, pricing: PricingContext): CostLinesWithHardware {
+  if (pricing.book.id === "onprem") {
+    if (pricing.scenario.hosts === "new") return {...priceNewServers(plan, pricing), fits: []};
+    const {lines, unpriced} = priceVmsOnExistingHosts(plan, pricing);
+    return {lines: [...lines, ...priceExternalObjectStorage(plan, pricing)], unpriced, fits: [], hosts: []};
+  }
+
+  const cloud = priceCloudResources(plan, pricing);
+  const transfer = priceDataTransfer(plan, pricing);
+  return {
+    lines: [...cloud.lines, ...transfer.lines],
+    unpriced: [...cloud.unpriced, ...transfer.unpriced],
+    fits: cloud.fits,
+    hosts: []
+  };
+}
+
+/** The formula that converts a monthly cost to an annual cost, rounded to the cent. */
+export const annualCostFormula: Formula = {
+  names: ["month"],
+  format: (month) => `${month} × ${MONTHS_PER_YEAR}`,
+  apply: (month = 0) => Math.round(month * 100 * MONTHS_PER_YEAR) / 100
+};
+
+/**
+ * A cost that Headroom does not estimate, such as licenses. `month` is the user's own amount in USD per month. It is 0
+ * if the user entered a one-time cost or a unit price instead, and `null` if the user entered nothing.
+ */
+interface ExcludedCost {
+  readonly id: string;
+  readonly item: string;
+  readonly why: string;
+  readonly month: number | null;
+}
+
+const buysServers = ({priceBook, hosts}: Scenario) => priceBook === "onprem" && hosts === "new";
+
+/**
+ * Decides which entries of the "costs not included" list apply to a scenario, by cost ID. An entry without a condition
+ * always applies. For example, racks are listed only if the plan buys servers. The Thanos compactor is listed only for
+ * plans sized by the NKP scaling guide, because other BOMs include it.
+ */
+const exclusionConditions: Readonly<Record<string, (scenario: Scenario) => boolean>> = {
+  "thanos-compactor": (scenario) => getSizingMethodTraits(scenario).usesScaleTiers,
+  ...Object.fromEntries(providers.flatMap(buildVendorExclusion)),
+  network: buysServers,
+  hypervisor: (scenario) => buysServers(scenario) && !usesBareMetalNodes(scenario),
+  racks: buysServers
+};
+
+function buildVendorExclusion(id: Scenario["provider"]) {
+  const item = getProviderMetadata(id).maker?.costItem;
+  return item ? [[item, (scenario: Scenario) => scenario.provider === id && !pricesVmManagers(scenario)] as const] : [];
+}
+
+/**
+ * Lists the costs that Headroom does not estimate, such as licenses, with any amounts that the user entered for them.
+ */
+export function listUnmodeledCosts(scenario: Scenario, catalog: Catalog, book = catalog.prices): ExcludedCost[] {
+  return catalog.notIncluded.flatMap(({id, item, why}) => {
+    const isEntered = id in scenario.oneTimeCosts || (id === "licences" && hasLicenseRate(scenario, book));
+    const month = scenario.ownCosts[id] ?? (isEntered ? 0 : null);
+    return month !== null || (exclusionConditions[id]?.(scenario) ?? true) ? {id, item, why, month} : [];
+  });
+}
+
+/** Returns whether the user set a license price, even 0, for a platform or per host core. */
+function hasLicenseRate({licences, prices}: Scenario, book: PriceBook | undefined): boolean {
+  const perCoreLicense = book?.host.find(({id}) => id === "onprem/licence-usd-per-core");
+  return (
+    Object.keys(licences).length > 0 ||
+    (!!perCoreLicense &&
+      (perCoreLicense.id in prices ||
+        perCoreLicense.likely > 0 ||
+        perCoreLicense.source === userSuppliedPriceCitation.source))
+  );
+}
+
+/** Returns whether a plan's cost omits licenses because the user entered no license price. */
+export const lacksLicenseCosts = ({notIncluded}: Pick<PlanCostBreakdown, "notIncluded">): boolean =>
+  notIncluded.some(({id, month}) => id === "licences" && month === null);
+
+/** Converts USD to the currency that the scenario sets, as in "395 EUR". Returns "" if it sets no currency. */
+export function formatInScenarioCurrency(usd: number, {currency}: Pick<Scenario, "currency">): string {
+  const [[name, rate] = ["", 0]] = Object.entries(currency);
+  return name && `${formatNumber(Math.round(usd * rate))} ${name}`;
+}
+
+/**
+ * Lists the names of the costs that the totals omit: Headroom does not estimate them, and the user entered no amount.
+ */
+export function listOmittedCostNames({notIncluded}: Pick<PlanCostBreakdown, "notIncluded">): string[] {
+  return notIncluded.flatMap(({item, month}) => (month === null ? item : []));
+}
+
+const userEnteredProvenance = {confidence: "high", kind: "estimate", source: "scenario"} as const;
+
+/**
+ * Prices platform licenses at the user's annual rates per vCPU or core. Each rate applies to either the workload
+ * clusters' workers or the management plane's VMs.
+ */
+function priceLicenses(
+  plan: PlanForPricing,
+  priced: CostLinesWithHardware,
+  pricing: PricingContext
+): TraceableCostLine[] {
+  const {scenario, catalog} = pricing;
+  return licenseUnits.flatMap((id) => {
+    const usd = scenario.licences[id];
+    if (usd === undefined) return [];
+
+    const context = createSizingContext(scenario, catalog);
+    const item = formatMessage(catalog, `licences/${id}`);
+    const unit = id.endsWith("Core") ? "cores" : "vCPU";
+    const vcpu = id.startsWith("fleet")
+      ? figure("Fleet worker vCPU", "vCPU")`
+        {workers}${countFleetMachines(context).workers} × {vCPU per worker}${getWorkloadWorkerVcpu(context)}`
+      : summarizeProvisionedHardware(plan, priced, pricing).totals.vcpu;
+    const cores = () =>
+      figure("Cores", unit)`ceil({vCPU}${vcpu} / {vCPU per core}${context.rule("licence-vcpu-per-core")})`;
+
+    const price = figure(
+      `${item}: monthly unit price`,
+      "USD/month"
+    )`{annual price}${createValueCitingScenarioField("licences", item, "USD/year", usd)} / 12`;
+    const identity = {
+      ...attributeCostToRegion(`licences/${id}`, "own", GLOBAL_REGION),
+      item,
+      priceId: "",
+      unit
+    };
+    return createCostLine(
+      identity,
+      createExactLowPlanHigh(price),
+      toLowPlanHigh(unit === "cores" ? cores() : vcpu),
+      userEnteredProvenance,
+      pricing
+    );
+  });
+}
+
+/** Builds cost lines for the monthly and one-time costs that the user entered. One-time costs are not amortized. */
+function priceUserCosts(scenario: Scenario): TraceableCostLine[] {
+  const oneMonth = createExactLowPlanHigh(createValueCitingScenarioField("ownCosts", "Months", "months", 1));
+  const line = (id: string, unit: string, usd: number, upfront: LowPlanHigh<ModelValue> | null) => {
+    const identity = {
+      ...attributeCostToRegion(`own/${id}`, "own", GLOBAL_REGION),
+      item: id,
+      priceId: "",
+      unit
+    };
+    const price = createValueCitingScenarioField("ownCosts", `Monthly cost entered for ${id}`, "USD/month", usd);
+    return createCostLine(
+      identity,
+      createExactLowPlanHigh(price),
+      oneMonth,
+      userEnteredProvenance,
+      {scenario},
+      upfront
+    );
+  };
+  return [
+    ...Object.entries(scenario.ownCosts).map(([id, usd]) => line(id, "month", usd, null)),
+    ...Object.entries(scenario.oneTimeCosts).map(([id, usd]) =>
+      line(
+        id,
+        "once",
+        0,
+        createExactLowPlanHigh(
+          createValueCitingScenarioField("oneTimeCosts", `One-time cost entered for ${id}`, "USD", usd)
+        )
+      )
+    )
+  ];
+}
+
+/** Sums the one-time costs that the user entered, in USD. Unlike other upfront costs, they never recur. */
+export function sumOneTimeCosts({lines}: Pick<PlanCostBreakdown, "lines">): number {
+  return exactCostSumFormula.apply(0, ...lines.map(({kind, upfront}) => (kind === "own" && upfront?.plan) || 0));
+}
+
+/** Cost lines that have the same item, price and quantity, merged into one table row. */
+export interface IdenticalCostLineGroup {
+  /** The first line of the group. */
+  readonly line: CostLineItem;
+  readonly count: number;
+  readonly regions: string[];
+  /** The path that `explain()` takes to show how this row's cost is calculated. It starts with `cost.lines`. */
+  readonly path: string;
+  readonly quantity: LowPlanHigh;
+  readonly month: LowPlanHigh;
+}
+
+/** Groups cost lines that have the same item, price and quantity, in order of first appearance. */
+export function groupIdenticalCostLines(lines: readonly CostLineItem[]): IdenticalCostLineGroup[] {
+  return groups(lines, costKey).map(([, matching]) => {
+    const line = matching[0] as CostLineItem;
+    return {
+      line,
+      count: matching.length,
+      regions: [...new Set(matching.map(({region}) => region))],
+      path: `cost.lines.${matching.length === 1 ? "" : "like="}${escapeDottedPathSegment(line.id)}`,
+      quantity: buildLowPlanHigh((bound) => sum(matching, ({quantity}) => quantity[bound])),
+      month: buildLowPlanHigh((bound) => exactCostSumFormula.apply(...matching.map(({month}) => month[bound])))
+    };
+  });
+}
+
+/** Returns all cost lines that have the same item, price and quantity as the line with the given ID. */
+export function findIdenticalCostLines<Line extends TraceableCostLine>(
+  lines: readonly Line[],
+  id: string
+): readonly Line[] {
+  const reference = lines.find((line) => line.id === id);
+  return reference ? lines.filter((line) => costKey(line) === costKey(reference)) : [];
+}
+
+function costKey({kind, role, item, priceId, unit, unitPrice, quantity}: TraceableCostLine) {
+  const figures = [unitPrice, quantity].flatMap((range) =>
+    lowPlanHighKeys.map((bound) => getModelValueCacheKey(range[bound]))
+  );
+  return JSON.stringify([kind, role, item, priceId, unit, figures]);
+}
+
+interface CostShare<Id extends string> {
+  readonly id: Id;
+  readonly month: LowPlanHigh<ModelValue>;
+  /** The fraction of the plan's amortized monthly cost that this entry of a cost breakdown accounts for. */
+  readonly share: ModelValue;
+}
+
+/** The ID that cost breakdowns use for costs of the whole fleet, which belong to no management cluster or BOM line. */
+export const FLEET_WIDE_COST_GROUP_ID = "fleet";
+
+function groupCostShares<P extends UsdAmountWithId, Id extends string>(
+  dimension: string,
+  paid: readonly P[],
+  getId: (paid: P) => Id,
+  total: LowPlanHigh<ModelValue>
+): CostShare<Id>[] {
+  return Array.from(group(paid, getId), ([id, members]) => {
+    const month = sumCostAmounts(`Amortized monthly cost (${dimension}: ${id})`, "USD/month", members);
+    const share = figure(
+      `Share of total cost (${dimension}: ${id})`,
+      "ratio",
+      fractionOfTotalFormula,
+      month.plan,
+      total.plan
+    );
+    return {id, month, share};
+  });
+}
+
+/** The cost allocated to a BOM line, to data transfer or to a user-entered item. Allocations add up to the total. */
+interface CostAllocation extends Pick<TraceableCostLine, "id" | "lineId" | "managementCluster" | "month"> {
+  readonly role: BomComponentRole | (typeof fleetWideCostCategories)[number];
+}
+
+/**
+ * Attributes each cost line to the item that incurs it. The cost of servers is split across the BOM lines that run on
+ * them.
+ */
+function allocateCosts(
+  priced: CostLinesAndUnpricedItems,
+  plan: PlanForPricing,
+  pricing: PricingContext,
+  isUpfront = false
+): CostAllocation[] {
+  const serverShares = pricing.book.id === "onprem" ? allocateServerCosts(plan, priced, pricing, isUpfront) : [];
+  const allocatedRegions = new Set(serverShares.map(({region}) => region));
+  const direct = priced.lines.flatMap((line) =>
+    serverCostCategories.includes(line.kind) && allocatedRegions.has(line.region)
+      ? []
+      : {...line, role: getCostRole(line)}
+  );
+  const hosted = serverShares.map(({line, month}) => ({
+    ...attributeCostToBomLine(line, "hosts", "hosts"),
+    month
+  }));
+  return [...hosted, ...direct];
+}
+
+const getCostRole = ({role, kind}: TraceableCostLine): CostAllocation["role"] =>
+  role ?? fleetWideCostCategories.find((fleetKind) => fleetKind === kind) ?? "transfer";
+
+const CENTS_PER_USD = 100;
+
+/** The part of a region's server cost that is allocated to one BOM line. */
+export interface BomLineShareOfServerCost {
+  readonly line: TraceableBomLine;
+  readonly region: string;
+  /** The allocated amount: USD per month for an amortized cost, or USD for an upfront cost. */
+  readonly month: LowPlanHigh<ModelValue>;
+}
+
+/**
+ * Divides each region's server cost among the BOM lines that run there, by their vCPU, memory and disk. The cost of
+ * spare hosts, storage controllers and unused capacity is included. The amounts add up to the server cost exactly.
+ */
+export function allocateServerCosts(
+  plan: PlanForPricing,
+  priced: CostLinesAndUnpricedItems,
+  pricing: PricingContext,
+  isUpfront = false
+): BomLineShareOfServerCost[] {
+  const [when, unit] = isUpfront ? ["Upfront", "USD"] : ["Monthly", "USD/month"];
+  return groupPricedBomLinesByRegion(plan, priced, pricing).flatMap(({region, lines}) => {
+    const serverCosts = priced.lines.filter(
+      (cost) => cost.region === region && serverCostCategories.includes(cost.kind)
+    );
+    if (!lines.length || !serverCosts.length) return [];
+
+    const weights = computeBomLineCostWeights(lines, pricing);
+    const total = sumCostAmounts(`${when} server cost in ${region}`, unit, serverCosts);
+    const split = buildLowPlanHigh((bound) => splitInCents(total[bound], weights, unit));
+    return lines.map((line, index) => ({
+      line,
+      region,
+      month: buildLowPlanHigh((bound) => split[bound][index] as ModelValue)
+    }));
+  });
+}
+
+function splitInCents(total: ModelValue, weights: readonly ModelValue[], unit: string): ModelValue[] {
+  const weightNumbers = weights.map(toNumberBranchingOnSamples);
+  const totalCents = Math.round(toNumberBranchingOnSamples(total) * CENTS_PER_USD);
+  const totalWeight = sumValues("Total allocation weight", "", weights);
+  const roundedDown = weightNumbers.map((weight) =>
+    Math.floor((totalCents * weight) / toNumberBranchingOnSamples(totalWeight))
+  );
+
+  return splitByLargestRemainder(totalCents, weightNumbers).map((shareCents, index) => {
+    const rule = createCostAllocationFormula(shareCents > (roundedDown[index] ?? 0));
+    return figure("Allocated server cost", unit, rule, total, weights[index] as ModelValue, totalWeight);
+  });
+}
+
+/**
+ * Builds the formula that allocates part of the server cost to a BOM line: cost × the line's weight / total weight. The
+ * result is rounded to the cent, up if `isRoundedUp` and otherwise down.
+ */
+export function createCostAllocationFormula(isRoundedUp: boolean): Formula {
+  const [direction, extraCent] = isRoundedUp ? ["up", 1] : ["down", 0];
+  return {
+    names: ["server cost", "allocation weight (vCPU, memory and disk)", "total allocation weight"],
+    format: (cost, weight, totalWeight) =>
+      `${cost} × ${weight} / ${totalWeight}, rounded ${direction} to the cent so that the shares add up`,
+    apply: (cost, weight, totalWeight) =>
+      (Math.floor((Math.round(cost * CENTS_PER_USD) * weight) / totalWeight) + extraCent) / CENTS_PER_USD
+  };
+}
+
+/**
+ * Splits an integer into integer parts in proportion to weights, so that the parts add up to it. Each part is rounded
+ * down, and the leftover units go to the parts with the largest remainders. Ties go to the earlier part.
+ *
+ * @param weights numbers of at least 0, not all of them 0
+ */
+export function splitByLargestRemainder(whole: number, weights: readonly number[]): number[] {
+  const total = sum(weights);
+  return roundPreservingTotal(
+    weights.map((weight) => (whole * weight) / total),
+    whole
+  );
+}
+
+/**
+ * Rounds amounts to integers that add up to `total`, which defaults to their rounded sum. The amounts with the largest
+ * fractions round up.
+ */
+export function roundPreservingTotal(
+  amounts: readonly number[],
+  total = Math.round(exactCostSumFormula.apply(0, ...amounts))
+): number[] {
+  const leftover = total - sum(amounts, Math.floor);
+  const byCents = sort(amounts.keys(), (index) => -((amounts[index] ?? 0) % 1));
+  return amounts.map((usd, index) => Math.floor(usd) + Math.ceil((leftover - byCents.indexOf(index)) / amounts.length));
+}
+
+/** Returns the name of the TCO for a planning horizon: "3-year TCO" or "18-month TCO". */
+export function formatTcoLabel(months: number): string {
+  const isWholeYears = months > 0 && months % MONTHS_PER_YEAR === 0;
+  return isWholeYears ? `${months / MONTHS_PER_YEAR}-year TCO` : `${months}-month TCO`;
+}
+
+/** The length in months of each cloud commitment (reserved pricing). It is `undefined` for on-demand pricing. */
+export const commitmentTermMonths: Readonly<Record<CommitmentTerm, number | undefined>> = {
+  "on-demand": undefined,
+  "1yr": 12,
+  "3yr": 36
+};
+
+/** Returns a cost line's commitment term or server depreciation period in months, or `undefined` if it has neither. */
+export function getCostLineTermMonths(
+  {kind, priceId}: Pick<CostLineItem, "kind" | "priceId">,
+  scenario: Scenario,
+  book: PriceBook
+): number | undefined {
+  if (kind === "server" || kind === "drives") return getPrepaidTermMonths(scenario, book);
+  const term = kind === "compute" ? book.instances.find(({id}) => id === priceId)?.term : null;
+  return term ? commitmentTermMonths[term] : undefined;
+}
+
+/** Returns how many months an upfront payment covers: the cloud commitment term or the server depreciation period. */
+export function getPrepaidTermMonths(scenario: Scenario, book: PriceBook): number {
+  if (book.id !== "onprem") return commitmentTermMonths[scenario.commitment] ?? 12;
+  const months = evaluateAsNumbers(() =>
+    getCostParameterEstimate("likely", "onprem/amortisation-months", {book, scenario})
+  );
+  return Math.max(1, Math.round(months));
+}
+
+/**
+ * Returns a note that a cloud's reservations can be paid monthly at no extra cost, or "" if they cannot. Azure allows
+ * this, whereas AWS charges more for monthly payment.
+ * https://learn.microsoft.com/azure/cost-management-billing/reservations/prepare-buy-reservation
+ */
+export function describeMonthlyReservationBilling(book: PriceBookId): string {
+  return book === "azure" ? "or monthly for the same total" : "";
+}
+
+/**
+ * Returns the cloud commitment term that a plan is priced with, such as "1yr". Returns `undefined` if the plan is on
+ * premises or has no prices.
+ */
+export function getCloudCommitmentTerm(
+  cost: Pick<TraceablePlanCost, "priceBook" | "commitment"> | undefined
+): CommitmentTerm | undefined {
+  return cost?.priceBook === "onprem" ? undefined : cost?.commitment;
+}
+
+/** Returns whether object storage runs on the same on-premises hosts as the VMs, instead of being bought separately. */
+export function isObjectStorageColocatedWithVms({
+  priceBook,
+  lines
+}: Pick<PlanCostBreakdown, "priceBook" | "lines">): boolean {
+  return priceBook === "onprem" && !lines.some(({kind}) => kind === "object");
+}
+
+/** The parts of a plan that determine what its on-premises hosts must store. */
+export interface PlanForObjectStorageSizing {
+  readonly bill: readonly PlanBomLine[];
+  readonly cost?: PlanCostBreakdown;
+  readonly scenario: Scenario;
+}
+
+/**
+ * Returns the TB of object storage on a region's on-premises hosts. Fleet-wide object storage counts toward the
+ * scenario's first region.
+ */
+export function sumObjectStorageOnHostsTB(region: string, {bill, cost, scenario}: PlanForObjectStorageSizing): number {
+  if (!cost || !isObjectStorageColocatedWithVms(cost)) return 0;
+  const isInRegion = (place: string) =>
+    place === region || (place === GLOBAL_REGION && region === scenario.regions[0]?.name);
+  return sum(bill, (line) => (isInRegion(line.region) ? (line.objectTB?.plan ?? 0) : 0));
+}
+
+/** How much of its new servers a plan uses, and what the plan would cost if it paid for only that part. */
+export interface CostProratedByServerUtilization {
+  /** The servers' utilization from 0 to 1, averaged over regions and weighted by each region's server cost. */
+  readonly part: number;
+  /** The plan's amortized USD per month if other workloads pay for the unused capacity. */
+  readonly month: number;
+}
+
+/**
+ * Estimates a plan's cost if it paid only for the server capacity it uses. Returns `undefined` if it buys no servers.
+ */
+export function prorateCostByServerUtilization({
+  hosts,
+  lines
+}: Pick<PlanCostBreakdown, "hosts" | "lines">): CostProratedByServerUtilization | undefined {
+  const usd = (paid: readonly CostLineItem[]) => sum(paid, ({month}) => month.plan);
+  const paidIn = (region: string) =>
+    usd(lines.filter((line) => line.region === region && serverCostCategories.includes(line.kind)));
+
+  const usedUsd = sum(hosts, ({region, used}) => used * paidIn(region));
+  const totalUsd = sum(hosts, ({region}) => paidIn(region));
+  return totalUsd ? {part: usedUsd / totalUsd, month: usd(lines) - totalUsd + usedUsd} : undefined;
+}

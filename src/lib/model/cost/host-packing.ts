@@ -1,0 +1,304 @@
+// Converts BOM lines to VMs for on-premises hosts, applying size steps and CPU overcommit, and groups them by region.
+
+import {productFormula} from "../../common/engine/common-formulas.js";
+import {createExactLowPlanHigh, type LowPlanHigh, type LowPlanHighKey} from "../../common/engine/estimates.js";
+import {type Formula, formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  branchOnModelValues,
+  branchOnNestedModelValues,
+  createValueCitingScenarioField,
+  figure,
+  type ModelValue,
+  type ModelValuesAsNumbers,
+  toNumbersFromOneSample
+} from "../../common/engine/value.js";
+import type {MessageParams} from "../../common/text/message-template.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {
+  getBomComponentRoleDefinition,
+  getBomTierContainingRole,
+  getGlobalTierSwitch
+} from "../../inputs/tiers/registry.js";
+import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import {
+  countHostsForLoad,
+  findOversizedVmResource,
+  type HostResourceAmounts,
+  type IdenticalVmGroup
+} from "./bin-packing.js";
+import {getBootDiskGB} from "./instances.js";
+import {memoizeByBomLineSize, memoizeByHostPrices} from "./price-cache.js";
+import {
+  type BomLineHardwareNeeds,
+  getBomLineNodeCountAndSize,
+  getLikelyCostParameter,
+  type PricingContext,
+  pickBomLineHardwareNeeds,
+  type UnpricedItem
+} from "./pricing.js";
+import type {HostCapacityAndWatts} from "./servers.js";
+
+const MAX_PARTS = 100;
+
+/**
+ * Returns whether the VMs of a BOM role run a control plane or etcd, and so need dedicated cores and host
+ * anti-affinity.
+ */
+export function isControlPlaneOrEtcdBomRole(role: BomComponentRole): boolean {
+  return getBomComponentRoleDefinition(role).isControlPlane === true;
+}
+
+/** Returns whether a role's vCPU must not be overcommitted, because its VMs run etcd or a control plane. */
+export function needsDedicatedCores(role: BomComponentRole): boolean {
+  return isControlPlaneOrEtcdBomRole(role) || getBomComponentRoleDefinition(role).runsEtcdPods === true;
+}
+
+/**
+ * Returns whether an oversized VM of this role, such as "central-observability", may be split into smaller VMs. For
+ * these roles, the NKP scaling guide gives a whole cluster's size instead of a node size.
+ */
+export function canSplitBomRoleAcrossVms(role: BomComponentRole): boolean {
+  return getBomComponentRoleDefinition(role).isDivisible === true;
+}
+
+export function isObjectStorageBomLine({role}: Pick<TraceableBomLine, "role">): boolean {
+  return getBomTierContainingRole(role).storage === "object";
+}
+
+/**
+ * Returns whether on-premises object storage is bought separately, which Headroom assumes if it has a price per TB.
+ * Otherwise it runs on the same hosts as the VMs.
+ */
+export function isObjectStorageExternal(pricing: PricingContext): boolean {
+  return branchOnModelValues((usd) => usd > 0, getLikelyCostParameter("onprem/object-usd-per-tb-month", pricing));
+}
+
+/** The number of vCPU that share one physical core. */
+export interface CpuOvercommitRatios {
+  /** The vCPU per physical core for etcd and control plane VMs. */
+  readonly critical: ModelValue;
+  /** The vCPU per physical core for VMs that run neither etcd nor a control plane. */
+  readonly other: ModelValue;
+}
+
+/** Looks up the CPU overcommit ratios in the price book and the scenario's overrides. */
+export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRatios {
+  // Without a hypervisor, Kubernetes counts each hardware thread as one CPU.
+  if (usesBareMetalNodes(pricing.scenario)) {
+    const threads = getLikelyCostParameter("onprem/threads-per-core", pricing);
+    return {critical: threads, other: threads};
+  }
+
+  return {
+    critical: getLikelyCostParameter("onprem/overcommit-etcd", pricing),
+    other: getLikelyCostParameter("onprem/overcommit", pricing)
+  };
+}
+
+/**
+ * Converts a VM's vCPU to physical cores by dividing by a CPU overcommit ratio: `critical` for the vCPU that run etcd
+ * or a control plane, and `other` for the remaining vCPU.
+ */
+export function convertVcpuToCores(
+  {role, unsharedVcpu}: {readonly role: BomComponentRole; readonly unsharedVcpu?: number | undefined},
+  vcpu: number,
+  {critical, other}: ModelValuesAsNumbers<HostCapacityAndOvercommit>["overcommit"]
+): number {
+  const dedicatedVcpu = needsDedicatedCores(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
+  return dedicatedVcpu / critical + (vcpu - dedicatedVcpu) / other;
+}
+
+/**
+ * Converts a BOM line to the VMs to bin-pack, using its low, planned or high estimate (`bound`). A VM that is larger
+ * than a host is split into equal VMs if its role allows that. A bare-metal node occupies a whole server.
+ */
+export function convertBomLineToVmGroup(
+  line: BomLineHardwareNeeds,
+  bound: LowPlanHighKey,
+  {host, overcommit, isBareMetal}: ModelValuesAsNumbers<HostCapacityAndOvercommit>
+): IdenticalVmGroup {
+  const {id, role} = line;
+  const {vcpu, memoryGiB, storageGB, nodes, count, iops} = getBomLineNodeCountAndSize(line, bound);
+  const isObjects = isObjectStorageBomLine({role});
+  const cores = isObjects ? 0 : convertVcpuToCores(line, vcpu, overcommit);
+  const isOnDrives = host.drivesGB > 0 && isObjects;
+  const fillsServer = isBareMetal && nodes > 0;
+  const parts = canSplitBomRoleAcrossVms(role) && !fillsServer ? countVmSplits(cores, memoryGiB, host) : 1;
+  return {
+    id,
+    group: isControlPlaneOrEtcdBomRole(role) ? id : null,
+    count: Math.max(nodes, count) * parts,
+    cores: Math.max(cores / parts, fillsServer ? host.cores : 0),
+    memoryGiB: Math.max(memoryGiB / parts, fillsServer ? host.memoryGiB : 0),
+    diskGB: isOnDrives ? 0 : storageGB / parts,
+    drivesGB: isOnDrives ? storageGB : 0,
+    iops: iops ?? 0
+  };
+}
+
+/**
+ * Returns how many equal parts a VM must be split into for each part to fit on a host. Returns 1 (no split) if it would
+ * need more than `MAX_PARTS`.
+ */
+function countVmSplits(cores: number, memoryGiB: number, host: HostResourceAmounts): number {
+  const parts = Math.max(1, countHostsForLoad(cores, host.cores), countHostsForLoad(memoryGiB, host.memoryGiB));
+  return parts <= MAX_PARTS ? parts : 1;
+}
+
+/** The BOM lines that run on one region's hosts. */
+export interface BomLinesHostedInRegion {
+  readonly region: string;
+  readonly lines: TraceableBomLine[];
+  /** The lines whose VMs are too large for a host, and so have no price. */
+  readonly unpriced: UnpricedItem[];
+}
+
+/** Groups BOM lines by the region whose hosts run them, in the fleet's region order. */
+export function groupBomLinesByHostRegion(
+  bill: readonly TraceableBomLine[],
+  host: HostCapacityAndWatts,
+  pricing: PricingContext
+): BomLinesHostedInRegion[] {
+  const setting = getHostCapacityAndOvercommit(pricing, host);
+  return pricing.scenario.regions.map(({name: region}, index) => {
+    const unpriced = (lineId: string, oversize: MessageParams): UnpricedItem => {
+      const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...oversize});
+      return {lineId, region, message, field: "prices"};
+    };
+    const regionLines = listBomLinesHostedInRegion(bill, region, index === 0, pricing);
+    // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for
+    // it.
+    if (pricing.packing) return {region, lines: regionLines, unpriced: []};
+
+    const hosted: BomLinesHostedInRegion = {region, lines: [], unpriced: []};
+    for (const line of regionLines) {
+      const oversize = findOversizedLineResource(line, setting);
+      if (oversize) hosted.unpriced.push(unpriced(line.id, oversize));
+      else hosted.lines.push(line);
+    }
+    return hosted;
+  });
+}
+
+/** The host properties that determine which VMs fit: its capacity and the CPU overcommit ratios. */
+export interface HostCapacityAndOvercommit {
+  readonly host: Omit<HostCapacityAndWatts, "watts">;
+  readonly overcommit: CpuOvercommitRatios;
+  readonly isBareMetal: boolean;
+}
+
+/** Combines a host's capacity with the CPU overcommit ratios. */
+export const getHostCapacityAndOvercommit = memoizeByHostPrices(
+  (pricing, {cores, memoryGiB, diskGB, drivesGB, iops}: HostCapacityAndWatts): HostCapacityAndOvercommit => ({
+    host: {cores, memoryGiB, diskGB, drivesGB, iops},
+    overcommit: getCpuOvercommitRatios(pricing),
+    isBareMetal: usesBareMetalNodes(pricing.scenario)
+  })
+);
+
+/**
+ * Finds the resource that makes a BOM line's VMs too large for a host. Returns the required and available amounts for
+ * the error message, or `undefined` if the VMs fit even at their high estimate.
+ */
+const findOversizedLineResource = memoizeByBomLineSize(
+  (billLine, setting: HostCapacityAndOvercommit): MessageParams | undefined => {
+    const numbers = {line: pickBomLineHardwareNeeds(billLine), setting};
+    const oversizeAt = ({line, setting}: ModelValuesAsNumbers<typeof numbers>, bound: LowPlanHighKey) =>
+      findOversizedVmResource(convertBomLineToVmGroup(line, bound, setting), setting.host);
+    if (branchOnNestedModelValues(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
+    const shown = toNumbersFromOneSample(numbers);
+    return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
+  }
+);
+
+/**
+ * Returns the BOM lines that run on a region's hosts, excluding object storage that is bought separately.
+ * @param isFirst whether this is the scenario's first region, which also hosts fleet-wide services such as Thanos
+ */
+export function listBomLinesHostedInRegion(
+  bill: readonly TraceableBomLine[],
+  region: string,
+  isFirst: boolean,
+  pricing: PricingContext
+): TraceableBomLine[] {
+  const regionLines = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL_REGION));
+  const isExternal = regionLines.some(isObjectStorageBomLine) && isObjectStorageExternal(pricing);
+  return isExternal ? regionLines.filter((line) => !isObjectStorageBomLine(line)) : regionLines;
+}
+
+/** The vCPU of an on-premises VM is a multiple of this number, because a core has two threads. */
+const VCPU_STEP = 2;
+/**
+ * The memory of an on-premises VM is a multiple of this many GiB, as it is for all but the smallest cloud instances.
+ */
+const GIB_STEP = 4;
+
+/**
+ * Rounds a BOM line's vCPU and memory up to realistic on-premises VM sizes, and adds a boot disk to stateless VMs.
+ * Other VMs get no boot disk, because their data disks include space for the operating system.
+ */
+export function roundUpToVmSizes(line: TraceableBomLine, pricing: PricingContext): TraceableBomLine {
+  if (isObjectStorageBomLine(line)) return convertObjectStorageToHostDiskGB(line);
+  return Object.assign({}, line, computeVmSizes(line, pricing.catalog));
+}
+
+const computeVmSizes = memoizeByBomLineSize((line, catalog: Catalog) => {
+  const total = (label: string, unit: string, each: LowPlanHigh<ModelValue>) =>
+    figure(label, unit, productFormula, getNodeOrInstanceCount(line), each);
+  const vcpu = figure("vCPU per VM", "vCPU", createRoundedVcpuPerVmFormula(1), line.vcpu);
+  const memoryGiB = figure("RAM per VM", "GiB", createRoundedMemoryPerVmFormula(1), line.memoryGiB);
+  const system = needsDataDisk(line) ? undefined : createExactLowPlanHigh(getBootDiskGB(catalog));
+  return {
+    vcpu,
+    memoryGiB,
+    storageGB: system ?? line.storageGB,
+    total: {
+      vcpu: total("Total vCPU", "vCPU", vcpu),
+      memoryGiB: total("Total RAM", "GiB", memoryGiB),
+      storageGB: system ? total("Total boot disk size", "GB", system) : line.total.storageGB
+    }
+  };
+});
+
+/**
+ * Returns an object storage BOM line with `storageGB` set to the host disk space it needs. Other lines are unchanged.
+ */
+export function convertObjectStorageToHostDiskGB(line: TraceableBomLine): TraceableBomLine {
+  const {objectTB, total} = line;
+  const tier = getBomTierContainingRole(line.role);
+  if (!objectTB || tier.storage !== "object") return line;
+
+  const disk = figure("Disk for object storage", "GB");
+  const storageGB = disk`{TB}${objectTB} × 1000`;
+  const instances = createValueCitingScenarioField(getGlobalTierSwitch(tier).setting, "Object stores", "", 1);
+  return {...line, instances, storageGB, total: {...total, storageGB}};
+}
+
+/**
+ * Returns whether a BOM line consists of bare-metal nodes, each on its own server. It is false for a line of pods, such
+ * as Thanos, because pods share servers.
+ */
+export function isBareMetalNodeLine({nodes}: Pick<TraceableBomLine, "nodes">, {scenario}: PricingContext): boolean {
+  return usesBareMetalNodes(scenario) && branchOnModelValues((count) => count > 0, nodes.plan);
+}
+
+/** Returns whether a BOM line needs a data disk. */
+export function needsDataDisk({storageGB}: Pick<TraceableBomLine, "storageGB">): boolean {
+  return branchOnModelValues((gb) => gb > 0, storageGB.high);
+}
+
+/** Builds a formula that rounds a size up to a multiple of `step`, after dividing it into `parts` equal VMs. */
+const roundUpToStep = memoize((step: number, parts: number) =>
+  formula(`${step} × ceil(${parts === 1 ? "{required}" : `{required} / ${parts}`} / ${step})`)
+);
+
+/** Builds the formula for the vCPU of each VM when a node is split into `parts` VMs, rounded up to an even number. */
+export const createRoundedVcpuPerVmFormula = (parts: number): Formula => roundUpToStep(VCPU_STEP, parts);
+
+/** Builds the formula for the memory of each VM when a node is split into `parts` VMs, in multiples of 4 GiB. */
+export const createRoundedMemoryPerVmFormula = (parts: number): Formula => roundUpToStep(GIB_STEP, parts);

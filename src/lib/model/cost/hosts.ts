@@ -1,0 +1,535 @@
+import {
+  maxFormula,
+  productFormula,
+  sumOfProductsFormula,
+  sumValues,
+  sumValuesBy
+} from "../../common/engine/common-formulas.js";
+import {
+  buildLowPlanHigh,
+  createExactLowPlanHigh,
+  type LowPlanHigh,
+  type LowPlanHighKey
+} from "../../common/engine/estimates.js";
+import {defineVariadicFormula, type Formula, formatOperandsInChunks} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  branchOnModelValues,
+  branchOnNestedModelValues,
+  createValueCitingScenarioField,
+  figure,
+  labelValueWithPlanSection,
+  type ModelValue,
+  type ModelValuesAsNumbers,
+  toNumberBranchingOnSamples,
+  toNumberFromOneSample,
+  toNumbersFromOneSample
+} from "../../common/engine/value.js";
+import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import type {DesignConstraints} from "../design/design.js";
+import {
+  computeHostCountLowerBound,
+  type HostCountLimitingFactor,
+  type HostCountLowerBound,
+  packVmsCached,
+  sumVmResource
+} from "./bin-packing.js";
+import {
+  type BomLinesHostedInRegion,
+  convertBomLineToVmGroup,
+  convertObjectStorageToHostDiskGB,
+  getCpuOvercommitRatios,
+  getHostCapacityAndOvercommit,
+  groupBomLinesByHostRegion,
+  type HostCapacityAndOvercommit,
+  isBareMetalNodeLine,
+  isControlPlaneOrEtcdBomRole,
+  isObjectStorageBomLine,
+  isObjectStorageExternal,
+  listBomLinesHostedInRegion,
+  needsDedicatedCores,
+  roundUpToVmSizes
+} from "./host-packing.js";
+import {createObjectDeduplicator, memoizeByBomLineSize, memoizeByHostPrices} from "./price-cache.js";
+import {
+  attributeCostToBomLine,
+  type CostLinesAndUnpricedItems,
+  copyCostLineToBomLine,
+  createCostLine,
+  findCostParameterRow,
+  getLikelyCostParameter,
+  getOnPremCostParameter,
+  type PlanForPricing,
+  type PricingContext,
+  pickBomLineHardwareNeeds,
+  type TraceableBomLineHardwareNeeds,
+  type TraceableCostLine
+} from "./pricing.js";
+import {chooseServerModel, getObjectStorageRedundancy, objectStorageServerCountFormula} from "./server-choice.js";
+import {
+  buildHardDriveCostLines,
+  buildServerCostLines,
+  computeHostCapacityAndWatts,
+  computeServerMonthlyCost,
+  createOnPremCostLine,
+  getHardDrivePriceAndPower,
+  type HostCapacityAndWatts
+} from "./servers.js";
+
+/** Prices the new servers that a plan needs, and summarizes them by region. */
+export function priceNewServers(
+  plan: PlanForPricing,
+  pricing: PricingContext
+): CostLinesAndUnpricedItems & {readonly hosts: readonly ServersToBuyInRegion[]} {
+  const machines = plan.bill.map((line) => roundUpToVmSizes(line, pricing));
+  const {size, hasDrives} = chooseServerModel(machines, pricing);
+  const host = computeHostCapacityAndWatts(pricing, size, hasDrives);
+  const hosted = groupBomLinesByHostRegion(machines, host, pricing);
+
+  const regions = hosted.flatMap((regionLines, index) =>
+    regionLines.lines.length ? [{place: index + 1, ...countRegionHosts(regionLines, host, pricing)}] : []
+  );
+  const hardwareLines = regions.flatMap(({place, summary: {region}, hosts, drives}) =>
+    priceRegionHardware({place, region}, hosts, drives, size, host, pricing)
+  );
+
+  return {
+    lines: [...hardwareLines, ...priceExternalObjectStorage(plan, pricing)],
+    unpriced: hosted.flatMap(({unpriced}) => unpriced),
+    hosts: regions.map(({summary}) => ({...summary, server: size, ...computePowerDraw(summary, host, pricing)}))
+  };
+}
+
+const MAX_CACHED_SERVER_COUNTS = 16;
+
+/** Prices a region's servers and hard drives. The result is cached, because most months of a forecast add no server. */
+const priceRegionHardware = memoize(
+  (
+    site: {readonly place: number; readonly region: string},
+    hosts: LowPlanHigh<ModelValue>,
+    drives: LowPlanHigh<ModelValue> | undefined,
+    size: string,
+    host: HostCapacityAndWatts,
+    pricing: PricingContext
+  ) => [
+    ...buildServerCostLines(site, hosts, {size, ...host}, pricing),
+    ...(drives ? buildHardDriveCostLines(site, drives, pricing) : [])
+  ],
+  // There is one `host` object for each evaluator, server model and set of prices.
+  ({place, region}, hosts, drives, _size, host) => [
+    host,
+    place,
+    region,
+    ...Object.values(hosts),
+    ...Object.values(drives ?? {})
+  ],
+  MAX_CACHED_SERVER_COUNTS
+);
+
+function computePowerDraw(
+  {hosts, drives}: Pick<ServersToBuyInRegion, "hosts" | "drives">,
+  host: HostCapacityAndWatts,
+  pricing: PricingContext
+) {
+  const driveWatts =
+    drives.plan > 0 ? drives.plan * toNumberFromOneSample(getHardDrivePriceAndPower(pricing).watts) : 0;
+  const watts = hosts.plan * toNumberFromOneSample(host.watts) + driveWatts;
+  return {watts, wattsWithPue: watts * toNumberFromOneSample(getLikelyCostParameter("onprem/pue", pricing))};
+}
+
+function countRegionHosts(hosted: BomLinesHostedInRegion, host: HostCapacityAndWatts, pricing: PricingContext) {
+  const reserve = getLikelyCostParameter("onprem/reserve-hosts", pricing);
+  const numbers = {
+    lines: hosted.lines.map(pickBomLineHardwareNeeds),
+    setting: getHostCapacityAndOvercommit(pricing, host)
+  };
+  const {packing} = pricing;
+  const {plan, gaps} = packRegion(numbers, packing && (packing.gapsByRegion.get(hosted.region) ?? 0));
+
+  const bareMetal = new Set(hosted.lines.filter((line) => isBareMetalNodeLine(line, pricing)));
+  const hosts = buildLowPlanHigh((bound) => {
+    const needs = countRequiredHosts(hosted.lines, bareMetal, bound, host, pricing);
+    return figure("Hosts", "hosts", createHostCountWithSparesFormula(gaps[bound]), reserve, ...needs);
+  });
+  const drives = countDriveServers(hosted.lines, hosts, host, pricing);
+
+  const packed = Math.max(...Object.values(plan.needs)) + gaps.plan;
+  const summary = {
+    region: hosted.region,
+    hosts: toNumbersFromOneSample(hosts),
+    drives: toNumbersFromOneSample(drives ?? createExactLowPlanHigh(0)),
+    reserve: Math.ceil(toNumberFromOneSample(reserve)),
+    reason: plan.reason,
+    needs: plan.needs,
+    gaps: gaps.plan,
+    used: computeUsedFraction(toNumbersFromOneSample(numbers), packed)
+  };
+  return {hosts, drives, summary};
+}
+
+/**
+ * Counts the hosts for a region's VMs: the minimum for their total load, and the extra hosts lost to fragmentation.
+ * @param fixedGaps a known number of extra hosts. Passing it skips the slow bin-packing.
+ */
+function packRegion(region: RegionLoad, fixedGaps?: number): RegionPacking {
+  if (fixedGaps !== undefined) {
+    const shown = toNumbersFromOneSample(region);
+    return {
+      plan: computeHostCountLowerBound(buildVmsAt(shown, "plan"), shown.setting.host),
+      gaps: createExactLowPlanHigh(fixedGaps)
+    };
+  }
+  // Draws with the same gaps stay together, because their needs are computed by formula.
+  const firstWithSameGaps = createObjectDeduplicator<RegionPacking>(({gaps}) => Object.values(gaps).join());
+  return branchOnNestedModelValues(region, (numbers) => firstWithSameGaps(packAllEstimates(numbers)));
+}
+
+interface RegionPacking {
+  readonly plan: HostCountLowerBound;
+  readonly gaps: LowPlanHigh;
+}
+
+/**
+ * Returns constraints that make later plans skip bin-packing, so that Monte Carlo simulations run about ten times as
+ * fast. Those plans reuse the server model of `hosts` and its number of extra servers for fragmentation.
+ */
+export function reuseBinPacking(hosts: readonly ServersToBuyInRegion[] | undefined): DesignConstraints {
+  if (!hosts?.[0]) return {};
+  const packing = {
+    hasDrives: hosts.some(({drives}) => drives.plan > 0),
+    gapsByRegion: new Map(hosts.map(({region, gaps}) => [region, gaps]))
+  };
+  return {serverModel: hosts[0].server, packing};
+}
+
+function countDriveServers(
+  lines: readonly TraceableBomLine[],
+  hosts: LowPlanHigh<ModelValue>,
+  host: HostCapacityAndWatts,
+  pricing: PricingContext
+) {
+  const stored = lines.filter(isObjectStorageBomLine);
+  if (!stored.length || !hasDrives(host)) return undefined;
+  const {copies, reserve} = getObjectStorageRedundancy(pricing);
+  const setting = [host.drivesGB, copies, reserve];
+  return buildLowPlanHigh((bound) => {
+    const gb = sumStorage(stored, bound, "Object storage");
+    return figure("Servers with hard drives", "hosts", objectStorageServerCountFormula, hosts[bound], gb, ...setting);
+  });
+}
+
+const hasDrives = ({drivesGB}: HostCapacityAndWatts) => branchOnModelValues((gb) => gb > 0, drivesGB);
+
+interface RegionLoad {
+  readonly lines: readonly TraceableBomLineHardwareNeeds[];
+  readonly setting: HostCapacityAndOvercommit;
+}
+
+type Packable = ModelValuesAsNumbers<RegionLoad>;
+
+const buildVmsAt = ({lines, setting}: Packable, bound: LowPlanHighKey) =>
+  lines.map((line) => convertBomLineToVmGroup(line, bound, setting));
+
+/** Returns the utilization (0 to 1) of `count` hosts running a region's VMs: the highest of CPU, memory and disk. */
+function computeUsedFraction(region: Packable, count: number): number {
+  const machines = buildVmsAt(region, "plan");
+  const sizes = ["cores", "memoryGiB", "diskGB", "drivesGB"] as const;
+  const hostsByResource = sizes.map((size) => sumVmResource(machines, size) / region.setting.host[size]);
+  return count > 0 ? Math.min(1, Math.max(...hostsByResource.filter(Number.isFinite)) / count) : 0;
+}
+
+/**
+ * Bin-packs a region's VMs for the low, planned and high estimates. `gaps` are the extra hosts that fragmentation adds.
+ */
+function packAllEstimates(region: Packable): RegionPacking {
+  // First-fit packing can need more hosts for a smaller load, so no estimate gets more hosts than a higher estimate.
+  const {low, plan, high} = buildLowPlanHigh((bound) => packVmsCached(buildVmsAt(region, bound), region.setting.host));
+  const gaps = ({hosts, needs, reason}: typeof plan, ...larger: number[]) => Math.min(hosts, ...larger) - needs[reason];
+  return {plan, gaps: {low: gaps(low, plan.hosts, high.hosts), plan: gaps(plan, high.hosts), high: gaps(high)}};
+}
+
+/**
+ * The formula for the hosts that a load requires: the maximum of ceil(load / host capacity) over all resources. It
+ * takes two operands per resource: the load, then one host's capacity.
+ */
+export const minHostCountForLoadFormula = defineVariadicFormula((...terms) => {
+  const quotients = formatOperandsInChunks(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`);
+  return quotients.length === 1 ? `${quotients[0]}` : `max(${quotients.join(", ")})`;
+});
+
+/**
+ * Builds the formula for a region's host count: max(hosts required by each resource) + `gaps` + spare hosts. The
+ * formula's first operand is the number of spare hosts.
+ *
+ * @param gaps the number of extra hosts that bin-packing needed because of fragmentation
+ */
+export function createHostCountWithSparesFormula(gaps: number): Formula {
+  const gapsText = gaps ? ` + ${gaps} for gaps` : "";
+  return {
+    names: [],
+    format: (reserve, ...needs) => `max(${needs.join(", ")})${gapsText} + ceil(${reserve}) in reserve`,
+    apply: (reserve, ...needs) => Math.max(...needs) + gaps + Math.ceil(reserve)
+  };
+}
+
+function countRequiredHosts(
+  lines: readonly TraceableBomLine[],
+  bareMetal: ReadonlySet<TraceableBomLine>,
+  bound: LowPlanHighKey,
+  host: HostCapacityAndWatts,
+  pricing: PricingContext
+): ModelValue[] {
+  const need = (reason: HostCountLimitingFactor, ...terms: ModelValue[]) =>
+    figure(`Hosts required for ${reason === "cpu" ? "CPU" : reason}`, "hosts", minHostCountForLoadFormula, ...terms);
+  const machines = lines.filter((line) => !isObjectStorageBomLine(line) && !bareMetal.has(line));
+  const memory = (line: TraceableBomLine) => line.total.memoryGiB[bound];
+  const cpuAndMemory = () => [
+    need("cpu", computeRequiredCores(machines, bound, pricing), host.cores),
+    need("memory", sumValuesBy("Memory required", "GiB", machines, memory), host.memoryGiB)
+  ];
+  const shared = machines.length ? cpuAndMemory() : [];
+  return [
+    ...(bareMetal.size ? [countBareMetalServers([...bareMetal], bound, shared)] : shared),
+    need("disk", ...listDiskOperands(lines, bound, host), ...listIopsOperands(lines, bound, host)),
+    ...countAntiAffinityHosts(lines, bound)
+  ];
+}
+
+/**
+ * Counts the servers of a bare-metal plan: one per node, plus enough for the CPU and memory of pods that the BOM lists
+ * separately, such as Thanos.
+ */
+function countBareMetalServers(
+  lines: readonly TraceableBomLine[],
+  bound: LowPlanHighKey,
+  podNeeds: readonly ModelValue[]
+): ModelValue {
+  const nodes = sumValuesBy("Bare-metal nodes", "hosts", lines, (line) => line.nodes[bound]);
+  if (!podNeeds.length) return nodes;
+  return sumValues("Servers in use", "hosts", [
+    nodes,
+    figure("Servers for shared services", "hosts", maxFormula, ...podNeeds)
+  ]);
+}
+
+const sumOfQuotients = defineVariadicFormula((...terms) =>
+  formatOperandsInChunks(2, terms, (load, ratio) => `${load} / ${ratio}`).join(" + ")
+);
+
+function computeRequiredCores(
+  lines: readonly TraceableBomLine[],
+  bound: LowPlanHighKey,
+  pricing: PricingContext
+): ModelValue {
+  const overcommit = getCpuOvercommitRatios(pricing);
+  const terms = (["critical", "other"] as const).flatMap((kind) => {
+    const matching = lines.filter(({role}) => needsDedicatedCores(role) === (kind === "critical"));
+    const label = kind === "critical" ? "Control plane and etcd vCPU" : "vCPU of other VMs";
+    const vcpu = (line: TraceableBomLine) => line.total.vcpu[bound];
+    return matching.length ? [sumValuesBy(label, "vCPU", matching, vcpu), overcommit[kind]] : [];
+  });
+  return figure("Cores required", "cores", sumOfQuotients, ...terms);
+}
+
+/**
+ * Returns the numbers that determine how many hosts storage requires: [GB required, GB per host] for VM disks, followed
+ * by the same pair for object storage hard drives. Unused kinds of storage are omitted.
+ */
+function listDiskOperands(
+  lines: readonly TraceableBomLine[],
+  bound: LowPlanHighKey,
+  host: HostCapacityAndWatts
+): ModelValue[] {
+  const onDrives = hasDrives(host) ? lines.filter(isObjectStorageBomLine) : [];
+  const others = lines.filter((line) => !onDrives.includes(line));
+  return [
+    ...(others.length ? [sumStorage(others, bound, "Disk required"), host.diskGB] : []),
+    ...(onDrives.length ? [sumStorage(onDrives, bound, "Object storage"), host.drivesGB] : [])
+  ];
+}
+
+function sumStorage(lines: readonly TraceableBomLine[], bound: LowPlanHighKey, label: string): ModelValue {
+  return sumValuesBy(label, "GB", lines, (line) => line.total.storageGB[bound]);
+}
+
+/** Returns the required etcd IOPS and a host's write IOPS, or an empty list if no line has an IOPS target. */
+function listIopsOperands(
+  lines: readonly TraceableBomLine[],
+  bound: LowPlanHighKey,
+  host: HostCapacityAndWatts
+): ModelValue[] {
+  const perLine: ModelValue[] = [];
+  for (const {id, nodes, iops} of lines) {
+    if (iops !== null)
+      perLine.push(labelValueWithPlanSection(id, figure("BOM line IOPS", "IOPS", productFormula, nodes[bound], iops)));
+  }
+  return perLine.length ? [sumValues("IOPS required", "IOPS", perLine), host.iops] : [];
+}
+
+function countAntiAffinityHosts(lines: readonly TraceableBomLine[], bound: LowPlanHighKey): ModelValue[] {
+  const groups = lines
+    .filter(({role}) => isControlPlaneOrEtcdBomRole(role))
+    .map(({id, nodes}) => labelValueWithPlanSection(id, nodes[bound]));
+  const label = "Hosts required for anti-affinity";
+  return groups.length ? [figure(label, "hosts", maxFormula, ...groups)] : [];
+}
+
+/** The servers that a plan buys in one region. */
+export interface ServersToBuyInRegion {
+  readonly region: string;
+  /** The server model, such as "one-socket" in the price ID onprem/one-socket/server-usd. The default model is "". */
+  readonly server: string;
+  /** The low, planned and high estimates of the number of servers, including spares. */
+  readonly hosts: LowPlanHigh;
+  /** The number of servers that have hard drives for object storage. */
+  readonly drives: LowPlanHigh;
+  /** The number of spare servers (N+1 or N+2), which `hosts` includes. */
+  readonly reserve: number;
+  readonly reason: HostCountLimitingFactor;
+  /** The number of servers that each constraint, such as CPU or memory, requires by itself, excluding spares. */
+  readonly needs: Readonly<Record<HostCountLimitingFactor, number>>;
+  /** The number of extra servers that fragmentation requires, beyond the largest value in `needs`. */
+  readonly gaps: number;
+  /** The fraction of the non-spare servers that the VMs use, by cores, memory or disk, whichever is highest. */
+  readonly used: number;
+  /** The power draw of the servers in watts, excluding cooling. */
+  readonly watts: number;
+  /** The power draw of the servers in watts, including cooling (PUE). */
+  readonly wattsWithPue: number;
+}
+
+/** Prices on-premises object storage that is bought by the TB. Returns no lines if it runs on the hosts instead. */
+export function priceExternalObjectStorage({bill}: PlanForPricing, pricing: PricingContext): TraceableCostLine[] {
+  return bill.flatMap(({id, region, role, objectTB}) => {
+    if (!objectTB || !isObjectStorageExternal(pricing)) return [];
+    const identity = {id: `${id}/object`, kind: "object", item: "Object storage", unit: "TB-month"} as const;
+    const priced = "object-usd-per-tb-month";
+    return {
+      ...createOnPremCostLine(
+        {...identity, region, priced},
+        getOnPremCostParameter(priced, pricing),
+        objectTB,
+        pricing
+      ),
+      lineId: id,
+      role
+    };
+  });
+}
+
+/**
+ * Prices VMs on existing hosts by charging each VM a fraction of a host's cost, including spare hosts. The fraction
+ * depends on the VM's vCPU, memory and disk, but not on its region. Object storage is priced as a disk of the same
+ * size.
+ */
+export function priceVmsOnExistingHosts(plan: PlanForPricing, pricing: PricingContext): CostLinesAndUnpricedItems {
+  const host = computeHostCapacityAndWatts(pricing);
+  const machines = plan.bill.map((line) => roundUpToVmSizes(line, pricing));
+  const hosted = groupBomLinesByHostRegion(machines, host, pricing);
+  const share = getHostSharePricer(pricing);
+  return {
+    lines: hosted.flatMap(({lines}) => lines.map((line) => copyCostLineToBomLine(line, share(line)))),
+    unpriced: hosted.flatMap(({unpriced}) => unpriced)
+  };
+}
+
+/** Returns a cached function that prices a BOM line's share of the existing hosts. */
+const getHostSharePricer = memoizeByHostPrices((pricing) => {
+  const price = addSpareCost(computeServerMonthlyCost(pricing, ""), pricing);
+  const weight = computeHostWeight(computeHostCapacityAndWatts(pricing), pricing);
+  return memoizeByBomLineSize((line) => priceHostShare(line, {price, weight}, pricing));
+});
+
+/** Returns the monthly cost per usable host, by spreading the cost of a cluster's spare hosts over its other hosts. */
+function addSpareCost(month: ModelValue, pricing: PricingContext): ModelValue {
+  return figure("Amortized monthly cost per host, including spares", "USD/month")`
+    {cost per host}${month} × {hosts in the cluster}${getOnPremCostParameter("hosts-in-cluster", pricing)}
+    / max(1, {hosts in the cluster} − {spare hosts}${getOnPremCostParameter("reserve-hosts", pricing)})`;
+}
+
+/** Looks up the weights per vCPU, GiB of memory and GB of disk that are used to allocate host cost to VMs. */
+export function getHostCostAllocationWeights(pricing: PricingContext): {
+  readonly vcpu: ModelValue;
+  readonly gib: ModelValue;
+  readonly gb: ModelValue;
+} {
+  const weight = (name: string) => getLikelyCostParameter(`onprem/weight-${name}`, pricing);
+  return {vcpu: weight("vcpu"), gib: weight("gib"), gb: weight("gb")};
+}
+
+/**
+ * Combines a host's vCPU, memory and disk into one weighted score for cost allocation. A VM that scores a tenth as much
+ * pays a tenth of the host's cost. Cores are converted to vCPU at the default overcommit ratio.
+ */
+function computeHostWeight(host: HostCapacityAndWatts, pricing: PricingContext): ModelValue {
+  const {vcpu, gib, gb} = getHostCostAllocationWeights(pricing);
+  const cores = figure(
+    "vCPU per host",
+    "vCPU",
+    productFormula,
+    host.cores,
+    getLikelyCostParameter("onprem/overcommit", pricing)
+  );
+  return figure("Allocation weight per host", "")`
+    ${cores} × ${vcpu} + ${host.memoryGiB} × ${gib} + ${host.diskGB} × ${gb}`;
+}
+
+function priceHostShare(
+  line: TraceableBomLine,
+  host: {price: ModelValue; weight: ModelValue},
+  pricing: PricingContext
+): TraceableCostLine {
+  const {vcpu, gib, gb} = getHostCostAllocationWeights(pricing);
+  const {critical, other: defaultRatio} = getCpuOvercommitRatios(pricing);
+  const lineRatio = needsDedicatedCores(line.role) ? critical : defaultRatio;
+  // etcd and control plane vCPU are not overcommitted, so they displace more vCPU than other pods on the same VM do.
+  const adjustedFigure = figure("vCPU per VM, adjusted for CPU overcommit", "vCPU");
+  const adjustedVcpu = () =>
+    line.unsharedVcpu
+      ? adjustedFigure`{etcd and control plane vCPU}${line.unsharedVcpu} × {default overcommit ratio}${defaultRatio}
+        / {etcd overcommit ratio}${lineRatio} + {vCPU}${line.vcpu} − {etcd and control plane vCPU}`
+      : adjustedFigure`{vCPU}${line.vcpu} × {default overcommit ratio}${defaultRatio} / {etcd overcommit ratio}${lineRatio}`;
+  const weight = figure("Allocation weight per VM", "")`
+    ${lineRatio === defaultRatio ? line.vcpu : adjustedVcpu()} × ${vcpu} + ${line.memoryGiB} × ${gib} + ${line.storageGB} × ${gb}`;
+
+  const quantity = figure("Host equivalents", "hosts")`
+    {VMs}${getNodeOrInstanceCount(line)} × {weight per VM}${weight} / {weight per host}${host.weight}`;
+  const [, row] = findCostParameterRow("onprem/server-usd", pricing.book);
+  const identity = {
+    item: "Share of your hosts",
+    priceId: row.id,
+    unit: "host-month",
+    ...attributeCostToBomLine(line, "hosts", "hosts")
+  };
+  return createCostLine(identity, createExactLowPlanHigh(host.price), quantity, row, pricing);
+}
+
+/** Groups the priced BOM lines by the region whose hosts run them. */
+export function groupPricedBomLinesByRegion(
+  {bill}: PlanForPricing,
+  {unpriced}: CostLinesAndUnpricedItems,
+  pricing: PricingContext
+): Pick<BomLinesHostedInRegion, "region" | "lines">[] {
+  const missing = new Set(unpriced.map(({lineId}) => lineId));
+  const priced = bill.filter(({id}) => !missing.has(id));
+  return pricing.scenario.regions.map(({name}, index) => ({
+    region: name,
+    lines: listBomLinesHostedInRegion(priced, name, !index, pricing)
+  }));
+}
+
+/**
+ * Returns the weights by which server cost is divided among BOM lines: a weighted sum of each line's planned vCPU,
+ * memory and disk. If all weights are 0, equal weights are returned.
+ */
+export function computeBomLineCostWeights(lines: readonly TraceableBomLine[], pricing: PricingContext): ModelValue[] {
+  // The low and high estimates also use the planned sizes, so that no line costs less in a higher estimate.
+  const weight = getHostCostAllocationWeights(pricing);
+  const lineWeights = lines.map((line) => {
+    const {vcpu, memoryGiB, storageGB} = convertObjectStorageToHostDiskGB(line).total;
+    const terms = [vcpu.plan, weight.vcpu, memoryGiB.plan, weight.gib, storageGB.plan, weight.gb];
+    return labelValueWithPlanSection(line.id, figure("Allocation weight", "", sumOfProductsFormula, ...terms));
+  });
+  if (lineWeights.some((lineWeight) => toNumberBranchingOnSamples(lineWeight) > 0)) return lineWeights;
+  return lines.map(() => createValueCitingScenarioField("prices", "Equal allocation weight (no weights set)", "", 1));
+}

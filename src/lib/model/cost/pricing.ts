@@ -1,0 +1,634 @@
+// Provides the building blocks for pricing: price and parameter lookups, the mapping from fleet regions to price
+// regions, and the cost line type with its constructors.
+
+import {group, least} from "d3-array";
+import {exactCostSumFormula, priceTimesQuantityFormula} from "../../common/engine/common-formulas.js";
+import {
+  buildLowLikelyHigh,
+  createExactLowPlanHigh,
+  type LowLikelyHigh,
+  type LowPlanHigh,
+  type LowPlanHighKey
+} from "../../common/engine/estimates.js";
+import {defineVariadicFormula, type Formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  branchOnModelValues,
+  createValueCitingScenarioField,
+  createValueCitingTableCell,
+  figure,
+  labelValueWithPlanSection,
+  type ModelValue,
+  type ModelValuesAsNumbers,
+  type Operand,
+  toLowPlanHigh
+} from "../../common/engine/value.js";
+import {getRowById} from "../../inputs/catalog/lookup.js";
+import {getPriceTablePath, onPremCostInputMinimums, type PriceBook} from "../../inputs/catalog/price-books.js";
+import type {CostAssumptionRow, PriceRegionRow, PriceRow} from "../../inputs/catalog/price-schemas.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {
+  type BomComponentRole,
+  bomLineRoleIds,
+  type CommitmentTerm,
+  type ConfidenceLevel,
+  getBomRoleDisplayName,
+  type ParameterProvenanceKind
+} from "../../inputs/catalog/vocabulary.js";
+import type {Region} from "../../inputs/scenario/field-kinds.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import type {DesignConstraints} from "../design/design.js";
+import type {TraceableUnpricedPlan} from "../fleet/size-fleet.js";
+
+/** The price book, scenario and data catalog that are passed to every price lookup. */
+export interface PricingContext extends Pick<DesignConstraints, "serverModel" | "packing"> {
+  readonly book: PriceBook;
+  readonly scenario: Scenario;
+  readonly catalog: Catalog;
+}
+
+/**
+ * Bundles a scenario with its catalog and price book. Returns `undefined` if that price book is not loaded.
+ *
+ * @throws Error if an overridden parameter is below its minimum, which would cause a division by zero
+ */
+export function createPricingContext(
+  scenario: Scenario,
+  catalog: Catalog,
+  {serverModel, packing}: DesignConstraints = {}
+): PricingContext | undefined {
+  const {prices: book} = catalog;
+  for (const [id, value] of Object.entries(scenario.prices)) {
+    const minimum = onPremCostInputMinimums[id] ?? 0;
+    if (value < minimum) throw new Error(`prices: "${id}" must be at least ${minimum}, got ${value}`);
+  }
+  return book?.id === scenario.priceBook
+    ? {book, scenario, catalog: applyOverrides(catalog, scenario), serverModel, packing}
+    : undefined;
+}
+
+/**
+ * Returns an item's price tiers in a region, in ascending order. Without a regional price, it uses the price for all
+ * regions. The list is empty if the item has no price.
+ */
+export function findPriceTiers(
+  book: PriceBook,
+  region: string,
+  item: string,
+  term: CommitmentTerm | "" = ""
+): PriceRow[] {
+  const index = getPriceIndex(book);
+  return index.get(`${region}/${item}/${term}`) ?? index.get(`all/${item}/${term}`) ?? [];
+}
+
+/**
+ * Returns a price in USD: the scenario's override if there is one, or else the list price less the scenario's discount.
+ */
+export function getEffectivePriceUsd(row: PriceRow, {prices, discountPercent}: Scenario): number {
+  return Object.hasOwn(prices, row.id) ? (prices[row.id] ?? 0) : row.usd * (1 - discountPercent / 100);
+}
+
+/**
+ * Returns a price in USD after the scenario's override or discount, as a model value that records its source and
+ * formula.
+ */
+export function getEffectivePriceWithCitation(row: PriceRow, {book, scenario}: PricingContext): ModelValue {
+  const {id, item, region, unit} = row;
+  if (Object.hasOwn(scenario.prices, id))
+    return createValueCitingScenarioField(
+      "prices",
+      `Price of ${item} in ${region} (override)`,
+      unit,
+      getEffectivePriceUsd(row, scenario)
+    );
+  const table = row.unit === "USD/h" && row.term !== null ? "instances" : "services";
+  const listed = createValueCitingTableCell(getPriceTablePath(book.id, table), row, "usd");
+  if (!scenario.discountPercent) return listed;
+  const discount = createValueCitingScenarioField("discountPercent", "Discount", "%", scenario.discountPercent);
+  return figure(`Price of ${item} in ${region} after your discount`, unit)`
+    {list price}${listed} × (1 − {discount in %}${discount} / 100)`;
+}
+
+/** Returns a cost assumption such as "onprem/pue": the user's override, or else the price book's most likely value. */
+export function getLikelyCostParameter(id: string, pricing: PricingContext): ModelValue {
+  return getCostParameterEstimate("likely", id, pricing);
+}
+
+/** Returns the low, likely and high values of a network traffic assumption, such as "bytes-per-remote-write". */
+export const getTrafficCostParameterRange = (name: string, pricing: PricingContext): LowLikelyHigh<ModelValue> =>
+  buildLowLikelyHigh((level) => getCostParameterEstimate(level, `traffic/${name}`, pricing));
+
+/** Returns an on-premises cost assumption such as "pue": the user's override, or else its most likely value. */
+export const getOnPremCostParameter = (name: string, pricing: PricingContext): ModelValue =>
+  getLikelyCostParameter(`onprem/${name}`, pricing);
+
+/** Returns the low, likely or high estimate of a cost parameter. The scenario's override replaces all three. */
+export function getCostParameterEstimate(
+  level: "low" | "likely" | "high",
+  id: string,
+  {book, scenario}: Pick<PricingContext, "book" | "scenario">
+): ModelValue {
+  const [file, row] = findCostParameterRow(id, book);
+  if (Object.hasOwn(scenario.prices, id))
+    return createValueCitingScenarioField("prices", `${row.label} (override)`, row.unit, scenario.prices[id] ?? 0);
+  return createValueCitingTableCell(file, row, level);
+}
+
+/** Finds a cost parameter in a price book, and returns the name of its data file and its row. */
+export function findCostParameterRow(id: string, book: PriceBook): [string, CostAssumptionRow] {
+  const table = id.startsWith("traffic/") ? "traffic" : "host";
+  const file = getPriceTablePath(book.id, table);
+  return [file, getRowById(book[table], id, file)];
+}
+
+/**
+ * Returns the price book region, such as us-east-1, whose prices apply to a named region of the scenario, or
+ * `undefined` if none matches. "global" and unknown names are treated as the scenario's first region.
+ */
+export function findPriceRegion(
+  region: string,
+  {book, scenario}: Pick<PricingContext, "book" | "scenario">
+): string | undefined {
+  const found = scenario.regions.find(({name}) => name === region) ?? scenario.regions[0];
+  return found && mapToPriceRegion(found, book)?.priceRegion;
+}
+
+/** Returns the IDs of all prices and parameters in a price book that a scenario can override. */
+export const getOverridablePriceIds = memoize(
+  ({instances, services, host, traffic}: PriceBook): ReadonlySet<string> =>
+    new Set([...instances, ...services, ...host, ...traffic].map(({id}) => id))
+);
+
+const getPriceIndex = memoize(({instances, services}: PriceBook) => {
+  const index = group([...instances, ...services], ({region, item, term}) => `${region}/${item}/${term ?? ""}`);
+  for (const tiers of index.values()) tiers.sort((a, b) => a.above - b.above);
+  return index;
+});
+
+/**
+ * How a price book region was chosen: set by the user, matched by name, nearest to a region that has no prices, or the
+ * book's default.
+ */
+type PriceRegionOrigin = "set" | "name" | "nearest" | "default";
+
+/** A region of the fleet, and the price book region whose prices it uses. */
+export interface FleetToPriceRegionMapping {
+  readonly region: string;
+  readonly priceRegion: string;
+  /** The location of the price book region, such as Dublin. */
+  readonly place: string;
+  readonly origin: PriceRegionOrigin;
+}
+
+const continents: Readonly<Record<string, PriceRegionRow["continent"]>> = {
+  us: "north-america",
+  usa: "north-america",
+  na: "north-america",
+  america: "north-america",
+  eu: "europe",
+  europe: "europe",
+  emea: "europe",
+  ap: "asia",
+  apac: "asia",
+  asia: "asia"
+};
+
+const EARTH_RADIUS_KM = 6_371;
+
+/** The haversine formula for the distance in km between two points, given their coordinates in degrees. */
+export const greatCircleDistanceFormula: Formula = {
+  prose: "distance",
+  names: ["latitude a", "longitude a", "latitude b", "longitude b"],
+  format: (latA, lonA, latB, lonB) => `great-circle distance from ${latA}°, ${lonA}° to ${latB}°, ${lonB}°`,
+  apply: (latA, lonA, latB, lonB) => {
+    const radians = (degrees: number) => (degrees * Math.PI) / 180;
+    const half = (from: number, to: number) => Math.sin(radians(to - from) / 2) ** 2;
+    const h = half(latA, latB) + Math.cos(radians(latA)) * Math.cos(radians(latB)) * half(lonA, lonB);
+    return 2 * EARTH_RADIUS_KM * Math.asin(Math.min(1, Math.sqrt(h)));
+  }
+};
+
+/**
+ * Chooses the price book region for a region of the fleet. Returns `undefined` if the region sets a `priceRegion` that
+ * is not recognized.
+ */
+export const mapToPriceRegion = memoize(findPlace, ({name, priceRegion}, book) => [book, name, priceRegion]);
+
+/**
+ * Finds the entry that says which cloud region's prices a fleet region uses. "global" and unknown names get the entry
+ * of the fleet's first region.
+ */
+export function findPriceRegionMapping(
+  places: readonly FleetToPriceRegionMapping[],
+  region: string
+): FleetToPriceRegionMapping | undefined {
+  return places.find((place) => place.region === region) ?? places[0];
+}
+
+/**
+ * Returns the cloud region to deploy in, which is normally the region whose prices are used. If the user's region
+ * borrows its nearest neighbor's prices, the result is still the user's region.
+ */
+export function getCloudRegionToDeployIn({region, priceRegion, origin}: FleetToPriceRegionMapping): string {
+  return origin === "nearest" ? region : priceRegion;
+}
+
+function findPlace({name, priceRegion}: Region, book: PriceBook): FleetToPriceRegionMapping | undefined {
+  const at = (row: PriceRegionRow | undefined, origin: PriceRegionOrigin) =>
+    row && {region: name, priceRegion: row.region, place: row.place, origin};
+  const exactMatch = book.regions.find(({region}) => region === priceRegion);
+  if (exactMatch) return at(exactMatch, "set");
+
+  const named = findPlaceByName(priceRegion ?? name, [...book.regions, ...(book.places ?? [])]);
+  const priced = named && (book.regions.includes(named) ? named : findNearestByCoordinates(named, book.regions));
+  if (priceRegion !== undefined) return at(priced, "nearest");
+  if (!priced) return at(book.regions.find(({isDefault}) => isDefault) ?? book.regions[0], "default");
+  return at(priced, isDifferentRegion(name, priced) ? "nearest" : "name");
+}
+
+/**
+ * Returns whether a name such as us-west-1 denotes a cloud region other than the given one. A zone such as us-east-1a
+ * counts as its region.
+ */
+function isDifferentRegion(name: string, {region}: PriceRegionRow): boolean {
+  return /\d/.test(name) && !normalizeName(name).startsWith(region);
+}
+
+/**
+ * Finds the cloud region that a name refers to. The name may be a region, with or without its number, a city or a
+ * continent.
+ */
+function findPlaceByName(name: string, places: readonly PriceRegionRow[]): PriceRegionRow | undefined {
+  const normalized = normalizeName(name);
+  const continentNamed = inferContinent(normalized);
+  return (
+    places.find(({region}) => region === normalized) ??
+    places.find(({region}) => withoutNumber(region) === withoutNumber(normalized)) ??
+    places.find(({place}) => place.toLowerCase().replaceAll(" ", "-") === normalized) ??
+    places.find(({continent}) => continent === continentNamed)
+  );
+}
+
+const normalizeName = (name: string) => name.trim().toLowerCase().replaceAll(/[ _.]/g, "-");
+
+/** Infers the continent from a name such as "apac", or from the prefix of a cloud region such as "ap-south-1". */
+function inferContinent(normalized: string): PriceRegionRow["continent"] | undefined {
+  const first = /^([a-z]+)(-[a-z]+)+-?\d+$/.exec(normalized)?.[1] ?? normalized;
+  return Object.hasOwn(continents, first) ? continents[first] : undefined;
+}
+
+/** Strips the number and zone from a region name: "us-east-1a" becomes "us-east", and "eastus2" becomes "eastus". */
+function withoutNumber(region: string): string {
+  return region.replace(/-?\d+(-?[a-z])?$/, "");
+}
+
+type Place = Pick<PriceRegionRow, "latitude" | "longitude">;
+
+/** Returns the place with the shortest great-circle distance to `to`, or `undefined` if the list is empty. */
+export function findNearestByCoordinates<P extends Place>(to: Place, places: readonly P[]): P | undefined {
+  const distance = ({latitude, longitude}: Place) =>
+    greatCircleDistanceFormula.apply(to.latitude, to.longitude, latitude, longitude);
+  return least(places, distance);
+}
+
+/**
+ * Formats a BOM line's region for display. For fleet-wide services, it adds the region that hosts them, as in "global
+ * (eastus)".
+ */
+export function formatBomRegion(region: string, {regions: [first]}: Pick<Scenario, "regions">): string {
+  return region === GLOBAL_REGION && first ? `${GLOBAL_REGION} (${first.name})` : region;
+}
+
+/** The parts of a sized plan that pricing needs. */
+export type PlanForPricing = Pick<TraceableUnpricedPlan, "scenario" | "management" | "bill" | "demand">;
+
+const kindNames = {
+  compute: "compute",
+  block: "block storage",
+  object: "object storage",
+  transfer: "data transfer",
+  fee: "managed control planes",
+  metrics: "managed metrics service",
+  network: "load balancers and gateways",
+  hosts: "share of existing hosts",
+  server: "servers",
+  drives: "hard drives for object storage",
+  support: "hardware support",
+  licence: "per-core licenses",
+  power: "electricity",
+  space: "rack space",
+  own: "licenses and other costs you entered"
+} as const;
+export type CostCategory = keyof typeof kindNames;
+
+/**
+ * The cost categories that belong to no BOM line: data transfer, managed Prometheus and user-entered costs ("own").
+ * Each gets its own entry in the cost breakdown by role.
+ */
+export const fleetWideCostCategories = ["transfer", "metrics", "own"] as const satisfies readonly CostCategory[];
+
+/** The cost kinds that make up the cost of purchased servers. */
+export const serverCostCategories: readonly CostCategory[] = [
+  "server",
+  "drives",
+  "support",
+  "licence",
+  "power",
+  "space"
+];
+
+/**
+ * One line of a plan's cost: a unit price times a quantity, rounded to the cent. Compute and volume costs belong to a
+ * BOM line. Server and data transfer costs belong to a region.
+ */
+export interface TraceableCostLine {
+  readonly id: string;
+  /** The ID of the BOM line that this cost belongs to, or `null` if there is none. */
+  readonly lineId: string | null;
+  readonly kind: CostCategory;
+  readonly role: BomComponentRole | null;
+  readonly region: string;
+  readonly managementCluster: string | null;
+  /** The purchased item, such as m6i.4xlarge or gp3/capacity. */
+  readonly item: string;
+  /** The price ID that a scenario uses to override this price. It is "" for a cost that the user entered. */
+  readonly priceId: string;
+  /** The unit of `quantity`, such as h, GiB-month or host-month. */
+  readonly unit: string;
+  /**
+   * The price per unit in USD. The low and high estimates may price a different item than `item`, such as a larger
+   * instance type.
+   */
+  readonly unitPrice: LowPlanHigh<ModelValue>;
+  readonly quantity: LowPlanHigh<ModelValue>;
+  /** The amortized cost in USD per month, rounded to the cent. */
+  readonly month: LowPlanHigh<ModelValue>;
+  /**
+   * The USD due at the start of the commitment term, or `null` if there is none. `month` includes it in amortized form.
+   */
+  readonly upfront: LowPlanHigh<ModelValue> | null;
+  readonly asOf: string | null;
+  readonly confidence: ConfidenceLevel;
+  readonly priceKind: ParameterProvenanceKind;
+  readonly source: string;
+}
+
+/** An item that could not be priced, and so is missing from every total. */
+export interface UnpricedItem {
+  readonly lineId: string;
+  readonly region: string;
+  /** One sentence that states what is missing and how to fix it. */
+  readonly message: string;
+  readonly field: "priceBook" | "regions" | "prices" | "architecture" | "commitment" | "ownBook" | "managedMetrics";
+}
+
+/** The result of pricing a set of items: the cost lines, and the items that have no price. */
+export interface CostLinesAndUnpricedItems {
+  readonly lines: readonly TraceableCostLine[];
+  readonly unpriced: readonly UnpricedItem[];
+}
+
+/** The fields of a cost line that identify it, without its amounts and provenance. */
+type CostLineIdentity = Omit<
+  TraceableCostLine,
+  "unitPrice" | "quantity" | "month" | "upfront" | "asOf" | "confidence" | "priceKind" | "source"
+>;
+
+interface PriceProvenance {
+  readonly asOf?: string | null;
+  readonly date?: string | null;
+  readonly confidence: TraceableCostLine["confidence"];
+  readonly kind: ParameterProvenanceKind;
+  readonly source: string;
+}
+
+/**
+ * Builds a cost line from a unit price and a quantity. If the scenario overrides the price, the line cites the user as
+ * its source.
+ */
+export function createCostLine(
+  identity: CostLineIdentity,
+  unitPrice: LowPlanHigh<ModelValue>,
+  quantity: LowPlanHigh<ModelValue>,
+  provenance: PriceProvenance,
+  {scenario}: Pick<PricingContext, "scenario">,
+  upfront: LowPlanHigh<ModelValue> | null = null
+): TraceableCostLine {
+  const month = figure(
+    `${getCostItemLabel(identity.item)}: cost per month`,
+    "USD/month",
+    priceTimesQuantityFormula,
+    unitPrice,
+    quantity
+  );
+  const {asOf, date, confidence, kind, source}: PriceProvenance = Object.hasOwn(scenario.prices, identity.priceId)
+    ? userSuppliedPriceDefaultProvenance
+    : provenance;
+  // Listing the properties is several times faster than spreading `identity`, and gives every line the same shape.
+  return {
+    id: identity.id,
+    lineId: identity.lineId,
+    kind: identity.kind,
+    role: identity.role,
+    region: identity.region,
+    managementCluster: identity.managementCluster,
+    item: identity.item,
+    priceId: identity.priceId,
+    unit: identity.unit,
+    unitPrice,
+    quantity,
+    month,
+    upfront,
+    asOf: asOf ?? date ?? null,
+    confidence,
+    priceKind: kind,
+    source
+  };
+}
+
+/**
+ * The formula for the part of a quantity that falls within a price tier. Omit the upper limit for the last price tier.
+ */
+export const quantityInPriceTierFormula = defineVariadicFormula(
+  (quantity, above, upTo = "") =>
+    upTo ? `min(max(0, ${quantity} − ${above}), ${upTo} − ${above})` : `max(0, ${quantity} − ${above})`,
+  ["quantity", "tier start", "tier end"]
+);
+
+const quantityUnits: Partial<Record<PriceRow["unit"], string>> = {
+  "USD/1k requests": "thousand requests",
+  "USD/1M samples": "million samples",
+  "USD/GiB at each end": "GiB"
+};
+
+/** Prices a usage-based service, with one cost line for each price tier that the usage reaches. */
+export function priceTieredUsage(
+  tiers: readonly PriceRow[],
+  owner: Omit<CostLineIdentity, "item" | "priceId" | "unit">,
+  used: Operand,
+  pricing: PricingContext,
+  getId = ({above}: PriceRow, _tier: number) => (above > 0 ? `${owner.id}/above-${above}` : owner.id)
+): TraceableCostLine[] {
+  const file = getPriceTablePath(pricing.book.id, "services");
+  return tiers.flatMap((row, tier) => {
+    const unit = quantityUnits[row.unit] ?? row.unit.replace("USD/", "");
+    const tierLimits = () => [
+      createValueCitingTableCell(file, row, "above"),
+      ...(row.upTo === null ? [] : [createValueCitingTableCell(file, row, "upTo")])
+    ];
+    const quantity = toLowPlanHigh(
+      tiers.length > 1
+        ? figure("Quantity in this price tier", unit, quantityInPriceTierFormula, used, ...tierLimits())
+        : used
+    );
+    if (branchOnModelValues((amount) => amount === 0, quantity.high)) return [];
+    const identity = {...owner, id: getId(row, tier), item: row.item, priceId: row.id, unit};
+    return createCostLine(
+      identity,
+      createExactLowPlanHigh(getEffectivePriceWithCitation(row, pricing)),
+      quantity,
+      row,
+      pricing
+    );
+  });
+}
+
+/**
+ * Reuses a cost line for another BOM line of the same size. The copy gets that BOM line's ID, region and management
+ * cluster.
+ */
+export function copyCostLineToBomLine(
+  {id, region, managementCluster}: TraceableBomLine,
+  line: TraceableCostLine
+): TraceableCostLine {
+  return {...line, id: id + line.id.slice(line.lineId?.length), lineId: id, region, managementCluster};
+}
+
+/** The fields that identify a cost line and attribute it to a BOM line, role, region and management cluster. */
+export type CostAttribution = Pick<
+  TraceableCostLine,
+  "id" | "lineId" | "kind" | "role" | "region" | "managementCluster"
+>;
+
+/** Returns the fields that attribute a cost to a BOM line. The cost's ID is "<BOM line ID>/<idSuffix>". */
+export function attributeCostToBomLine(
+  {id: lineId, role, region, managementCluster}: TraceableBomLine,
+  idSuffix: string,
+  kind: CostCategory
+): CostAttribution & Pick<TraceableBomLine, "role"> {
+  return {id: `${lineId}/${idSuffix}`, lineId, kind, role, region, managementCluster};
+}
+
+/** Returns the fields that attribute a cost, such as data transfer, to a region instead of a BOM line. */
+export function attributeCostToRegion(id: string, kind: CostCategory, region: string): CostAttribution {
+  return {id, lineId: null, kind, role: null, region, managementCluster: null};
+}
+
+/** An ID and an amount in USD. The amount (`month`) is either a monthly cost or an upfront payment. */
+export type UsdAmountWithId = Pick<TraceableCostLine, "id" | "month">;
+
+/** Sums cost amounts exactly, to the cent. An empty list sums to 0. */
+export function sumCostAmounts(label: string, unit: string, paid: readonly UsdAmountWithId[]): LowPlanHigh<ModelValue> {
+  if (!paid.length)
+    return createExactLowPlanHigh(createValueCitingScenarioField("priceBook", `${label}: no items`, unit, 0));
+  const amounts = paid.map(({id, month}) => labelValueWithPlanSection(id, month));
+  return figure(label, unit, exactCostSumFormula, ...amounts);
+}
+
+/** The fields of a BOM line that determine which hardware it needs. */
+export interface TraceableBomLineHardwareNeeds
+  extends Pick<TraceableBomLine, "id" | "role" | "nodes" | "vcpu" | "memoryGiB" | "storageGB" | "iops" | "latencyMs"> {
+  /** The number of nodes, or of replicas if the BOM line describes pods. */
+  readonly units: LowPlanHigh<ModelValue>;
+  readonly writeMBps: ModelValue | undefined;
+  readonly unsharedVcpu: ModelValue | undefined;
+}
+
+/** Extracts the fields of a BOM line that determine which hardware it needs. */
+export function pickBomLineHardwareNeeds(line: TraceableBomLine): TraceableBomLineHardwareNeeds {
+  const {id, role, nodes, vcpu, memoryGiB, storageGB, iops, writeMBps, latencyMs, unsharedVcpu} = line;
+  return {
+    id,
+    role,
+    nodes,
+    vcpu,
+    memoryGiB,
+    storageGB,
+    units: getNodeOrInstanceCount(line),
+    iops,
+    writeMBps,
+    latencyMs,
+    unsharedVcpu
+  };
+}
+
+export type BomLineHardwareNeeds = ModelValuesAsNumbers<TraceableBomLineHardwareNeeds>;
+
+/** A BOM line's node count and per-node resources in one estimate: low, planned or high. */
+export interface BomLineNodeCountAndSize {
+  /** The number of nodes, or of replicas if the BOM line describes pods. */
+  readonly count: number;
+  readonly nodes: number;
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  readonly storageGB: number;
+  readonly iops: number | null;
+  readonly writeMBps: number;
+  readonly latencyMs: number | null;
+}
+
+/** Returns a BOM line's node count and per-node resources in its low, planned or high estimate. */
+export function getBomLineNodeCountAndSize(line: BomLineHardwareNeeds, bound: LowPlanHighKey): BomLineNodeCountAndSize {
+  const {nodes, vcpu, memoryGiB, storageGB, units, iops, writeMBps = 0, latencyMs} = line;
+  return {
+    count: units[bound],
+    nodes: nodes[bound],
+    vcpu: vcpu[bound],
+    memoryGiB: memoryGiB[bound],
+    storageGB: storageGB[bound],
+    iops,
+    writeMBps,
+    latencyMs
+  };
+}
+
+const itemNames: ReadonlyMap<string, string> = new Map([
+  ["Hard drives of a server", "Hard drive set"],
+  ["Licences", "Licenses"],
+  ["Share of your hosts", "Share of existing hosts"],
+  ["Space", "Rack space"],
+  ["Support of hard drives", "Hard drive support"]
+]);
+
+/**
+ * Returns the display name of a cost line's `item`, such as "Rack space" for "Space". The `item` values cannot be
+ * renamed, because they appear in JSON and CSV output.
+ */
+export function getCostItemLabel(item: string): string {
+  return itemNames.get(item) ?? item;
+}
+
+/** Returns the display name of a cost kind, such as "block storage". */
+export const getCostCategoryLabel = (kind: CostCategory): string => kindNames[kind];
+
+/** Returns the display name of an entry in the cost breakdown by role, such as a control plane or data transfer. */
+export function getCostBreakdownEntryLabel(id: string): string {
+  const kind = fleetWideCostCategories.find((kind) => kind === id);
+  if (kind) return getCostCategoryLabel(kind);
+  const role = bomLineRoleIds.find((role) => role === id);
+  return role ? getBomRoleDisplayName(role) : id;
+}
+
+/** The source citation for a price that the user supplied in a custom price book or as an override. */
+export const userSuppliedPriceCitation = {source: "own", section: "own prices", kind: "published"} as const;
+
+/** The default provenance of a price that the user supplied: undated, with high confidence. */
+export const userSuppliedPriceDefaultProvenance = {
+  ...userSuppliedPriceCitation,
+  asOf: null,
+  date: null,
+  confidence: "high"
+} as const;

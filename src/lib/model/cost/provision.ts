@@ -1,0 +1,49 @@
+// Completes a design with what its price book sells: the real size of each node, and the servers that run them.
+
+import {toNumberFromOneSample, toNumbersFromOneSample} from "../../common/engine/value.js";
+import {getNodeOrInstanceCount} from "../base/bill.js";
+import {mapCpuAndMemory} from "../base/resources.js";
+import type {Design, ManagementClusterDesign, NodePool, TraceableDesign} from "../design/design.js";
+import type {ServersToBuyInRegion} from "./hosts.js";
+import type {TraceableProvisionedHardware} from "./purchase-summary.js";
+
+/** Returns a design as plain data, with the node sizes and servers that were bought for it. */
+export function provisionDesign(
+  design: TraceableDesign,
+  hardware: TraceableProvisionedHardware | undefined,
+  hosts: readonly ServersToBuyInRegion[] = []
+): Design {
+  const linesById = new Map(hardware?.lines.map((line) => [line.lineId, line]));
+  const provision = <Pool extends NodePool>(pool: Pool, lineId: string): Pool => {
+    const line = linesById.get(lineId);
+    if (!line) return pool;
+    // A node that exceeds the largest instance is bought as several.
+    const instancesPerNode =
+      toNumberFromOneSample(line.count.plan) / toNumberFromOneSample(getNodeOrInstanceCount(pool).plan);
+    return {...pool, provisioned: mapCpuAndMemory((key) => instancesPerNode * toNumberFromOneSample(line[key].plan))};
+  };
+
+  // Identical management clusters in a region keep sharing one list, so that they are evaluated once.
+  const provisionClusters = (clusters: readonly ManagementClusterDesign[]) => {
+    let pools: readonly NodePool[] = [];
+    return clusters.map((cluster, index) => {
+      const previous = clusters[index - 1];
+      if (previous?.pools !== cluster.pools || previous.region !== cluster.region)
+        pools = cluster.pools.map((pool) => provision(pool, `${cluster.id}-${pool.role}`));
+      return {...cluster, pools};
+    });
+  };
+
+  const [canary] = provisionClusters(design.canary ? [design.canary] : []);
+  return toNumbersFromOneSample<TraceableDesign>({
+    subfleets: design.subfleets.map((subfleet) => ({...subfleet, clusters: provisionClusters(subfleet.clusters)})),
+    ...(canary && {canary}),
+    globalTier: design.globalTier.map((line) => provision(line, line.id)),
+    servers: hosts.map(({region, server, hosts, drives}) => ({
+      region,
+      model: server,
+      count: hosts.plan,
+      withDrives: drives.plan
+    }))
+  });
+}

@@ -1,0 +1,322 @@
+// Models one on-premises server: its capacity for VMs, its power draw and its cost lines for depreciation, support,
+// licenses, electricity and rack space.
+
+import {
+  fractionOfTotalFormula,
+  priceTimesQuantityFormula,
+  productFormula,
+  sumFormula
+} from "../../common/engine/common-formulas.js";
+import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import {type Formula, formula} from "../../common/engine/formula.js";
+import {
+  branchOnModelValues,
+  createValueCitingScenarioField,
+  figure,
+  type ModelValue
+} from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {memoizeByHostPrices} from "./price-cache.js";
+import {
+  createCostLine,
+  findCostParameterRow,
+  getCostItemLabel,
+  getLikelyCostParameter,
+  getOnPremCostParameter,
+  type PricingContext,
+  type TraceableCostLine,
+  userSuppliedPriceCitation
+} from "./pricing.js";
+
+/** The capacity that one on-premises host has for VMs, and its power draw. */
+export interface HostCapacityAndWatts {
+  readonly cores: ModelValue;
+  readonly memoryGiB: ModelValue;
+  /** The usable disk space in GB, allowing for replication and the maximum fill ratio. */
+  readonly diskGB: ModelValue;
+  /** The usable hard drive space for object storage in GB, or 0 if the host has no hard drives. */
+  readonly drivesGB: ModelValue;
+  readonly iops: ModelValue;
+  readonly watts: ModelValue;
+}
+
+/** The names of the cost parameters that differ between server models. All other cost parameters are shared. */
+const perModelParameters = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
+
+/** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
+export function getServerModelCostParameter(name: string, size: string, pricing: PricingContext): ModelValue {
+  const isSized = size !== "" && perModelParameters.some((sizedName) => sizedName === name);
+  return getLikelyCostParameter(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
+}
+
+/** The price book's server model for each choice of the Server size setting, from smallest to largest. */
+export const serverModelIdBySizeSetting: Readonly<Record<Exclude<Scenario["serverSize"], "auto">, string>> = {
+  "16-cores": "16-cores",
+  "32-cores": "32-cores",
+  "64-cores": "one-socket",
+  "96-cores": "",
+  "128-cores": "two-sockets"
+};
+
+/**
+ * The server sizes that are offered only for bare-metal nodes or if the user selects a size. On servers this small,
+ * hypervisor overhead leaves little capacity for VMs to grow.
+ */
+export const smallServerSizes = ["16-cores", "32-cores"] as const;
+
+/**
+ * Lists the IDs of the server models that a plan may buy. There is only one if the caller chose a model, or
+ * if the user overrides the price or size of the default model (ID "").
+ */
+export function listServerModels({book, scenario, serverModel}: PricingContext): readonly string[] {
+  if (serverModel !== undefined) return [serverModel];
+  const isCustomized = perModelParameters.some((name) => {
+    const id = `onprem/${name}`;
+    return (
+      Object.hasOwn(scenario.prices, id) ||
+      book.host.some((row) => row.id === id && row.source === userSuppliedPriceCitation.source)
+    );
+  });
+  if (isCustomized) return [""];
+  const prices = book.host.filter(({id}) => id.endsWith("/server-usd"));
+  const models = prices.map(({id}) => id.split("/").slice(1, -1).join());
+  const allowsSmall = scenario.hosts === "new" && (scenario.bareMetal || scenario.serverSize !== "auto");
+  return models.filter(
+    (model) => allowsSmall || !smallServerSizes.some((size) => serverModelIdBySizeSetting[size] === model)
+  );
+}
+
+const allocatableCapacity = formula("max(0, {total} − {storage controller} − {hypervisor})");
+
+/** The formula for a host's usable disk space in GB, allowing for replication and the maximum fill ratio. */
+const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");
+
+/**
+ * The formula for a host's average power draw in watts. Headroom defines the formula, and takes its coefficients from
+ * the Cloud Carbon Footprint project.
+ */
+const hostWatts = formula(
+  "{cores} × {threads per core} × ({idle W} + min(1, {CPU utilization}) × ({busy W} − {idle W})) + {GiB} × {W/GiB} + {TB} × {W/TB}"
+);
+
+/** Computes the VM capacity and power draw of a server model, optionally with hard drives for object storage. */
+export const computeHostCapacityAndWatts = memoizeByHostPrices(buildHostCapacityAndWatts);
+
+function buildHostCapacityAndWatts(pricing: PricingContext, size = "", hasDrives = false): HostCapacityAndWatts {
+  const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
+    figure(label, unit, rule, ...names.map((name) => getServerModelCostParameter(name, size, pricing)));
+  const allocatable = (what: string, unit: string, name: string) =>
+    usesBareMetalNodes(pricing.scenario)
+      ? getServerModelCostParameter(name, size, pricing)
+      : fromParameters(
+          `${what} available to VMs per host`,
+          unit,
+          allocatableCapacity,
+          name,
+          `cvm-${name}`,
+          `host-reserve-${name}`
+        );
+  return {
+    cores: allocatable("Cores", "cores", "cores"),
+    memoryGiB: allocatable("Memory", "GiB", "memory-gib"),
+    diskGB: fromParameters("Usable disk per host", "GB", usableDisk, "disk-tb", "replication-factor", "fill-limit"),
+    drivesGB: hasDrives
+      ? fromParameters(
+          "Usable hard drive capacity per host",
+          "GB",
+          usableDisk,
+          "drives-tb",
+          "replication-factor",
+          "fill-limit"
+        )
+      : createValueCitingScenarioField("hosts", "Hard drive capacity per host", "GB", 0),
+    iops: getLikelyCostParameter("onprem/disk-iops", pricing),
+    watts: fromParameters("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
+  };
+}
+
+const processorInputs = ["cores", "threads-per-core", "watts-idle-per-thread", "utilisation", "watts-full-per-thread"];
+const otherInputs = ["memory-gib", "watts-per-gib", "disk-tb", "watts-per-tb"];
+
+interface Equipment {
+  readonly price: ModelValue;
+  readonly watts: ModelValue;
+  /** The annual support cost as a fraction of the price. */
+  readonly support: ModelValue;
+}
+
+/** Returns the price, power draw and support rate of one server's hard drives. */
+export function getHardDrivePriceAndPower(pricing: PricingContext): Equipment {
+  const input = (name: string) => getOnPremCostParameter(name, pricing);
+  const watts = figure("Hard drive power draw per server", "W")`
+    {TB}${input("drives-tb")} × {W/TB}${input("watts-per-drives-tb")}`;
+  return {price: input("drives-usd"), watts, support: input("support-rate")};
+}
+
+/**
+ * Returns annual support as a fraction of a server's price: the user's rate if set, or else the server model's rate.
+ */
+function getSupportRate(size: string, pricing: PricingContext): ModelValue {
+  const [, defaultRow] = findCostParameterRow("onprem/support-rate", pricing.book);
+  const modelRateId = `onprem/${size}/support-rate`;
+  const isOverridden =
+    Object.hasOwn(pricing.scenario.prices, defaultRow.id) || defaultRow.source === userSuppliedPriceCitation.source;
+  return getLikelyCostParameter(
+    !isOverridden && pricing.book.host.some(({id}) => id === modelRateId) ? modelRateId : defaultRow.id,
+    pricing
+  );
+}
+
+const yearlyShare = formula("{price} × {annual rate} / 12");
+
+/** Returns the amortized monthly cost of one server in USD, including support, licenses, electricity and rack space. */
+export const computeServerMonthlyCost = memoizeByHostPrices((pricing, size: string): ModelValue => {
+  const {watts} = computeHostCapacityAndWatts(pricing, size);
+  const input = (name: string) => getServerModelCostParameter(name, size, pricing);
+  const rate = input("licence-usd-per-core");
+  const licenses = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
+  const support = getSupportRate(size, pricing);
+  return computeMonthlyCost("Host cost", {price: input("server-usd"), watts, support}, pricing, licenses);
+});
+
+/** Returns the fraction of a host's amortized monthly cost that is depreciation. */
+export function computeDepreciationShareOfHostCost(pricing: PricingContext): ModelValue {
+  const price = getServerModelCostParameter("server-usd", "", pricing);
+  const months = getLikelyCostParameter("onprem/amortisation-months", pricing);
+  const share = figure("Depreciation per month", "USD/month", monthlyDepreciation, price, months);
+  return figure(
+    "Depreciation share of host cost",
+    "ratio",
+    fractionOfTotalFormula,
+    share,
+    computeServerMonthlyCost(pricing, "")
+  );
+}
+
+/** Returns the amortized monthly cost of one server's hard drives in USD, including support, power and rack space. */
+export const computeHardDriveMonthlyCost = memoizeByHostPrices(
+  (pricing): ModelValue => computeMonthlyCost("Hard drive cost", getHardDrivePriceAndPower(pricing), pricing)
+);
+
+/** The formula for straight-line depreciation per month, over a period of at least one month. */
+const monthlyDepreciation = formula("{price} / max(1, {depreciation months})");
+
+const kilowatts = formula("{hosts} × {W per host} / 1000");
+
+const kilowattHours = formula("{hosts} × {W per host} / 1000 × 730 × {PUE}");
+
+function computeMonthlyCost(
+  name: string,
+  {price, watts, support}: Equipment,
+  pricing: PricingContext,
+  ...extraCosts: ModelValue[]
+): ModelValue {
+  const input = (id: string) => getOnPremCostParameter(id, pricing);
+  const usd = (what: string, rule: Formula, ...terms: ModelValue[]) =>
+    figure(`${what} per month`, "USD/month", rule, ...terms);
+  const oneHost = createValueCitingScenarioField("hosts", "One host", "hosts", 1);
+  const energy = figure("Energy per month", "kWh", kilowattHours, oneHost, watts, input("pue"));
+
+  return usd(
+    name,
+    sumFormula,
+    usd("Depreciation", monthlyDepreciation, price, input("amortisation-months")),
+    usd("Support", yearlyShare, price, support),
+    ...extraCosts,
+    usd("Electricity", productFormula, energy, input("usd-per-kwh")),
+    usd("Rack space", productFormula, figure("Power", "kW", kilowatts, oneHost, watts), input("usd-per-kw-month"))
+  );
+}
+
+/** The region that equipment is installed in. `place` is its index in the scenario's list of regions, starting at 1. */
+type Site = {readonly place: number; readonly region: string};
+
+/** Builds the cost lines for a region's servers: licenses, depreciation, support, electricity and rack space. */
+export function buildServerCostLines(
+  site: Site,
+  hosts: LowPlanHigh<ModelValue>,
+  {size, watts}: HostCapacityAndWatts & {readonly size: string},
+  pricing: PricingContext
+): TraceableCostLine[] {
+  const input = (name: string) => getServerModelCostParameter(name, size, pricing);
+  const rate = input("licence-usd-per-core");
+  const license = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
+  const fields = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
+  const licenses = {...fields, id: `region${site.place}/licence`, region: site.region};
+  const hasLicense = branchOnModelValues((usd) => usd > 0, license);
+
+  const priced = size ? `${size}/server-usd` : "server-usd";
+  const server = {price: input("server-usd"), watts, support: getSupportRate(size, pricing)};
+  const lines = priceEquipment({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
+  return hasLicense ? [createOnPremCostLine(licenses, license, hosts, pricing), ...lines] : lines;
+}
+
+/** Builds the cost lines for a region's hard drives: depreciation, support, electricity and rack space. */
+export function buildHardDriveCostLines(
+  site: Site,
+  servers: LowPlanHigh<ModelValue>,
+  pricing: PricingContext
+): TraceableCostLine[] {
+  const fields = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
+  return priceEquipment(fields, getHardDrivePriceAndPower(pricing), servers, pricing);
+}
+
+function priceEquipment(
+  {place, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
+  {price, watts, support: rate}: Equipment,
+  count: LowPlanHigh<ModelValue>,
+  pricing: PricingContext
+): TraceableCostLine[] {
+  const input = (id: string) => getOnPremCostParameter(id, pricing);
+  const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: ModelValue[]) =>
+    figure(label, unit, rule, count, ...terms);
+  const line = (
+    fields: Pick<HostLine, "kind" | "item" | "priced" | "unit">,
+    price: ModelValue,
+    quantity: LowPlanHigh<ModelValue>
+  ) => {
+    const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
+    return createOnPremCostLine({id: `region${place}/${idSuffix}`, region, ...fields}, price, quantity, pricing);
+  };
+
+  const unit = "host-month";
+  const supportName = kind === "server" ? "Support" : "Support of hard drives";
+  const perMonth = figure(
+    `${getCostItemLabel(item)}: depreciation per month`,
+    `USD/${unit}`,
+    monthlyDepreciation,
+    price,
+    input("amortisation-months")
+  );
+  const support = figure("Support per month", `USD/${unit}`, yearlyShare, price, rate);
+  const energy = forAllUnits("Energy per month", "kWh", kilowattHours, watts, input("pue"));
+  const power = forAllUnits(kind === "server" ? "Server power draw" : "Hard drive power draw", "kW", kilowatts, watts);
+  const upfront = figure(`${getCostItemLabel(item)}: upfront cost`, "USD", priceTimesQuantityFormula, price, count);
+
+  return [
+    {...line({kind, item, priced, unit}, perMonth, count), upfront},
+    line({kind: "support", item: supportName, priced: "support-rate", unit}, support, count),
+    line({kind: "power", item: "Electricity", priced: "usd-per-kwh", unit: "kWh"}, input("usd-per-kwh"), energy),
+    line({kind: "space", item: "Space", priced: "usd-per-kw-month", unit: "kW-month"}, input("usd-per-kw-month"), power)
+  ];
+}
+
+interface HostLine extends Pick<TraceableCostLine, "id" | "region" | "kind" | "item" | "unit"> {
+  /** The ID of this line's price without its "onprem/" prefix, such as "server-usd". */
+  readonly priced: string;
+}
+
+/**
+ * Builds a cost line for a region's on-premises equipment, citing the source and date of an `onprem/` cost parameter.
+ */
+export function createOnPremCostLine(
+  {id, region, kind, item, unit, priced}: HostLine,
+  price: ModelValue,
+  quantity: LowPlanHigh<ModelValue>,
+  pricing: PricingContext
+): TraceableCostLine {
+  const [, row] = findCostParameterRow(`onprem/${priced}`, pricing.book);
+  const identity = {id, region, kind, item, unit, priceId: row.id, lineId: null, role: null, managementCluster: null};
+  return createCostLine(identity, createExactLowPlanHigh(price), quantity, row, pricing);
+}

@@ -1,0 +1,164 @@
+// Prices the cloud services other than instances and disks: object storage, managed control planes, networking and
+// managed Prometheus.
+
+import {sumValuesBy} from "../../common/engine/common-formulas.js";
+import type {LowPlanHigh} from "../../common/engine/estimates.js";
+import {createValueCitingScenarioField, figure, type ModelValue, type Operand} from "../../common/engine/value.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../../inputs/tiers/definition.js";
+import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
+import type {TraceableBomLine} from "../base/bill.js";
+import {countFleetMachines, createSizingContext} from "../base/context.js";
+import {estimateWorkloadClusterSeries} from "../demand/demand.js";
+import {countHostedControlPlanes, getHostedControlPlaneRequirement} from "../demand/hosted-control-planes.js";
+import {
+  attributeCostToBomLine,
+  attributeCostToRegion,
+  type CostCategory,
+  type CostLinesAndUnpricedItems,
+  findPriceRegion,
+  findPriceTiers,
+  getTrafficCostParameterRange,
+  type PlanForPricing,
+  type PricingContext,
+  priceTieredUsage,
+  type TraceableCostLine
+} from "./pricing.js";
+
+/** A BOM line that uses cloud services, with the price book region (`place`) whose prices apply. */
+interface ServiceUsage {
+  readonly line: TraceableBomLine;
+  readonly plan: PlanForPricing;
+  readonly place: string;
+  readonly pricing: PricingContext;
+}
+
+const priceService = (
+  {line, place, pricing}: ServiceUsage,
+  item: string,
+  idSuffix: string,
+  kind: CostCategory,
+  used: Operand
+) =>
+  priceTieredUsage(
+    findPriceTiers(pricing.book, place, item),
+    attributeCostToBomLine(line, idSuffix, kind),
+    used,
+    pricing
+  );
+
+const monthlyHours = (what: string, count: ModelValue) =>
+  figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
+
+/** Prices a BOM line's cloud object storage: its capacity, and its estimated read and write requests. */
+export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: LowPlanHigh<ModelValue>): TraceableCostLine[] {
+  const {line, place, pricing} = usage;
+  const {reads, writes} = estimateBucketRequests(usage, objectTB);
+
+  const gib = figure("Object storage", "GiB-month")`1000 × {TB}${objectTB} / 1.073741824`;
+  const capacity = findPriceTiers(pricing.book, place, "object/capacity");
+  return [
+    ...priceTieredUsage(
+      capacity,
+      attributeCostToBomLine(line, "", "object"),
+      gib,
+      pricing,
+      (_, tier) => `${line.id}/tier-${tier}`
+    ),
+    ...priceService(usage, "object/read", "reads", "object", reads),
+    ...priceService(usage, "object/write", "writes", "object", writes)
+  ];
+}
+
+function estimateBucketRequests(
+  {line, plan, pricing}: ServiceUsage,
+  objectTB: LowPlanHigh<ModelValue>
+): MonthlyBucketRequests {
+  const tier = getBomTierContainingRole(line.role);
+  if (tier.storage !== "object") throw new Error(`${line.id} has object storage, but its tier has block storage`);
+
+  const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
+  return tier.estimateRequests({
+    scenario: pricing.scenario,
+    demand: () => plan.demand.fleet,
+    input: input as BucketRequestEstimateInput["input"],
+    rule,
+    constant,
+    objectTB,
+    managementClusters: plan.management.clusters,
+    traffic: (name) => getTrafficCostParameterRange(name, pricing),
+    countInstances(label, role) {
+      const lines = plan.bill.filter((candidate) => candidate.role === role);
+      return sumValuesBy(label, "instances", lines, ({instances, nodes}) => instances ?? nodes.plan);
+    }
+  });
+}
+
+/**
+ * Prices a managed control plane. If the scenario uses extended Kubernetes version support, the extended support fee
+ * replaces the standard fee. Management clusters also pay the fee of a higher service tier if the scenario selects one.
+ */
+export function priceManagedControlPlane(usage: ServiceUsage): TraceableCostLine[] {
+  const {extendedSupport, controlPlaneTier: tier} = usage.pricing.scenario;
+  const hours = monthlyHours(
+    "managed control plane",
+    createValueCitingScenarioField("managedControlPlane", "Managed control planes", "", 1)
+  );
+  const fee = (name: string, idSuffix = "fee") => priceService(usage, `control-plane/${name}`, idSuffix, "fee", hours);
+  const extended = extendedSupport ? fee("extended") : [];
+  const isLarger = tier !== "standard" && usage.line.managementCluster !== null;
+  return [...(extended.length ? extended : fee("standard")), ...(isLarger ? fee(tier, "tier") : [])];
+}
+
+/**
+ * Prices a management cluster's load balancers, NAT gateways and their public addresses. A managed control plane's load
+ * balancer costs nothing extra. Hosted control planes have either one load balancer each or a shared one.
+ */
+export function priceCloudNetworking(usage: ServiceUsage): TraceableCostLine[] {
+  const {role, managementCluster} = usage.line;
+  if (managementCluster === null || (role !== "control-plane" && role !== "hosted-control-planes")) return [];
+  const {catalog, book, scenario} = usage.pricing;
+  const context = createSizingContext(scenario, catalog);
+  const priceHourly = (name: string, count: ModelValue) =>
+    priceService(usage, `network/${name}`, name, "network", monthlyHours(name, count));
+
+  if (role === "hosted-control-planes") {
+    const {managementClusters, canary} = usage.plan.demand;
+    const load = managementClusters.find(({id}) => id === managementCluster) ?? canary;
+    const hosted =
+      (load && countHostedControlPlanes(load, context)) ??
+      createValueCitingScenarioField("classes", "No hosted control planes", "clusters", 0);
+    const balancers = figure("Load balancers for hosted control planes", "load balancers")`
+      max(1, ceil({load balancers per control plane}${getHostedControlPlaneRequirement("balancers", context)} × {control planes}${hosted}))`;
+    return priceHourly("load-balancer", balancers);
+  }
+
+  const providerRuleId = `nat-gateways-${book.id}`;
+  const gateways = context.rule(catalog.rules.some(({id}) => id === providerRuleId) ? providerRuleId : "nat-gateways");
+  const balancer = createValueCitingScenarioField("managementClusters", "Load balancers per management cluster", "", 1);
+  return [
+    ...(scenario.managedControlPlane ? [] : priceHourly("load-balancer", balancer)),
+    ...priceHourly("nat-gateway", gateways),
+    ...priceHourly("public-address", gateways)
+  ];
+}
+
+/** Prices the cloud's managed Prometheus. Each sample is billed once, and price tiers apply to the fleet's total. */
+export function priceManagedMetrics(pricing: PricingContext): CostLinesAndUnpricedItems {
+  const {book, scenario, catalog} = pricing;
+  if (!scenario.managedMetrics) return {lines: [], unpriced: []};
+  const tiers = findPriceTiers(book, findPriceRegion(GLOBAL_REGION, pricing) ?? "", "metrics/samples");
+  const message = formatMessage(catalog, "unpriced/metrics");
+  if (!tiers.length)
+    return {lines: [], unpriced: [{lineId: "metrics", region: GLOBAL_REGION, message, field: "managedMetrics"}]};
+
+  const context = createSizingContext(scenario, catalog);
+  const samples = figure("Samples per month", "million samples")`
+    {series}${estimateWorkloadClusterSeries(countFleetMachines(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
+    × 2628000 / 1,000,000`;
+  return {
+    lines: priceTieredUsage(tiers, attributeCostToRegion("metrics", "metrics", GLOBAL_REGION), samples, pricing),
+    unpriced: []
+  };
+}

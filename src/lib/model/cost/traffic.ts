@@ -1,0 +1,282 @@
+// Estimates and prices the data that the management plane transfers between cloud zones and regions.
+
+import {groups} from "d3-array";
+import {sumValues, sumValuesBy} from "../../common/engine/common-formulas.js";
+import type {LowPlanHigh} from "../../common/engine/estimates.js";
+import {branchOnModelValues, figure, type ModelValue, type Operand, toLowPlanHigh} from "../../common/engine/value.js";
+import type {MessageParams} from "../../common/text/message-template.js";
+import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import {includesBomTier} from "../../inputs/tiers/registry.js";
+import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../base/context.js";
+import {estimateMetricSeriesBySource, type TraceableManagementClusterDemand} from "../demand/demand.js";
+import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
+import {listRegionsAcrossEnvironments} from "../placement/placement.js";
+import {
+  attributeCostToRegion,
+  type CostLinesAndUnpricedItems,
+  findPriceRegion,
+  findPriceTiers,
+  getTrafficCostParameterRange,
+  type PlanForPricing,
+  type PricingContext,
+  priceTieredUsage,
+  type UnpricedItem
+} from "./pricing.js";
+
+/** The GiB per month that one region sends to another. If `from` equals `to`, the traffic is between zones. */
+interface Flow {
+  /**
+   * The traffic flow's ID, such as region2/upload. Regions are identified by number, because the ID appears in dotted
+   * paths, where some region names would be invalid.
+   */
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly gib: LowPlanHigh<ModelValue>;
+}
+
+/** A region and the management clusters that run in it. */
+interface RegionContext extends PricingContext {
+  readonly plan: PlanForPricing;
+  readonly context: SizingContext;
+  readonly region: string;
+  readonly managementClusters: readonly TraceableManagementClusterDemand[];
+  /** The name of the fleet's first region, which hosts the fleet-wide services and object storage. */
+  readonly first: string;
+}
+
+/**
+ * One kind of network traffic of a region, such as metrics uploads, in GiB per month. An omitted `to` or `from` means
+ * that region itself.
+ */
+type Traffic = readonly [kind: string, gib: Operand, to?: string, from?: string];
+
+const NAT_FLOW = "nat-write";
+
+/** Lists the plan's billable network traffic between zones and between regions. */
+function listFlows(plan: PlanForPricing, pricing: PricingContext): Flow[] {
+  const {scenario, catalog} = pricing;
+  const context = createSizingContext(scenario, catalog);
+  const first = scenario.regions[0]?.name ?? "";
+
+  const flows = scenario.regions.flatMap(({name: region}, index) => {
+    const site = {...pricing, plan, context, first, region, managementClusters: findManagementClusters(region, plan)};
+    const managementTraffic = site.managementClusters.length
+      ? [...listGlobalTierTraffic(site), ...listCrossZoneTraffic(site)]
+      : [];
+    return [...managementTraffic, ...listWorkloadTraffic(site)].map(([kind, gib, to = region, from = region]) => ({
+      id: `region${index + 1}/${kind}`,
+      from,
+      to,
+      gib: toLowPlanHigh(gib)
+    }));
+  });
+
+  return flows.filter(({gib}) => branchOnModelValues((amount) => amount > 0, gib.high));
+}
+
+const findManagementClusters = (name: string, {demand}: PlanForPricing) =>
+  demand.managementClusters.filter(({region}) => region === name);
+
+/**
+ * Lists a region's traffic with the fleet-wide services, which run in the scenario's first region: metrics uploads,
+ * Thanos queries, fleet controller watches, and repository and image pulls. Only raw samples are uploaded. The first
+ * region pays only for cross-zone queries, because uploads within a region are free.
+ */
+function listGlobalTierTraffic(site: RegionContext): Traffic[] {
+  const {plan, region, first, managementClusters, catalog} = site;
+  const traffic: Traffic[] = [];
+  const hasMetricsStorage = includesBomTier(plan.bill, "object-storage");
+  if (hasMetricsStorage) {
+    const stored = sumValuesBy("Metrics stored", "GB", managementClusters, ({prometheusDiskGB}) => prometheusDiskGB);
+    const queries = figure("Metrics queried per month", "GiB")`
+      {share queried}${getTrafficCostParameterRange("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
+    if (region === first) return [["zone-queries", computeCrossZoneGiB(queries, site)]];
+    const blocks = computeSampleTraffic(
+      "Blocks uploaded",
+      sumStoredSeries(managementClusters),
+      getLoadCoefficientEstimate("bytes-per-sample", catalog),
+      site
+    );
+    traffic.push(["upload", blocks, first], ["queries", queries, first]);
+  }
+
+  if (region === first || !(hasMetricsStorage || includesBomTier(plan.bill, "fleet"))) return traffic;
+  const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
+  const pulls = figure("Repositories and images pulled", "GiB")`
+    {management clusters}${clusters} × {GB per cluster}${getTrafficCostParameterRange("sync-gb-per-management-cluster", site)} / 1.073741824`;
+  return [
+    ...traffic,
+    ["controller", computeWatchTraffic("Fleet controller traffic", clusters, site), first],
+    ["sync", pulls, region, first]
+  ];
+}
+
+/** Lists a region's cross-zone traffic. Every etcd follower is assumed to be in a different zone than the leader. */
+function listCrossZoneTraffic(site: RegionContext): Traffic[] {
+  const {plan, managementClusters, scenario} = site;
+  const scraped = computeSampleTraffic(
+    "Samples scraped",
+    sumScrapedSeries(managementClusters, site),
+    getTrafficCostParameterRange("bytes-per-scrape", site),
+    site
+  );
+  const scrapes: Traffic = ["scrapes", computeCrossZoneGiB(scraped, site)];
+  if (scenario.managedControlPlane) return [scrapes];
+
+  const replication = sumValuesBy(
+    "Total etcd replication traffic per month",
+    "GiB",
+    managementClusters,
+    ({id, steadyWritesPerSecond}) => {
+      const members = plan.bill.find(({managementCluster, hostsEtcd}) => hostsEtcd && managementCluster === id)?.nodes;
+      return figure("etcd replication traffic per month", "GiB")`
+      {writes/s}${steadyWritesPerSecond} × 2628000 × {kB per write}${getTrafficCostParameterRange("kb-per-write", site)} × 1000 / 2^30
+      × max(0, {members}${members ?? 1} − 1)`;
+    }
+  );
+  return [["etcd", replication], scrapes];
+}
+
+/** Lists the API watch and metrics traffic from a region's workload clusters to the regions that manage them. */
+function listWorkloadTraffic(site: RegionContext): Traffic[] {
+  const {plan, region, scenario} = site;
+  const byManagingRegion = groups(listRegionsAcrossEnvironments(plan.management), ({managedFrom}) => managedFrom);
+  const managingRegions = byManagingRegion.filter(([, managed]) => managed.some(({name}) => name === region));
+  return managingRegions.flatMap(([to, managed], index): Traffic[] => {
+    const count = (where: string, regions: typeof managed) =>
+      sumValuesBy(`Workload clusters ${where}`, "clusters", regions, (managedRegion) => managedRegion.workloadClusters);
+    const clusters = count(
+      `in ${region}`,
+      managed.filter(({name}) => name === region)
+    );
+
+    const idSuffix = index ? `/${index + 1}` : "";
+    const watches: Traffic[] =
+      to === region
+        ? []
+        : [[`managed${idSuffix}`, computeWatchTraffic("Cross-region management traffic", clusters, site), to]];
+    if (!scenario.centraliseMetrics) return watches;
+
+    const managers = findManagementClusters(to, plan);
+    const series = figure("Series from this region's workload clusters", "series")`
+      max(0, {stored}${sumStoredSeries(managers)} − {scraped}${sumScrapedSeries(managers, site)})
+      × {clusters}${clusters} / max(1, {all managed clusters}${count(`managed from ${to}`, managed)})`;
+    const written = computeSampleTraffic(
+      "Samples written",
+      series,
+      getTrafficCostParameterRange("bytes-per-remote-write", site),
+      site
+    );
+    // Each workload cluster has its own network by default, so every sample leaves through that network's NAT gateway.
+    const nat: Traffic[] = scenario.remoteWritePath === "nat" ? [[`${NAT_FLOW}${idSuffix}`, written]] : [];
+    return [
+      ...watches,
+      ...nat,
+      to === region ? ["zone-write", computeCrossZoneGiB(written, site)] : [`remote-write${idSuffix}`, written, to]
+    ];
+  });
+}
+
+const sumStoredSeries = (managers: readonly TraceableManagementClusterDemand[]) =>
+  sumValuesBy("Series stored", "series", managers, ({series}) => series);
+
+function sumScrapedSeries(managers: readonly TraceableManagementClusterDemand[], {context}: RegionContext): Operand {
+  const nodes = getAssumedManagementNodeCount(context);
+  return sumValuesBy("Total series scraped", "series", managers, ({capiSeries}) =>
+    sumValues(
+      "Series scraped per management cluster",
+      "series",
+      estimateMetricSeriesBySource(capiSeries, nodes, context)
+    )
+  );
+}
+
+/**
+ * Returns the GiB of traffic that cross zones, assuming that senders and receivers are spread evenly over the zones.
+ */
+const computeCrossZoneGiB = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
+  {GiB}${gib} × ({zones}${getManagementLayoutParameter("sites", catalog).likely} − 1) / {zones}`;
+
+/** Returns the GiB per month needed to send `series` Prometheus series from every replica, at `bytes` per sample. */
+const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
+  `${label} per month`,
+  "GiB"
+)`
+  {series}${series} / {scrape interval in s}${context.input("scrapeSeconds")} × 2628000 × {bytes per sample}${bytes}
+  × {replicas}${context.rule("prometheus-replicas")} / 2^30`;
+
+/** Returns the GiB per month that controllers exchange with the clusters they manage. */
+const computeWatchTraffic = (label: string, clusters: ModelValue, site: RegionContext) => figure(label, "GiB")`
+  {clusters}${clusters} × {MB/h}${getTrafficCostParameterRange("controller-mb-per-cluster-hour", site)} × 730 / 1000 / 1.073741824`;
+
+type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent";
+
+/** Prices a plan's cross-zone and cross-region data transfer. On-premises plans have no transfer cost. */
+export function priceDataTransfer(plan: PlanForPricing, pricing: PricingContext): CostLinesAndUnpricedItems {
+  if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
+  const priced = listFlows(plan, pricing).map((flow) => priceFlow(flow, pricing));
+  return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};
+}
+
+function priceFlow(flow: Flow, pricing: PricingContext): CostLinesAndUnpricedItems {
+  if (flow.id.includes(NAT_FLOW)) return priceNatProcessing(flow, pricing);
+
+  const {book} = pricing;
+  const from = findPriceRegion(flow.from, pricing);
+  const to = findPriceRegion(flow.to, pricing);
+  if (from === undefined || to === undefined) {
+    const region = from === undefined ? flow.from : flow.to;
+    return {lines: [], unpriced: [reportUnpricedFlow(flow, {region}, "regions", pricing)]};
+  }
+
+  const item = getTransferItem(flow, from, to, pricing);
+  const tiers = findPriceTiers(book, from, item);
+  if (!tiers.length) return {lines: [], unpriced: [reportUnpricedFlow(flow, {place: from, item}, "prices", pricing)]};
+
+  // Some providers charge both the sender and the receiver for cross-zone traffic.
+  const isBilledTwice = tiers[0]?.unit === "USD/GiB at each end";
+  const gib = isBilledTwice
+    ? figure("Billed traffic", "GiB")`2 × {GiB}${flow.gib}, billed to both sender and receiver`
+    : flow.gib;
+  return {
+    lines: priceTieredUsage(tiers, attributeCostToRegion(flow.id, "transfer", flow.from), gib, pricing),
+    unpriced: []
+  };
+}
+
+/** Prices the traffic that passes through NAT gateways. It is free if the price book has no NAT processing price. */
+function priceNatProcessing({id, from, gib}: Flow, pricing: PricingContext): CostLinesAndUnpricedItems {
+  const region = findPriceRegion(from, pricing);
+  const tiers = region === undefined ? [] : findPriceTiers(pricing.book, region, "transfer/nat");
+  return {
+    lines: priceTieredUsage(tiers, attributeCostToRegion(id, "transfer", from), gib, pricing),
+    unpriced: []
+  };
+}
+
+function reportUnpricedFlow(
+  {id, from, to}: Flow,
+  params: MessageParams,
+  field: UnpricedItem["field"],
+  {catalog}: PricingContext
+): UnpricedItem {
+  const message = formatMessage(catalog, "unpriced/traffic", {...params, from, to, zone: from === to && from});
+  return {lineId: id, region: from, message, field};
+}
+
+/**
+ * Returns the kind of data transfer for a flow whose ends use the price regions `from` and `to`. Sharing a price region
+ * does not make two regions one, because every unrecognized name uses the default prices.
+ */
+function getTransferItem(flow: Flow, from: string, to: string, {book}: PricingContext): TransferItem {
+  if (flow.from === flow.to || (isZoneOf(from, flow.from) && isZoneOf(from, flow.to))) return "transfer/zone";
+  const findContinent = (name: string) => book.regions.find(({region}) => region === name)?.continent;
+  return findContinent(from) === findContinent(to) ? "transfer/region" : "transfer/continent";
+}
+
+/** Returns whether a name is a zone of a cloud region, such as us-east-1a, us-central1-b or eastus2-1. */
+function isZoneOf(cloudRegion: string, name: string): boolean {
+  return name.startsWith(cloudRegion) && /^(-?[a-z]|-\d)$/.test(name.slice(cloudRegion.length));
+}

@@ -1,0 +1,378 @@
+// Sizes the workers that run hosted control planes, which are workload control planes that run as pods on the
+// management cluster.
+
+import {group, pairs} from "d3-array";
+import {
+  maxFormula,
+  minFormula,
+  sumOfProductsFormula,
+  variadicProductFormula
+} from "../../common/engine/common-formulas.js";
+import {buildLowPlanHigh, createExactLowPlanHigh, type LowPlanHighKey} from "../../common/engine/estimates.js";
+import {defineVariadicFormula, formatOperandsInChunks, formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  createValueCitingScenarioField,
+  createValueCitingTableCell,
+  figure,
+  type ModelValue,
+  toNumberBranchingOnSamples
+} from "../../common/engine/value.js";
+import type {HostedControlPlaneUsageRow} from "../../inputs/catalog/demand-schemas.js";
+import {findRowById, getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {type BomLineHardware, createBomLineHardware} from "../base/bill.js";
+import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
+
+const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
+
+/**
+ * Counts the workload clusters whose control planes run as pods on their management cluster. Returns null if none do.
+ */
+export function countHostedControlPlanes(
+  {clusters}: Pick<ClusterAndMachineCounts, "clusters">,
+  context: SizingContext
+): ModelValue | null {
+  const {scenario} = context;
+  const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
+  if (hostedControlPlanes === "managed") return null;
+  if (!classes.length) return controlPlaneMachines === 0 ? clusters : null;
+  const hosted = classes.filter((row) => row.controlPlaneMachines === 0);
+  const label = "Clusters with a hosted control plane";
+  return hosted.length
+    ? countClustersInProfiles(label, clusters, "without control plane machines", hosted, scenario)
+    : null;
+}
+
+const labels = {
+  pods: ["Pods per hosted control plane", "pods"],
+  cores: ["Cores per hosted control plane", "cores"],
+  memoryGiB: ["Memory per hosted control plane", "GiB"],
+  storageGB: ["Disk per hosted control plane", "GB"],
+  balancers: ["Load balancers per hosted control plane", "load balancers"],
+  volumes: ["Volumes per hosted control plane", "volumes"],
+  nodeVolumes: ["Attachable volumes per node", "volumes"]
+} as const;
+
+/**
+ * Returns how much of one resource (`figure`), such as pods or cores, each hosted control plane needs. It is the user's
+ * value, or else the vendor's value for its smallest control plane size.
+ */
+export function getHostedControlPlaneRequirement(
+  figure: Exclude<keyof typeof labels, "nodeVolumes">,
+  context: SizingContext
+): ModelValue {
+  return (
+    getEnteredValue(figure, context) ??
+    createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, getSmallestHostedControlPlaneSize(context), figure)
+  );
+}
+
+function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext): ModelValue | undefined {
+  const entered = scenario.hostedFigures[figure];
+  const [label, unit] = labels[figure];
+  return entered === undefined ? undefined : createValueCitingScenarioField("hostedFigures", label, unit, entered);
+}
+
+function listHostedSizes({
+  scenario,
+  catalog
+}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedControlPlaneUsageRow[] {
+  return groupSizesByProduct(catalog.hostedFlavours).get(scenario.hostedControlPlanes) ?? [];
+}
+
+const groupSizesByProduct = memoize((rows: readonly HostedControlPlaneUsageRow[]) =>
+  group(rows, (row): string => row.flavour)
+);
+
+/** Returns the vendor's data for the smallest control plane size of the selected implementation, such as HyperShift. */
+export function getSmallestHostedControlPlaneSize(
+  context: Pick<SizingContext, "scenario" | "catalog">
+): HostedControlPlaneUsageRow {
+  const [first] = listHostedSizes(context);
+  if (!first) throw new Error(`${HOSTED_CONTROL_PLANES_FILE}: no row for ${context.scenario.hostedControlPlanes}`);
+  return first;
+}
+
+const hostedColumns = {
+  cores: {low: "coresLow", plan: "cores", high: "coresHigh"},
+  memoryGiB: {low: "memoryGiBLow", plan: "memoryGiB", high: "memoryGiBHigh"}
+} as const;
+
+/**
+ * Computes the total CPU or memory requests of hosted control planes. Vendors define control plane sizes by worker
+ * count. If the average cluster falls between two sizes, the fleet is assumed to mix both, so the total rises gradually
+ * and never drops when the same workers are spread over more clusters.
+ *
+ * The operands are the cluster count, the worker count and the smallest size's request. Each larger size adds its
+ * request, the request of a cluster just above the previous size, and the previous size's maximum worker count.
+ */
+const tieredRequestsFormula = defineVariadicFormula((clusters = "", workers = "", first = "", ...larger) => {
+  const inSize = (size = "", passed = "", bound = "") =>
+    `min(${clusters} × ${size}, ${workers} × ${passed} / ${bound})`;
+  const others = formatOperandsInChunks(3, larger, inSize);
+  return `max(${[`${clusters} × ${first}`, ...others].join(", ")})`;
+});
+
+type Request = keyof typeof hostedColumns;
+
+function sumRequests(
+  requestKey: Request,
+  bound: LowPlanHighKey,
+  hosted: ModelValue,
+  {clusters, machines}: ClusterAndMachineCounts,
+  context: SizingContext
+) {
+  const {scenario} = context;
+  const [, unit] = labels[requestKey];
+  const label = `Hosted control plane ${requestKey === "cores" ? "CPU" : "memory"} requests`;
+  const entered = getEnteredValue(requestKey, context);
+  if (entered !== undefined) return figure(label, unit, variadicProductFormula, hosted, entered);
+
+  const cell = (row: HostedControlPlaneUsageRow) =>
+    createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, row, hostedColumns[requestKey][bound]);
+  if (scenario.classes.length) {
+    const total = (description: string, number: number) =>
+      createValueCitingScenarioField("classes", `Clusters in ${description}`, "clusters", number);
+    const hostedProfiles = scenario.classes.filter(({controlPlaneMachines}) => controlPlaneMachines === 0);
+    const terms = hostedProfiles.flatMap((row) => [
+      total(`profile ${row.name}`, row.clusters),
+      cell(findSizeForWorkers(row.workers, context))
+    ]);
+    const inFleet = figure(label, unit, sumOfProductsFormula, ...terms);
+    return figure(`${label} in this management cluster`, unit)`
+      {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", scenario.clusters)}
+      × {fleet requests}${inFleet}`;
+  }
+
+  const sizes = listHostedSizes(context);
+  const larger: ModelValue[] = [];
+  for (const [previous, row] of pairs(sizes)) {
+    const workers = createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo");
+    larger.push(cell(row), cell(bound === "high" ? row : previous), workers);
+  }
+  return figure(
+    label,
+    unit,
+    tieredRequestsFormula,
+    hosted,
+    machines,
+    cell(getSmallestHostedControlPlaneSize(context)),
+    ...larger
+  );
+}
+
+function findSizeForWorkers(
+  workers: number,
+  context: Pick<SizingContext, "scenario" | "catalog">
+): HostedControlPlaneUsageRow {
+  return (
+    listHostedSizes(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ??
+    getSmallestHostedControlPlaneSize(context)
+  );
+}
+
+/**
+ * Returns the vendor's control plane size for the average workload cluster if the plan budgets less than 80% of that
+ * size's CPU. This can happen because the plan interpolates between sizes. Returns `undefined` otherwise, or if the
+ * user entered cluster profiles or a CPU request.
+ */
+export function detectUndersizedHostedControlPlanes(
+  context: Pick<SizingContext, "scenario" | "catalog">
+): HostedControlPlaneUsageRow | undefined {
+  const {clusters, machines, classes, hostedFigures} = context.scenario;
+  const workers = machines / clusters;
+  const size = findSizeForWorkers(workers, context);
+  const previous = listHostedSizes(context)[listHostedSizes(context).indexOf(size) - 1];
+  if (classes.length || hostedFigures.cores !== undefined || !previous?.workersTo) return undefined;
+
+  // Nodes are not filled completely, so they absorb a smaller difference.
+  const targetShare = getModelParameterRow(context.catalog, "hosted-node-use").value / 100;
+  return (previous.cores * workers) / previous.workersTo < targetShare * size.cores ? size : undefined;
+}
+
+/**
+ * Sizes a worker node for hosted control planes. If its limit on attached volumes restricts how many control planes it
+ * can run, its CPU and memory are reduced to match.
+ */
+const sizeHostedNode = memoize((context: SizingContext) => {
+  const {rule, catalog, scenario} = context;
+  const row = findRowById(catalog.rolloutConstants, `node-volumes-${scenario.provider}`);
+  const volumes =
+    getEnteredValue("nodeVolumes", context) ??
+    (row && createValueCitingTableCell("rollout/constants.csv", row, "likely"));
+  const volumesPerControlPlane = getHostedControlPlaneRequirement("volumes", context);
+  const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
+
+  const byPods = figure("Control planes per node, limited by pods", "")`
+    ${node.pods} / max(1, ${getHostedControlPlaneRequirement("pods", context)})`;
+  if (volumes === undefined || !toNumberBranchingOnSamples(volumesPerControlPlane))
+    return {...node, volumes, controlPlanes: byPods};
+
+  const byVolumes = figure(
+    "Control planes per node, limited by volumes",
+    ""
+  )`max(1, ${volumes}) / ${volumesPerControlPlane}`;
+  const shrinkToFit = (requestKey: Request, minRuleId: string, standardSize: ModelValue) => figure(
+    "Node size",
+    labels[requestKey][1]
+  )`
+    min({standard size}${standardSize}, max({minimum size}${rule(minRuleId)}, ceil({control planes}${byVolumes}
+    × {request per control plane}${getHostedControlPlaneRequirement(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
+  const controlPlanes = figure("Control planes per node", "", minFormula, byPods, byVolumes);
+  if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // Smaller nodes would attach fewer volumes.
+
+  const vcpu = shrinkToFit("cores", "node-vcpu-floor", node.vcpu);
+  return {
+    ...node,
+    volumes,
+    controlPlanes,
+    vcpu,
+    memoryGiB: shrinkToFit("memoryGiB", "node-memory-floor", node.memoryGiB)
+  };
+});
+
+/**
+ * Computes the unrounded number of nodes that hosted control planes need for one resource, such as CPU. Extra pods
+ * during upgrades (surge) add nodes only if they do not fit in the capacity above the target utilization.
+ */
+const nodeCountFormula = formula(
+  "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
+);
+
+export const countHostedControlPlanePods = (clusters: ModelValue, context: SizingContext): ModelValue =>
+  figure(
+    "Hosted control plane pods",
+    "pods",
+    variadicProductFormula,
+    clusters,
+    getHostedControlPlaneRequirement("pods", context)
+  );
+
+/** The hosted control planes' total usage of one node resource, and the number of nodes that it requires. */
+export interface HostedControlPlaneResourceTotal {
+  readonly resource: "pods" | "vcpu" | "memoryGiB" | "volumes" | "routers";
+  readonly name: string;
+  readonly used: ModelValue;
+  /** The required node count, before rounding up. */
+  readonly nodes: ModelValue;
+}
+
+/**
+ * Totals the pods, CPU, memory, volumes and routers of all hosted control planes, in that order, each with the nodes
+ * that it requires. Resources without a per-node limit are omitted. The list is empty if no control plane is hosted.
+ * @param areAllUpgraded whether to assume that all control planes are upgraded at once
+ */
+export function computeHostedControlPlaneResourceTotals(
+  load: ClusterAndMachineCounts,
+  context: SizingContext,
+  bound: LowPlanHighKey = "plan",
+  areAllUpgraded = false
+): HostedControlPlaneResourceTotal[] {
+  const clusters = countHostedControlPlanes(load, context);
+  if (clusters === null) return [];
+
+  const {rule, scenario} = context;
+  const node = sizeHostedNode(context);
+  const cell = (column: "surgePercent" | "atOnce" | "routers") =>
+    createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, getSmallestHostedControlPlaneSize(context), column);
+  const surge = figure("Pod surge during upgrades", "ratio")`
+    {surge per control plane}${cell("surgePercent")}%
+    × min(1, {concurrent upgrades}${areAllUpgraded ? clusters : cell("atOnce")} / max(1, {control planes}${clusters}))`;
+  const getRequests = (requestKey: Request) => sumRequests(requestKey, bound, clusters, load, context);
+  const volumes = figure(
+    "Hosted control plane volumes",
+    "volumes"
+  )`${clusters} × ${getHostedControlPlaneRequirement("volumes", context)}`;
+  const routers = figure("Hosted control plane routers", "pods", variadicProductFormula, clusters, cell("routers"));
+  const targetUtilization = rule("hosted-node-use");
+  const podUtilization = createValueCitingScenarioField(
+    "hostedControlPlanes",
+    "Usable share of the pod limit",
+    "%",
+    100
+  );
+  // With other providers, router pods share their node's network interfaces.
+  const hasInterfaces = getProviderMetadata(scenario.provider).routersNeedInterfaces;
+
+  const totals: HostedControlPlaneResourceTotal[] = [];
+  const addTotal = (
+    resource: HostedControlPlaneResourceTotal["resource"],
+    name: string,
+    used: ModelValue,
+    ...capacity: ModelValue[]
+  ) =>
+    totals.push({
+      resource,
+      name,
+      used,
+      nodes: figure(`Nodes required for ${name}`, "nodes", nodeCountFormula, used, ...capacity)
+    });
+
+  addTotal("pods", "pods", countHostedControlPlanePods(clusters, context), node.pods, podUtilization, surge);
+  addTotal("vcpu", "cores", getRequests("cores"), node.vcpu, targetUtilization, surge);
+  addTotal("memoryGiB", "memory", getRequests("memoryGiB"), node.memoryGiB, targetUtilization, surge);
+  if (node.volumes !== undefined) addTotal("volumes", "volumes", volumes, node.volumes);
+  if (hasInterfaces) addTotal("routers", "routers", routers, rule("hosted-node-interfaces"));
+  return totals;
+}
+
+const component = "Hosted control plane workers";
+
+/**
+ * Counts the worker nodes for hosted control planes: enough for the scarcest resource, plus one spare. Source: OKD
+ * documentation, hosted control planes.
+ */
+export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneResourceTotal[]): ModelValue {
+  const fractionalNodes = figure(
+    "Nodes required for hosted control planes",
+    "nodes",
+    maxFormula,
+    ...loads.map(({nodes}) => nodes)
+  );
+  return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${fractionalNodes}) + 1`;
+}
+
+/** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
+export function buildHostedControlPlaneBomLine(
+  load: ClusterAndMachineCounts,
+  context: SizingContext
+): BomLineHardware | null {
+  if (countHostedControlPlanes(load, context) === null) return null;
+  const nodes = buildLowPlanHigh((bound) =>
+    countHostedControlPlaneNodes(computeHostedControlPlaneResourceTotals(load, context, bound))
+  );
+  const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
+  const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
+    + ceil({control planes}${controlPlanes} × {disk per control plane}${getHostedControlPlaneRequirement("storageGB", context)})`;
+
+  const sizes = {
+    nodes,
+    vcpu: createExactLowPlanHigh(vcpu),
+    memoryGiB: createExactLowPlanHigh(memoryGiB),
+    storageGB: createExactLowPlanHigh(disk)
+  };
+  const identity = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
+  return createBomLineHardware(
+    {basis: "demand", source: getSmallestHostedControlPlaneSize(context).source, ...identity},
+    sizes,
+    nodes
+  );
+}
+
+/** The number and total size of the Kubernetes objects that hosted control planes add to a management cluster. */
+export interface HostedControlPlaneEtcdFootprint {
+  readonly objects: ModelValue;
+  readonly megabytes: ModelValue;
+}
+
+export function estimateHostedControlPlaneEtcdUsage(
+  clusters: ModelValue,
+  context: SizingContext
+): HostedControlPlaneEtcdFootprint {
+  const objects = figure("Hosted control plane objects", "objects")`
+    {pods}${countHostedControlPlanePods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
+  const megabytes = figure("Size of hosted control plane objects", "MB")`
+    (${objects} × ${createValueCitingTableCell(HOSTED_CONTROL_PLANES_FILE, getSmallestHostedControlPlaneSize(context), "objectKB")}) / 1000`;
+  return {objects, megabytes};
+}

@@ -1,0 +1,486 @@
+// Resolves the platform that runs on the management clusters, and estimates the requests of its components and the
+// objects that other operators store.
+
+import {
+  productFormula,
+  sumFormula,
+  sumOfProductsDividedBy1000Formula,
+  sumValues,
+  variadicProductFormula
+} from "../../common/engine/common-formulas.js";
+import type {LowLikelyHigh, LowLikelyHighKey} from "../../common/engine/estimates.js";
+import {defineVariadicFormula, formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  createValueCitingScenarioField,
+  createValueCitingTableCell,
+  figure,
+  getActiveEvaluator,
+  type ModelValue,
+  type Operand
+} from "../../common/engine/value.js";
+import type {AddonOperatorApiLoadRow} from "../../inputs/catalog/demand-schemas.js";
+import {getRowById} from "../../inputs/catalog/lookup.js";
+import type {
+  PlatformComponentRow,
+  PlatformRow,
+  PodMemoryPerCachedObjectRow
+} from "../../inputs/catalog/platform-schemas.js";
+import {addOnOperatorIds} from "../../inputs/catalog/vocabulary.js";
+import {listEnabledComponentIds, resolvePlatformId} from "../../inputs/scenario/platform.js";
+import {type ManagedMachineCountsByRole, type SizingContext, sumOverClustersAndMachines} from "../base/context.js";
+import {
+  applyFormulaToCpuAndMemory,
+  type CpuAndMemory,
+  cpuAndMemoryLabels,
+  cpuAndMemoryUnits,
+  mapCpuAndMemory
+} from "../base/resources.js";
+import {
+  countHostedControlPlanePods,
+  countHostedControlPlanes,
+  estimateHostedControlPlaneEtcdUsage
+} from "./hosted-control-planes.js";
+
+export const PLATFORMS_FILE = "platform/platforms.csv";
+const COMPONENTS_FILE = "platform/components.csv";
+
+export const getDefaultWorkerNodeSize = ({rule}: SizingContext): CpuAndMemory => ({
+  vcpu: rule("worker-vcpu"),
+  memoryGiB: rule("worker-memory")
+});
+
+/** A platform component that is installed on the management clusters. */
+export interface InstalledPlatformComponent {
+  readonly row: PlatformComponentRow;
+  /** The number of instances, or `undefined` for a single one. */
+  readonly count: ModelValue | undefined;
+  /** The pods of this component whose memory grows with the number of Kubernetes objects that they watch. */
+  readonly watchers: readonly PodMemoryPerCachedObjectRow[];
+}
+
+/** A platform with its enabled components, and the resource requests that do not depend on the fleet size. */
+export interface PlatformWithEnabledComponents {
+  readonly row: PlatformRow;
+  /** The components that run once per management cluster, except Prometheus. */
+  readonly components: readonly InstalledPlatformComponent[];
+  /**
+   * The Prometheus that the platform bundles, if any. Its requests are a minimum that the estimated demand can raise.
+   */
+  readonly prometheus: InstalledPlatformComponent | undefined;
+  /** The components that run on every node. */
+  readonly onNodes: readonly InstalledPlatformComponent[];
+  /** The total requests of the components that do not grow with the fleet. */
+  readonly fixed: CpuAndMemory;
+  /** The total requests, per node, of the components that run on every node. */
+  readonly perNode: CpuAndMemory;
+  /** The total size of the components' persistent volumes. */
+  readonly storageGB: ModelValue;
+}
+
+export {resolvePlatformId};
+
+export const getPlatformWithEnabledComponents = memoize(buildPlatform, ({scenario, catalog}) => [
+  getActiveEvaluator(),
+  catalog,
+  resolvePlatformId(scenario),
+  scenario.components,
+  scenario.tenants
+]);
+
+/**
+ * Returns whether the platform's benchmarked usage covers Prometheus. The benchmark does not cover the metrics that
+ * workload clusters send to a central Prometheus.
+ */
+export function isPrometheusInPlatformBenchmark(context: SizingContext): boolean {
+  return getPlatformWithEnabledComponents(context).row.sizedBy === "use" && !context.scenario.centraliseMetrics;
+}
+
+function buildPlatform({scenario, catalog}: SizingContext): PlatformWithEnabledComponents {
+  const row = getRowById(catalog.platforms, resolvePlatformId(scenario), PLATFORMS_FILE);
+  const enabled = listEnabledComponentIds(scenario, row).map((componentId) => ({
+    row: getRowById(catalog.components, componentId, COMPONENTS_FILE),
+    count: getInstanceCount(componentId, scenario.components[componentId]),
+    watchers: catalog.watchers.filter(({components}) => components.includes(componentId))
+  }));
+
+  const onHub = enabled.filter(({row}) => row.per === "hub");
+  const components = onHub.filter(({row}) => row.standsFor === null);
+  const onNodes = enabled.filter(({row}) => row.per === "node");
+  const total = (label: string, list: readonly InstalledPlatformComponent[]) =>
+    applyFormulaToCpuAndMemory<ModelValue>(label, sumFormula, ...list.map(getComponentResourceRequestsAtIdle));
+  const steady = components.filter((component) => !growsWithFleet(component));
+  const volumes = components.map(({row, count}) =>
+    multiplyByInstances(count, createValueCitingTableCell(COMPONENTS_FILE, row, "storageGB"), row, "GB")
+  );
+
+  return {
+    row,
+    components,
+    prometheus: onHub.find(({row}) => row.standsFor === "prometheus"),
+    onNodes,
+    fixed: total(`${row.label} fixed requests`, steady),
+    perNode: total("Per-node overhead", onNodes),
+    storageGB: figure("Platform volumes", "GB", sumFormula, ...volumes)
+  };
+}
+
+function getInstanceCount(id: string, count: number | undefined): ModelValue | undefined {
+  return count === undefined || count === 1
+    ? undefined
+    : createValueCitingScenarioField("components", `Instances of ${id}`, "", count);
+}
+
+function growsWithFleet({row, watchers}: InstalledPlatformComponent): boolean {
+  const {coresPerCluster, coresPerObject, memoryGiBPerCluster, memoryGiBPerObject} = row;
+  return coresPerCluster + coresPerObject + memoryGiBPerCluster + memoryGiBPerObject + watchers.length > 0;
+}
+
+const requestColumns = {
+  vcpu: ["cores", "coresPerCluster", "coresPerObject"],
+  memoryGiB: ["memoryGiB", "memoryGiBPerCluster", "memoryGiBPerObject"]
+} as const;
+
+function multiplyByInstances(
+  count: ModelValue | undefined,
+  perInstance: ModelValue,
+  {label}: PlatformComponentRow,
+  unit: string
+): ModelValue {
+  return count === undefined ? perInstance : figure(label, unit, productFormula, count, perInstance);
+}
+
+/** Returns the CPU and memory that all instances of a component request before any load is added. */
+export function getComponentResourceRequestsAtIdle({row, count}: InstalledPlatformComponent): CpuAndMemory {
+  return mapCpuAndMemory((key) =>
+    multiplyByInstances(
+      count,
+      createValueCitingTableCell(COMPONENTS_FILE, row, requestColumns[key][0]),
+      row,
+      cpuAndMemoryUnits[key]
+    )
+  );
+}
+
+type HubLoad = ManagedMachineCountsByRole & {readonly objects: LowLikelyHigh<ModelValue>};
+
+const growingRequestFormula = formula(
+  "{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]"
+);
+
+/** Estimates the likely CPU and memory that a platform component requests on one management cluster. */
+export function estimateComponentRequests(
+  component: InstalledPlatformComponent,
+  load: HubLoad,
+  context: SizingContext
+): CpuAndMemory {
+  const {row, count} = component;
+  if (component.watchers.length) return estimateRequestsWithCaches(component, load, context, "likely");
+  if (!growsWithFleet(component)) return getComponentResourceRequestsAtIdle(component);
+
+  const objects =
+    row.coresPerObject + row.memoryGiBPerObject > 0 ? countComponentObjects(row, load.clusters, context) : undefined;
+  return mapCpuAndMemory((key) => {
+    const [baseColumn, perCluster, perObject] = requestColumns[key];
+    const cell = (column: typeof baseColumn | typeof perCluster | typeof perObject) =>
+      createValueCitingTableCell(COMPONENTS_FILE, row, column);
+    const replicas =
+      row.replicasFrom === null || objects === undefined
+        ? cell(baseColumn)
+        : figure(`${row.label}: base ${cpuAndMemoryLabels[key]} for all replicas`, cpuAndMemoryUnits[key])`
+          {request for 3 replicas}${cell(baseColumn)} × (1 + 2 × min(1, {objects}${objects}
+          / {object threshold for 3 replicas}${createValueCitingTableCell(COMPONENTS_FILE, row, "replicasFrom")})) / 3`;
+    const forObject = key === "memoryGiB" ? scaleMemoryPerObject(row.id, cell(perObject), context) : cell(perObject);
+    const terms = [replicas, cell(perCluster), load.clusters, ...(objects === undefined ? [] : [forObject, objects])];
+    const perInstance = figure(
+      `${row.label}: ${cpuAndMemoryLabels[key]}`,
+      cpuAndMemoryUnits[key],
+      growingRequestFormula,
+      ...terms
+    );
+    return multiplyByInstances(count, perInstance, row, cpuAndMemoryUnits[key]);
+  });
+}
+
+const isGitops = (id: string) => id === "argo-cd" || id === "flux";
+
+/**
+ * Adjusts a component's benchmarked memory per object (GiB) for the size of the user's objects. For Argo CD and Flux,
+ * size means resources per application. For a custom operator, it means kB. Other components are not adjusted.
+ */
+function scaleMemoryPerObject(id: string, measured: ModelValue, context: SizingContext): ModelValue {
+  if (id !== "own" && !isGitops(id)) return measured;
+  const customOperatorRow = getRowById(context.catalog.tenants, "own", TENANTS_FILE);
+
+  const actualSize = isGitops(id)
+    ? context.input("objectsPerApplication")
+    : getOperatorParameter(customOperatorRow, "meanKB", "kB", context);
+  const benchmarkedSize = isGitops(id)
+    ? context.rule("application-objects")
+    : createValueCitingTableCell(TENANTS_FILE, customOperatorRow, "meanKB");
+  return figure(
+    "Memory per object",
+    "GiB"
+  )`{benchmarked memory}${measured} × {object size}${actualSize} / {benchmarked object size}${benchmarkedSize}`;
+}
+
+/**
+ * Counts the objects that a platform pod watches, which are either all objects or only Secrets. The Secrets include
+ * about one per hosted control plane pod.
+ */
+export function countWatchedObjects(
+  {watches}: PodMemoryPerCachedObjectRow,
+  load: HubLoad,
+  context: SizingContext
+): ModelValue {
+  if (watches === "objects") return load.objects.likely;
+  const secrets = sumOverClustersAndMachines({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
+  const hosted = countHostedControlPlanes(load, context);
+  return hosted === null
+    ? secrets
+    : figure("All Secrets", "objects", sumFormula, secrets, countHostedControlPlanePods(hosted, context));
+}
+
+const memoryWithCaches = defineVariadicFormula(
+  (baseMemory, ...kB) => `${baseMemory} + (${sumOfProductsDividedBy1000Formula.format(...kB)}) MB in GiB`
+);
+
+function estimateRequestsWithCaches(
+  component: InstalledPlatformComponent,
+  load: HubLoad,
+  context: SizingContext,
+  level: LowLikelyHighKey
+): CpuAndMemory {
+  const {row, count, watchers} = component;
+  const kB = watchers.flatMap((pod) => [
+    createValueCitingTableCell("platform/watchers.csv", pod, level),
+    countWatchedObjects(pod, load, context)
+  ]);
+  const baseMemory = createValueCitingTableCell(COMPONENTS_FILE, row, "memoryGiB");
+  const perInstance = figure(`${row.label}: memory`, "GiB", memoryWithCaches, baseMemory, ...kB);
+  return {
+    vcpu: getComponentResourceRequestsAtIdle(component).vcpu,
+    memoryGiB: multiplyByInstances(count, perInstance, row, "GiB")
+  };
+}
+
+/**
+ * Estimates a component's CPU and memory requests. Each is a low, likely and high estimate, or one value if it is
+ * exact.
+ */
+export function estimateComponentRequestRange(
+  component: InstalledPlatformComponent,
+  load: HubLoad,
+  context: SizingContext
+): CpuAndMemory<Operand> {
+  const likely = estimateComponentRequests(component, load, context);
+  const {label, timesLow, timesHigh} = component.row;
+  if (timesLow === 1 && timesHigh === 1 && !component.watchers.length) return likely;
+
+  const estimateAt = (level: LowLikelyHighKey, end: "timesLow" | "timesHigh") =>
+    component.watchers.length
+      ? estimateRequestsWithCaches(component, load, context, level)
+      : applyFormulaToCpuAndMemory<ModelValue>(
+          label,
+          productFormula,
+          createValueCitingTableCell(COMPONENTS_FILE, component.row, end),
+          likely
+        );
+  const low = estimateAt("low", "timesLow");
+  const high = estimateAt("high", "timesHigh");
+  return mapCpuAndMemory((key) => ({low: low[key], likely: likely[key], high: high[key]}));
+}
+
+/**
+ * Returns how many objects a platform component stores per workload cluster, or null if it stores none. Unless the
+ * scenario sets the count, Argo CD and Flux store one object per application.
+ */
+export function getComponentObjectCountPerCluster(id: string, context: SizingContext): ModelValue | null {
+  const {scenario, input} = context;
+  const entered = scenario.tenants[id];
+  if (entered !== undefined)
+    return entered > 0
+      ? createValueCitingScenarioField("tenants", `Objects per cluster (${id})`, "objects", entered)
+      : null;
+  const isInstalled =
+    isGitops(id) && getPlatformWithEnabledComponents(context).components.some(({row}) => row.id === id);
+  return isInstalled && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
+}
+
+export function countComponentObjects(
+  {id, label}: PlatformComponentRow,
+  clusters: ModelValue,
+  context: SizingContext
+): ModelValue {
+  const countPerCluster = getComponentObjectCountPerCluster(id, context) ?? zero(`${label} objects`, "objects");
+  return figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
+}
+
+/** Returns the total requests of the platform's components on one management cluster, excluding Prometheus. */
+export function sumPlatformRequests(
+  platform: PlatformWithEnabledComponents,
+  load: HubLoad,
+  context: SizingContext
+): CpuAndMemory {
+  const growing = platform.components
+    .filter(growsWithFleet)
+    .map((component) => estimateComponentRequests(component, load, context));
+  if (!growing.length) return platform.fixed;
+  return applyFormulaToCpuAndMemory<ModelValue>(
+    `${platform.row.label} requests`,
+    sumFormula,
+    platform.fixed,
+    ...growing
+  );
+}
+
+/**
+ * Returns the CPU and memory to reserve for the platform on the nodes that it shares with the controllers: its requests
+ * plus headroom. The result is at least the capacity of the vendor's minimum worker pool with one node down. Returns
+ * `undefined` if the platform has no components.
+ */
+export function computeCpuAndMemoryReservedForPlatform(
+  load: HubLoad,
+  context: SizingContext
+): CpuAndMemory | undefined {
+  const platform = getPlatformWithEnabledComponents(context);
+  const {row} = platform;
+  if (!platform.components.length) return undefined;
+
+  const requests = sumPlatformRequests(platform, load, context);
+  const standardSize = getDefaultWorkerNodeSize(context);
+  return mapCpuAndMemory((key) => {
+    const size = (suffix: string) =>
+      figure(`${row.label}: ${cpuAndMemoryLabels[key]}${suffix}`, cpuAndMemoryUnits[key]);
+    const withHeadroom = size(" including headroom")`
+      {requests}${requests[key]} / (1 − {headroom}${context.input("headroomPercent")}%)`;
+    if (row.workers === null) return withHeadroom;
+    const workers = createValueCitingTableCell(PLATFORMS_FILE, row, "workers");
+    const vendorMinimum = size(" at the vendor minimum")`({nodes}${workers} − 1) × {node size}${standardSize[key]}`;
+    return size("")`max(${withHeadroom}, ${vendorMinimum})`;
+  });
+}
+
+const TENANTS_FILE = "demand/tenants.csv";
+
+/** The combined etcd and API server load from hosted control planes and from add-on operators such as Argo CD. */
+export interface TotalNonCapiOperatorApiLoad {
+  readonly customResources: ModelValue;
+  /** The size of the other operators' custom resources. */
+  readonly customMB: ModelValue;
+  /** The number of built-in Kubernetes objects that belong to hosted control planes. */
+  readonly nativeObjects: ModelValue;
+  readonly nativeMB: ModelValue;
+  readonly crds: ModelValue;
+  readonly watchers: ModelValue;
+  readonly writesPerSecond: ModelValue;
+  readonly writtenMBPerSecond: ModelValue;
+}
+
+/**
+ * Sums the etcd and API server load from hosted control planes and from operators other than Cluster API. Returns null
+ * if the plan has neither.
+ */
+export function estimateTotalNonCapiOperatorApiLoad(
+  load: ManagedMachineCountsByRole,
+  context: SizingContext
+): TotalNonCapiOperatorApiLoad | null {
+  const operators = listApiLoadPerNonCapiOperator(load, context);
+  const hosted = countHostedControlPlanes(load, context);
+  if (!operators.length && hosted === null) return null;
+
+  const total = (label: string, unit: string, getValue: (tenant: OperatorApiServerLoad) => ModelValue) =>
+    operators.length ? sumValues(label, unit, operators.map(getValue)) : zero(label, unit);
+  const native = hosted === null ? null : estimateHostedControlPlaneEtcdUsage(hosted, context);
+  return {
+    customResources: total("Objects from other operators", "objects", ({objects}) => objects),
+    customMB: total("Size of other operators' objects", "MB", ({megabytes}) => megabytes),
+    nativeObjects: native?.objects ?? zero("Hosted control plane objects", "objects"),
+    nativeMB: native?.megabytes ?? zero("Size of hosted control plane objects", "MB"),
+    crds: total("CRDs from other operators", "definitions", ({crds}) => crds),
+    watchers: total("Watches from other operators", "watches", ({watchers}) => watchers),
+    writesPerSecond: total("Writes from other operators", "writes/s", ({writesPerSecond}) => writesPerSecond),
+    writtenMBPerSecond: total(
+      "Write throughput of other operators",
+      "MB/s",
+      ({writtenMBPerSecond}) => writtenMBPerSecond
+    )
+  };
+}
+
+const zero = (label: string, unit: string) => createValueCitingScenarioField("tenants", label, unit, 0);
+
+/** Returns the load of each operator, other than Cluster API, that stores objects on a management cluster. */
+export function listApiLoadPerNonCapiOperator(
+  {clusters}: Pick<ManagedMachineCountsByRole, "clusters">,
+  context: SizingContext
+): OperatorApiServerLoad[] {
+  return addOnOperatorIds.flatMap((id) => {
+    const countPerCluster = getComponentObjectCountPerCluster(id, context);
+    return countPerCluster === null ? [] : [estimateOperatorLoad(id, countPerCluster, clusters, context)];
+  });
+}
+
+/** The objects, watches and writes of one operator other than Cluster API. */
+export interface OperatorApiServerLoad {
+  readonly id: (typeof addOnOperatorIds)[number];
+  readonly label: string;
+  readonly objects: ModelValue;
+  readonly megabytes: ModelValue;
+  readonly crds: ModelValue;
+  readonly watchers: ModelValue;
+  readonly writesPerSecond: ModelValue;
+  readonly writtenMBPerSecond: ModelValue;
+}
+
+/** Converts hourly writes per object, and optionally per cluster, to a total rate per second. */
+const hourlyWrites = defineVariadicFormula(
+  (object, objects, cluster, clusters) =>
+    `${cluster === undefined ? `${object} × ${objects}` : `(${object} × ${objects} + ${cluster} × ${clusters})`} / 3600`,
+  ["hourly writes per object", "objects", "hourly writes per cluster", "clusters"]
+);
+
+/**
+ * Estimates one operator's objects, watches and writes from its row in tenants.csv. For a custom operator, the scenario
+ * can override that row.
+ */
+function estimateOperatorLoad(
+  id: OperatorApiServerLoad["id"],
+  countPerCluster: ModelValue,
+  clusters: ModelValue,
+  context: SizingContext
+): OperatorApiServerLoad {
+  const row: AddonOperatorApiLoadRow = getRowById(context.catalog.tenants, id, TENANTS_FILE);
+  const {label} = row;
+  const objects = figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
+  const megabytes = figure(`Size of ${label} objects`, "MB")`
+    (${objects} × ${getOperatorParameter(row, "meanKB", "kB", context)}) / 1000`;
+  const watches = getOperatorParameter(row, "watchers", "watches", context);
+  const writes = createValueCitingTableCell(TENANTS_FILE, row, "writesPerObjectHour");
+  const writesPerCluster = createValueCitingTableCell(TENANTS_FILE, row, "writesPerClusterHour");
+
+  return {
+    id,
+    label,
+    objects,
+    megabytes,
+    crds: getOperatorParameter(row, "crds", "definitions", context),
+    watchers: figure(`${label} watches`, "watches", variadicProductFormula, watches, clusters),
+    writesPerSecond: figure(`${label} writes`, "writes/s", hourlyWrites, writes, objects, writesPerCluster, clusters),
+    // Each rewrite of an object leaves the previous revision in etcd until the next compaction.
+    writtenMBPerSecond: figure(`${label} write throughput`, "MB/s", hourlyWrites, writes, megabytes)
+  };
+}
+
+const tenantColumnLabels = {meanKB: "average object size", crds: "CRDs", watchers: "watches per cluster"} as const;
+
+function getOperatorParameter(
+  row: AddonOperatorApiLoadRow,
+  column: "meanKB" | "crds" | "watchers",
+  unit: string,
+  {scenario}: SizingContext
+): ModelValue {
+  const entered = row.id === "own" ? scenario.ownTenant[column] : undefined;
+  if (entered === undefined) return createValueCitingTableCell(TENANTS_FILE, row, column);
+  return createValueCitingScenarioField("ownTenant", `${row.label}: ${tenantColumnLabels[column]}`, unit, entered);
+}

@@ -1,0 +1,34 @@
+// Declares the demand that a design is evaluated against: the load that a fleet puts on each management cluster and on
+// the global tier. Functions compute their results on first use.
+
+import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
+import type {ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
+import type {TraceableManagementClusterDemand} from "../demand/demand.js";
+import type {ManagementClusterPlacement, RegionManagementAssignment} from "../placement/placement.js";
+
+/** The demand on one management cluster. Management clusters with equal shares of the fleet have the same object. */
+export interface ClusterDemand extends Pick<ManagementClusterPlacement, "layout" | "shards"> {
+  readonly context: SizingContext;
+  readonly counts: () => ManagedMachineCountsByRole;
+  /** Returns the objects, writes, series, CPU and memory. Its ID may be that of an identical management cluster. */
+  readonly load: () => TraceableManagementClusterDemand;
+  /** Returns the node pools that the NKP scaling guide prescribes, or `undefined` under calculated sizing. */
+  readonly prescribedPools: () => readonly BomLineHardware[] | undefined;
+  /** Returns the nodes that the hosted control planes fill, or `undefined` if there are none. */
+  readonly hostingNodes: () => BomLineHardware | undefined;
+}
+
+export interface SubfleetDemand {
+  readonly name: string;
+  readonly context: SizingContext;
+  /** The workload clusters in each region, and the region that manages them. */
+  readonly regions: readonly RegionManagementAssignment[];
+  readonly clusters: readonly {readonly region: string; readonly demand: ClusterDemand}[];
+}
+
+export interface Demand {
+  readonly context: SizingContext;
+  readonly subfleets: readonly SubfleetDemand[];
+  /** Returns the count and size of the pods or nodes that each global service requires. */
+  readonly globalTier: () => readonly TraceableBomLine[];
+}

@@ -1,0 +1,103 @@
+// Declares a design: the management clusters, node pools, global tier and servers that run a fleet. It is plain data,
+// so it can be stored, edited and evaluated against any fleet.
+
+import {group} from "d3-array";
+import type {ModelValue, ModelValuesAsNumbers} from "../../common/engine/value.js";
+import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
+import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
+import type {ManagementClusterLayoutId} from "../placement/placement.js";
+
+/** A group of identical nodes. `vcpu` and `memoryGiB` are the specified size of one node. */
+export interface NodePool extends BomLineHardware {
+  /** The size of the instance or VM that is bought, which can exceed the specified size. It requires a price book. */
+  readonly provisioned?: CpuAndMemory<number>;
+}
+
+export interface ManagementClusterDesign {
+  readonly id: string;
+  readonly region: string;
+  readonly pools: readonly NodePool[];
+}
+
+/** The management clusters of an environment or customer. An unsplit fleet has one subfleet, named "". */
+export interface SubfleetDesign {
+  readonly name: string;
+  readonly layout: ManagementClusterLayoutId;
+  /** The management clusters, in the order of the scenario's regions. */
+  readonly clusters: readonly ManagementClusterDesign[];
+}
+
+/** The servers that are bought for one region, including spares. */
+export interface RegionServers {
+  readonly region: string;
+  /** The ID of the server model in the price book. The default model is "". */
+  readonly model: string;
+  readonly count: number;
+  /** The number of these servers that have hard drives for object storage. */
+  readonly withDrives: number;
+}
+
+export interface TraceableDesign {
+  readonly subfleets: readonly SubfleetDesign[];
+  /** The management cluster that is upgraded first. It manages none of the fleet. */
+  readonly canary?: ManagementClusterDesign;
+  /** The services that all management clusters share, such as Thanos, its bucket and any priced vCenters. */
+  readonly globalTier: readonly (TraceableBomLine & NodePool)[];
+  /** The list is empty in a cloud, on existing hosts and without a price book. */
+  readonly servers: readonly RegionServers[];
+}
+
+export type Design = ModelValuesAsNumbers<TraceableDesign>;
+
+/** The decisions that a caller makes for the planner. Whatever is left out is automatic. */
+export interface DesignConstraints {
+  /** The hardware that is already running. Its node pools are kept for as long as they carry their load. */
+  readonly deployed?: Design | undefined;
+  /** Whether a management cluster in `deployed` is downsized if its load has fallen. */
+  readonly downsizes?: boolean;
+  /** The contents of the metrics bucket. By default, it holds a full retention period of this fleet's samples. */
+  readonly bucket?: BucketContents | undefined;
+  /** The management clusters to plan for, even if the fleet needs more. Only their layout and regions are read. */
+  readonly placement?: readonly SubfleetDesign[] | undefined;
+  /** The ID of the server model to buy. */
+  readonly serverModel?: string | undefined;
+  /** An earlier packing of VMs onto `serverModel`, which simulations reuse because packing is slow. */
+  readonly packing?: VmToServerBinPackingResult | undefined;
+  /** Whether a management cluster can have more machines than any benchmark has tested. */
+  readonly ignoresMachineBenchmark?: boolean;
+}
+
+/** What a metrics bucket must hold while the fleet's size changes. */
+export interface BucketContents {
+  /** The capacity that is already provisioned. */
+  readonly provisionedTB: number;
+  /** The retained samples from before the fleet reached its current size. */
+  readonly earlierTB: number;
+  /** The fraction of a full bucket that the fleet writes at its current size. */
+  readonly currentShare: number;
+}
+
+/** Returns the vCPU or memory (GiB) that each node of a pool really has. */
+export function getNodeSize(pool: NodePool, resource: CpuOrMemoryKey): ModelValue {
+  return pool.provisioned?.[resource] ?? pool[resource].plan;
+}
+
+/**
+ * Returns the counterpart in `subfleet` of each of `clusters`, or `undefined` for a new one. Adding a management cluster
+ * renumbers the others, so they are matched by their position within a region instead of by ID.
+ */
+export function matchClusters(
+  clusters: readonly {readonly region: string}[],
+  subfleet: SubfleetDesign | undefined
+): (ManagementClusterDesign | undefined)[] {
+  const unmatched = group(subfleet?.clusters ?? [], ({region}) => region);
+  return clusters.map(({region}) => unmatched.get(region)?.shift());
+}
+
+/** The outcome of packing one plan's VMs onto new servers. */
+export interface VmToServerBinPackingResult {
+  /** Whether the new servers include hard drives for object storage. */
+  readonly hasDrives: boolean;
+  /** The extra servers in each region, beyond what its total load requires, because VMs do not fill servers exactly. */
+  readonly gapsByRegion: ReadonlyMap<string, number>;
+}

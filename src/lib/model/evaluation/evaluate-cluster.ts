@@ -1,0 +1,66 @@
+// Evaluates one management cluster. The checks run in stages from fastest to slowest, so that a search can stop early.
+
+import {memoize} from "../../common/engine/memoize.js";
+import {figure, lazy, type ModelValue} from "../../common/engine/value.js";
+import {classifyFleetScaleTier} from "../base/guide.js";
+import {type CapacityLimitUsage, utilizationFormula} from "../base/limits.js";
+import type {ClusterDemand} from "../design/demand.js";
+import type {NodePool} from "../design/design.js";
+import {
+  checkAllCapacityLimits,
+  checkCountLimits,
+  checkLimitsRelievedByScaleOut,
+  checkUntunableLimits
+} from "./limit-usage.js";
+import {measurePools, type PoolUsage} from "./pool-usage.js";
+
+/** The results of the checks that need only cluster and machine counts. */
+export interface CountEvaluation {
+  readonly usages: readonly CapacityLimitUsage[];
+  /** The workload clusters, divided by the most that one management cluster has been benchmarked with. */
+  readonly sizeRatio: ModelValue;
+}
+
+export const evaluateCounts = memoize(({counts, layout, shards, context}: ClusterDemand): CountEvaluation => {
+  const label = "Workload clusters relative to the largest benchmarked hub";
+  return {
+    usages: checkCountLimits({
+      layout,
+      shards,
+      demand: counts(),
+      fleetTier: classifyFleetScaleTier(context).id,
+      context
+    }),
+    sizeRatio: figure(label, "ratio", utilizationFormula, counts().clusters, context.rule("hub-clusters"))
+  };
+});
+
+/** The utilization of one management cluster. Each list of limits includes the one before it. */
+export interface ClusterEvaluation {
+  /** Checks the limits that more management clusters relieve. */
+  readonly scaleOutUsages: () => readonly CapacityLimitUsage[];
+  /** Checks the limits that controller flags cannot raise. */
+  readonly untunableUsages: () => readonly CapacityLimitUsage[];
+  readonly limitUsages: () => readonly CapacityLimitUsage[];
+  readonly pools: () => readonly PoolUsage[];
+}
+
+export const evaluateCluster = memoize((pools: readonly NodePool[], demand: ClusterDemand): ClusterEvaluation => {
+  const {layout, shards, context} = demand;
+  const input = () => ({
+    layout,
+    shards,
+    demand: demand.load(),
+    rows: pools,
+    fleetTier: classifyFleetScaleTier(context).id,
+    context
+  });
+  const scaleOutUsages = lazy(() => checkLimitsRelievedByScaleOut(input(), evaluateCounts(demand).usages));
+  const untunableUsages = lazy(() => checkUntunableLimits(input(), scaleOutUsages()));
+  return {
+    scaleOutUsages,
+    untunableUsages,
+    limitUsages: lazy(() => checkAllCapacityLimits(input(), untunableUsages())),
+    pools: lazy(() => measurePools(pools, demand))
+  };
+});

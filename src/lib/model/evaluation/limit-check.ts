@@ -1,0 +1,33 @@
+// Defines the input and the signature of a check, which compares a management cluster's demand with one limit.
+
+import type {ModelValue} from "../../common/engine/value.js";
+import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
+import type {BomLineHardware} from "../base/bill.js";
+import type {ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
+import type {CapacityLimitUsage} from "../base/limits.js";
+import type {TraceableManagementClusterDemand} from "../demand/demand.js";
+import type {ManagementClusterLayoutId} from "../placement/placement.js";
+
+/** The role, node count and node size of a BOM line, which are the only fields that capacity limit checks read. */
+export type NodeGroupCountAndSize = Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
+
+/** The inputs for checking one management cluster against capacity limits: its estimated load, nodes and settings. */
+export interface CapacityLimitCheckInput {
+  readonly demand: TraceableManagementClusterDemand;
+  readonly rows: readonly NodeGroupCountAndSize[];
+  readonly layout: ManagementClusterLayoutId;
+  readonly fleetTier: ScalingGuideTierId;
+  readonly shards: ModelValue;
+  readonly context: SizingContext;
+}
+
+/** Returns a management cluster's usage of one limit, or `undefined` if the limit does not apply. */
+export type CapacityLimitCheckFunction = (checkInput: CapacityLimitCheckInput) => CapacityLimitUsage | undefined;
+
+/** The input of a check that needs only cluster and machine counts, and neither a load estimate nor node sizes. */
+export interface CountLimitCheckInput extends Omit<CapacityLimitCheckInput, "demand" | "rows"> {
+  readonly demand: ManagedMachineCountsByRole;
+}
+
+/** Compares cluster and machine counts with one limit. Returns `undefined` if the limit does not apply. */
+export type CountLimitCheckFunction = (checkInput: CountLimitCheckInput) => CapacityLimitUsage | undefined;

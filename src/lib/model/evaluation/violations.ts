@@ -1,0 +1,77 @@
+// Declares the ways in which a design can fail to carry a fleet. They hold no text, so that code can decide on them.
+
+import type {LimitSeverity} from "../../inputs/catalog/vocabulary.js";
+import type {BomComponentRole} from "../../inputs/tiers/registry.js";
+import type {CpuOrMemoryKey} from "../base/resources.js";
+
+/** A requirement that the number or the regions of the management clusters do not meet. */
+export type PlacementViolation =
+  | {
+      readonly code: "residency" | "remote-management" | "hosted-from-afar";
+      /** The regions that need a management cluster of their own. */
+      readonly regions: readonly string[];
+      /** The regions that manage them instead. */
+      readonly managers: readonly string[];
+    }
+  | {readonly code: "second-cluster"; readonly requiredFor: "upgrade" | "outage"}
+  | {readonly code: "sharding" | "edition-limit" | "edition-fleet-management"};
+
+/** A limit whose demand is above its usable capacity, and that no controller flag can raise. */
+export interface LimitViolation {
+  readonly code: "limit";
+  /** The ID of the limit in limits.csv. */
+  readonly limit: string;
+  readonly severity: LimitSeverity;
+  /** Whether demand is above the limit itself. Otherwise, it only uses the headroom. */
+  readonly isOver: boolean;
+}
+
+/** A part of the fleet that needs more management clusters for a reason that has no row in limits.csv. */
+export interface ClusterCountViolation {
+  /** The design lacks a management cluster, or has one with more workload clusters than any benchmark. */
+  readonly code: "missing-cluster" | "cluster-size";
+}
+
+/** The use of one resource of one node pool. */
+export interface PoolUtilization {
+  /** The ID of the management cluster, or `null` in the global tier. */
+  readonly cluster: string | null;
+  readonly role: BomComponentRole;
+  readonly resource: CpuOrMemoryKey | "nodes";
+  /** The vCPU or GiB that each node needs with headroom and one node down, or the number of nodes. */
+  readonly required: number;
+  /** The ratio of `required` to what the pool has. At 1, the pool is full but still has its headroom. */
+  readonly utilization: number;
+}
+
+export interface PoolViolation extends PoolUtilization {
+  readonly code: "pool";
+}
+
+/** The violations of a design, by what resolves them. Each list is computed on first access. */
+export interface Violations {
+  /** Another layout resolves these. */
+  readonly placement: readonly PlacementViolation[];
+  /** More management clusters resolve most of these. */
+  readonly limits: readonly (LimitViolation | ClusterCountViolation)[];
+  /** More or larger nodes resolve these. */
+  readonly pools: readonly PoolViolation[];
+}
+
+/** Returns whether a design carries its fleet within every limit and on its own nodes, with headroom. */
+export function hasCapacity(violations: Violations): boolean {
+  return !violations.limits.length && !violations.pools.length;
+}
+
+/** Returns whether a violation prevents a design from being built. The others make it slow or unsupported. */
+export const isBlockingPlacement = ({code}: PlacementViolation): boolean =>
+  ["sharding", "residency", "remote-management", "second-cluster"].includes(code);
+
+export function exceedsHardLimit({limits}: Pick<Violations, "limits">): boolean {
+  return limits.some((violation) => violation.code === "limit" && violation.severity === "hard" && violation.isOver);
+}
+
+/** Returns whether a design can be built as specified, even if it has less headroom than requested. */
+export function isFeasible(violations: Violations): boolean {
+  return !violations.placement.some(isBlockingPlacement) && !exceedsHardLimit(violations);
+}

@@ -1,0 +1,122 @@
+// Produces a design for a fleet, and the demand that a fleet puts on a design. Demand depends on how the fleet is divided
+// among the management clusters, so the two are worked out together.
+
+import {defineLazyProperties, evaluateAsNumbers, lazy, type ModelValue} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
+import type {TraceableBomLine} from "../base/bill.js";
+import {createSizingContext, type SizingContext} from "../base/context.js";
+import {getSizingMethodImplementation} from "../cluster/basis.js";
+import {estimateEtcdDiskWrites} from "../cluster/disk-writes.js";
+import type {SizedManagementCluster} from "../cluster/size-cluster.js";
+import {aggregateFleetDemand, type FleetDemand} from "../demand/demand.js";
+import {selectPerformanceTargets} from "../demand/targets.js";
+import type {Demand} from "../design/demand.js";
+import type {Design, DesignConstraints, TraceableDesign} from "../design/design.js";
+import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
+import {carryOverBucket} from "./carry-over.js";
+import type {NamedSubfleet} from "./cluster-count.js";
+import {type AllSizedManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
+import {buildVmManagerBomLine, sizeVmManagers} from "./vm-managers.js";
+
+export interface DesignWithDemand {
+  readonly design: TraceableDesign;
+  readonly demand: Demand;
+}
+
+export interface ResolvedDesign extends DesignWithDemand {
+  /** The intermediate results of sizing, which explain the design. */
+  readonly managed: AllSizedManagementClusters;
+  /** Returns the load of all management clusters combined. */
+  readonly fleetLoad: () => FleetDemand;
+}
+
+/**
+ * Designs a management plane with the scenario's sizing method. The management cluster count is computed immediately,
+ * and the rest on first access.
+ */
+export function resolveDesign(
+  scenario: Scenario,
+  catalog: Catalog,
+  constraints: DesignConstraints = {}
+): ResolvedDesign {
+  const {ignoresMachineBenchmark} = constraints;
+  const context = createSizingContext(scenario, catalog);
+  const managed = sizeAllManagementClusters(
+    ignoresMachineBenchmark ? {...context, ignoresMachineBenchmark} : context,
+    constraints
+  );
+  const {management, parts, sized, subfleets, canary} = managed;
+
+  const fleetLoad = lazy(() =>
+    aggregateFleetDemand(sized.map(({fleetShare, sharedDemand}) => ({id: fleetShare.id, demand: sharedDemand()})))
+  );
+  const globalTier = lazy(() => [
+    ...(pricesVmManagers(scenario) ? sizeVmManagers(managed).map(buildVmManagerBomLine) : []),
+    ...getSizingMethodImplementation(context)
+      .globalTierLines({management, parts, demand: fleetLoad}, context)
+      .map((line) => withEtcdTargets(carryOverBucket(line, constraints.bucket), management.clusters, context))
+  ]);
+  return {...separateDesignFromDemand(subfleets, context, globalTier, canary), managed, fleetLoad};
+}
+
+/** Divides any fleet among the management clusters of a design, and estimates the load on each. */
+export function estimateDemand(scenario: Scenario, design: TraceableDesign, catalog: Catalog): Demand {
+  return resolveDesign(scenario, catalog, {placement: design.subfleets}).demand;
+}
+
+/** Evaluates a design against a scenario's fleet, in plain numbers. */
+export function evaluateFleet(design: Design, scenario: Scenario, catalog: Catalog): Evaluation {
+  return evaluateAsNumbers(() => evaluate(design, estimateDemand(scenario, design, catalog)));
+}
+
+/** Splits the results of sizing into the hardware and the load that it was sized for. */
+export function separateDesignFromDemand(
+  subfleets: readonly NamedSubfleet[],
+  context: SizingContext,
+  globalTier: () => readonly TraceableBomLine[] = () => [],
+  canary?: SizedManagementCluster
+): DesignWithDemand {
+  const toClusterDesign = (id: string, {fleetShare, rows}: SizedManagementCluster) => ({
+    id,
+    region: fleetShare.region,
+    pools: rows()
+  });
+  const design = defineLazyProperties(
+    {servers: []},
+    {
+      subfleets: () => {
+        let numbered = 0;
+        return subfleets.map(({name, management: {layout}, sized}) => ({
+          name,
+          layout,
+          clusters: sized.map((cluster) => toClusterDesign(`mc${++numbered}`, cluster))
+        }));
+      },
+      ...(canary && {canary: () => toClusterDesign(canary.fleetShare.id, canary)}),
+      globalTier
+    }
+  );
+
+  const subfleetDemands = subfleets.map((subfleet) => ({
+    name: subfleet.name,
+    context: subfleet.context,
+    regions: subfleet.management.regions,
+    clusters: subfleet.sized.map(({fleetShare: {region}, clusterDemand: demand}) => ({region, demand}))
+  }));
+  return {design, demand: {context, subfleets: subfleetDemands, globalTier}};
+}
+
+/**
+ * Adds etcd disk targets to the BOM line of a fleet-wide service that runs its own etcd. That etcd tracks only the
+ * management clusters, so the targets of the Small scale tier apply.
+ */
+function withEtcdTargets(
+  line: TraceableBomLine,
+  managementClusters: ModelValue,
+  context: SizingContext
+): TraceableBomLine {
+  if (!line.hostsEtcd) return line;
+  return {...line, ...estimateEtcdDiskWrites(selectPerformanceTargets("small", managementClusters, context), context)};
+}

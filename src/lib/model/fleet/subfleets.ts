@@ -1,0 +1,197 @@
+// Solves the management cluster count of each subfleet, then merges the subfleets and adds the canary.
+
+import {greatestIndex, leastIndex, sum} from "d3-array";
+import {sumValues, sumValuesBy} from "../../common/engine/common-formulas.js";
+import {labelValueWithPlanSection, lazy, toNumberBranchingOnSamples} from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {SizingContext} from "../base/context.js";
+import {
+  createCanaryClusterSizingContext,
+  hasCanaryCluster,
+  isSplitByEnvironmentOrCustomer,
+  type SeparatelySizedSubfleet,
+  splitIntoSubfleets
+} from "../base/environments.js";
+import {listDistinctScaleTiers} from "../base/guide.js";
+import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
+import {copyDemandToIdenticalCluster} from "../demand/demand.js";
+import type {DesignConstraints, SubfleetDesign} from "../design/design.js";
+import {
+  keepManagementClustersInPlace,
+  placeManagementClusters,
+  type RegionManagementAssignment,
+  type SizedManagementClusterPlacement,
+  splitFleetAmongManagementClusters
+} from "../placement/placement.js";
+import {carryOverClusters} from "./carry-over.js";
+import {
+  type NamedSubfleet,
+  type SubfleetSizingResult,
+  sizeWithFewestManagementClusters,
+  sizeWithPlacement,
+  withScenarioOverrides
+} from "./cluster-count.js";
+
+/** All sized management clusters of a fleet, numbered consecutively across its environments. */
+export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "management"> {
+  readonly management: SizedManagementClusterPlacement;
+  /**
+   * The parts of the fleet, such as environments, that have their own management clusters. An unsplit fleet has one
+   * entry.
+   */
+  readonly subfleets: readonly NamedSubfleet[];
+  readonly canary: SizedManagementCluster | undefined;
+}
+
+/**
+ * Sizes all management clusters of a fleet, separately for each environment or customer that has its own. The canary
+ * management cluster, if any, is placed in the same region as the first management cluster.
+ */
+export function sizeAllManagementClusters(
+  context: SizingContext,
+  constraints: DesignConstraints = {}
+): AllSizedManagementClusters {
+  const {scenario} = context;
+  const {placement} = constraints;
+  const definitions = splitIntoSubfleets(context);
+  const solved = placement
+    ? definitions.map((subfleet) => sizeInPlace(subfleet, placement))
+    : isSplitByEnvironmentOrCustomer(scenario)
+      ? solveEachSubfleet(definitions, scenario)
+      : [sizeWithFewestManagementClusters(context)];
+  const subfleets = solved.map((subfleet, index) =>
+    carryOverClusters({...subfleet, name: definitions[index]?.name ?? ""}, constraints)
+  );
+  const {management, parts, sized} = isSplitByEnvironmentOrCustomer(scenario)
+    ? mergeSubfleets(subfleets, definitions, scenario)
+    : (subfleets[0] as SubfleetSizingResult);
+  if (!hasCanaryCluster(scenario)) return {management, parts, sized, context, subfleets, canary: undefined};
+
+  const canarySizingContext = createCanaryClusterSizingContext(context);
+  const region = parts[0]?.region ?? "";
+  const fleetShare = {
+    id: "canary",
+    region,
+    clusters: canarySizingContext.input("clusters"),
+    machines: canarySizingContext.input("machines")
+  };
+  const [canary] = sizeManagementClusters(
+    [fleetShare],
+    placeManagementClusters(canarySizingContext),
+    canarySizingContext
+  );
+  return {management: {...management, canary: region}, parts, sized, context, subfleets, canary};
+}
+
+/** Sizes the management clusters that a subfleet has in `placement`. If it has none, it gets as many as it needs. */
+function sizeInPlace(
+  {name, context}: SeparatelySizedSubfleet,
+  placement: readonly SubfleetDesign[]
+): SubfleetSizingResult {
+  const placed = placement.find((subfleet) => subfleet.name === name);
+  const regions = placed?.clusters.map(({region}) => region) ?? [];
+  if (!placed || !context.scenario.regions.some((region) => regions.includes(region.name)))
+    return sizeWithFewestManagementClusters(context);
+  return sizeWithPlacement(keepManagementClustersInPlace(placed.layout, regions, context), context);
+}
+
+/**
+ * Sizes the management clusters of each subfleet. If the user fixed the management cluster count, that total is divided
+ * among the subfleets, with at least one each.
+ */
+function solveEachSubfleet(
+  subfleets: readonly SeparatelySizedSubfleet[],
+  {managementClusters: fixedCount, layout}: Scenario
+): SubfleetSizingResult[] {
+  // Start from the count that each subfleet requires. Until the total matches, add a management cluster to the most
+  // loaded subfleet, or remove one where that leaves the lowest load.
+  const required = subfleets.map(({context}) => sizeWithFewestManagementClusters(context));
+  if (fixedCount === "auto" || layout === "single" || layout === "sharded") return required;
+
+  const getCounts = (solved: readonly SubfleetSizingResult[]) =>
+    solved.map(({management}) => toNumberBranchingOnSamples(management.clusters));
+  const isTooMany = layout !== "auto" && sum(getCounts(required)) > fixedCount;
+  const counts = getCounts(
+    isTooMany
+      ? subfleets.map(({context}) => sizeWithFewestManagementClusters(withScenarioOverrides(context, {layout: "auto"})))
+      : required
+  );
+
+  const clustersPerManager = (added: number) =>
+    subfleets.map(({context}, index) => context.scenario.clusters / ((counts[index] ?? 1) + added));
+  const change = (index: number | undefined, delta: number) =>
+    counts.splice(index ?? 0, 1, (counts[index ?? 0] ?? 1) + delta);
+  while (sum(counts) < fixedCount) change(greatestIndex(clustersPerManager(0)), 1);
+  while (sum(counts) > Math.max(fixedCount, counts.length)) change(leastIndex(clustersPerManager(-1)), -1);
+
+  return subfleets.map(({context}, index) => {
+    const managementClusters = counts[index] ?? 1;
+    return sizeWithFewestManagementClusters(
+      withScenarioOverrides(context, {
+        managementClusters,
+        ...(managementClusters === 1 && isTooMany && {layout: "auto"})
+      })
+    );
+  });
+}
+
+/**
+ * Merges sized subfleets into one fleet and numbers their management clusters consecutively. The merged layout is that
+ * of the first subfleet whose layout is not "single".
+ */
+function mergeSubfleets(
+  solved: readonly SubfleetSizingResult[],
+  definitions: readonly SeparatelySizedSubfleet[],
+  scenario: Scenario
+): Omit<SubfleetSizingResult, "context"> {
+  let numbered = 0;
+  const environments = solved.map(({management: {layout, regions}, parts, context: {input}}, index) => ({
+    name: definitions[index]?.name ?? "",
+    workloadClusters: input("clusters"),
+    machines: input("machines"),
+    layout,
+    ids: parts.map(() => `mc${++numbered}`),
+    regions
+  }));
+
+  const subfleetRegions = environments.flatMap(({name: id, regions}) => regions.map((region) => ({...region, id})));
+  const regions = scenario.regions.map(({name}): RegionManagementAssignment => {
+    const inRegion = subfleetRegions.filter((region) => region.name === name);
+    return {
+      name,
+      managementClusters: sumValuesBy(
+        `Management clusters in ${name}`,
+        "clusters",
+        inRegion,
+        (entry) => entry.managementClusters
+      ),
+      workloadClusters: sumValuesBy(
+        `Workload clusters in ${name}`,
+        "clusters",
+        inRegion,
+        (entry) => entry.workloadClusters
+      ),
+      machines: sumValuesBy(`Machines in ${name}`, "machines", inRegion, (entry) => entry.machines),
+      managedFrom: (inRegion.find(({managedFrom}) => managedFrom === name) ?? inRegion[0])?.managedFrom ?? name
+    };
+  });
+
+  const parts = splitFleetAmongManagementClusters({regions, environments});
+  const sized = solved
+    .flatMap((entry) => entry.sized)
+    .map((entry, index) => {
+      const fleetShare = parts[index] ?? entry.fleetShare;
+      return {...entry, fleetShare, demand: lazy(() => copyDemandToIdenticalCluster(entry.demand(), fleetShare))};
+    });
+
+  const placements = solved.map(({management}) => management);
+  const {layout, shards} =
+    placements.find((entry) => entry.layout !== "single") ?? (placements[0] as SizedManagementClusterPlacement);
+  const counts = placements.map(({clusters}, index) =>
+    labelValueWithPlanSection(definitions[index]?.name ?? "", clusters)
+  );
+  const clusters = sumValues("Management clusters in all environments", "clusters", counts);
+  const sizedAs = listDistinctScaleTiers(sized.map(({table}) => table));
+  const raised = placements.some((entry) => entry.raised);
+  return {management: {layout, clusters, regions, raised, shards, sizedAs, environments}, parts, sized};
+}

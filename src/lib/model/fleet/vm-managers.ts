@@ -1,0 +1,91 @@
+// Counts and sizes the VM managers of a fleet, such as Prism Central or vCenter. Each workload cluster names its own
+// instance, so the count follows the VMs in each region.
+
+import {
+  branchOnModelValues,
+  createValueCitingScenarioField,
+  createValueCitingTableCell,
+  figure,
+  type ModelValue,
+  toLowPlanHigh
+} from "../../common/engine/value.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {createBomLineHardware, type TraceableBomLine} from "../base/bill.js";
+import type {SizingContext} from "../base/context.js";
+import {mapNodeGroupSizeFields} from "../base/guide.js";
+import {noDiskWriteRequirements} from "../cluster/disk-writes.js";
+import type {AllSizedManagementClusters} from "./subfleets.js";
+
+const SIZES_FILE = "providers/*/vm-manager-sizes.csv";
+
+/** The identical Prism Central or vCenter instances of one region or management cluster. Sizes are per node. */
+export interface VmManagerGroup {
+  /** The region name, or the management cluster ID if each management cluster has its own instance. */
+  readonly id: string;
+  readonly region: string;
+  /** The product name, such as "Prism Central". */
+  readonly name: string;
+  /** The vendor's deployment size, such as "Large". */
+  readonly size: string;
+  readonly instances: ModelValue;
+  /** The workload cluster VMs that each instance manages. */
+  readonly demand: ModelValue;
+  /** The limit on VMs per instance. */
+  readonly capacity: ModelValue;
+  /** The number of appliance VMs in all instances together. */
+  readonly nodes: ModelValue;
+  readonly vcpu: ModelValue;
+  readonly memoryGiB: ModelValue;
+  readonly storageGB: ModelValue;
+  readonly source: string;
+}
+
+/** Sizes the VM managers of a fleet. The list is empty if the provider has none. */
+export function sizeVmManagers({management, parts, context}: AllSizedManagementClusters): VmManagerGroup[] {
+  const {maker} = getProviderMetadata(context.scenario.provider);
+  if (!maker) return [];
+
+  const {name} = maker;
+  const capacity = context.limit(maker.limit);
+  const isRegional = context.scenario.vmManagerScope === "region";
+  const places = isRegional
+    ? management.regions.map(({name, machines}) => ({id: name, region: name, machines}))
+    : parts;
+
+  return places.flatMap(({id, region, machines}) => {
+    if (branchOnModelValues((count) => count === 0, machines)) return [];
+
+    const instances = isRegional
+      ? figure(`${name} instances in ${region}`, "instances")`
+        ceil({VMs}${machines} / ({limit}${capacity} × (100 − {headroom percentage}${context.input("headroomPercent")}) / 100))`
+      : createValueCitingScenarioField("vmManagerScope", "One per management cluster", "instances", 1);
+    const demand = figure(`VMs per ${name}`, "machines")`ceil({VMs}${machines} / {instances}${instances})`;
+    return {id, region, name, instances, demand, capacity, ...selectSize(demand, instances, context)};
+  });
+}
+
+/** Selects the smallest size that manages `demand` VMs with headroom, or else the largest. */
+function selectSize(demand: ModelValue, instances: ModelValue, {scenario, catalog}: SizingContext) {
+  const rows = catalog.vmManagerSizes.filter(({provider}) => provider === scenario.provider);
+  const findIndex = (vms: number) =>
+    rows.findIndex(({managedVms}) => 100 * vms <= managedVms * (100 - scenario.headroomPercent));
+  const row = rows[branchOnModelValues(findIndex, demand)] ?? rows.at(-1);
+  if (!row) throw new Error(`providers/${scenario.provider}/vm-manager-sizes.csv must list at least one size`);
+
+  const sizes = mapNodeGroupSizeFields((column) => createValueCitingTableCell(SIZES_FILE, row, column));
+  const nodes = figure("Appliance VMs", "nodes")`{instances}${instances} × {VMs per instance}${sizes.nodes}`;
+  return {...sizes, nodes, size: row.label, source: row.source};
+}
+
+export function buildVmManagerBomLine(group: VmManagerGroup, index: number): TraceableBomLine {
+  const {region, name: component, source} = group;
+  const sizes = mapNodeGroupSizeFields((column) => toLowPlanHigh(group[column]));
+  const row = {role: "vm-manager", component, hostsEtcd: false, storageClass: "SSD", basis: "demand", source} as const;
+  return {
+    id: `vm-manager-${index + 1}`,
+    region,
+    managementCluster: null,
+    ...createBomLineHardware(row, sizes, sizes.nodes),
+    ...noDiskWriteRequirements
+  };
+}

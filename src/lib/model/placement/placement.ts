@@ -1,0 +1,525 @@
+// Chooses the layout, distributes management clusters over regions, and gives each one its share of the fleet.
+
+import {range, sum} from "d3-array";
+import {
+  apportionByWeight,
+  apportionByWeightCached,
+  apportionToMinimizePeakLoad,
+  createEvenSplitFormula,
+  createMinPeakLoadSplitFormula,
+  createWeightedSplitFormula
+} from "../../common/engine/apportion.js";
+import {ceilRatioFormula, sumFormula, sumValues} from "../../common/engine/common-formulas.js";
+import type {Formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {
+  branchOnModelValues,
+  createValueCitingScenarioField,
+  figure,
+  holdsForAllSamples,
+  type ModelValue,
+  toNumberBranchingOnSamples
+} from "../../common/engine/value.js";
+import {upperFirst} from "../../common/text/format.js";
+import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
+import type {ClusterProfile} from "../../inputs/scenario/field-kinds.js";
+import {type managementLayoutIds, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
+import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
+import type {ScalingGuideRecommendedLayout} from "../base/guide.js";
+import {assignManagingRegionToEachRegion} from "./managing-regions.js";
+import {isRestoreSlowerThanMaxOutage} from "./recovery-time.js";
+
+/** How the management clusters are arranged, such as "single", "sharded" or "regional". It is never "auto". */
+export type ManagementClusterLayoutId = Exclude<(typeof managementLayoutIds)[number], "auto">;
+
+/** The number of management clusters, their layout and their distribution over regions. */
+export interface ManagementClusterPlacement {
+  readonly layout: ManagementClusterLayoutId;
+  readonly clusters: ModelValue;
+  readonly regions: readonly RegionManagementAssignment[];
+  /** The number of controller namespace shards in each management cluster. It is 1 unless the layout is sharded. */
+  readonly shards: ModelValue;
+  /** Whether management clusters were added to stay within a capacity limit or the maximum management cluster size. */
+  readonly raised: boolean;
+  /**
+   * The groups of environments that have their own management clusters. It is absent if the fleet is not split. If it
+   * is present, `regions` holds the totals of all groups.
+   */
+  readonly environments?: readonly ManagedEnvironment[];
+}
+
+/** A group of environments that share management clusters, with the layout of that group. */
+interface ManagedEnvironment
+  extends Pick<ManagementClusterPlacement, "layout" | "regions">,
+    RegionClusterAndMachineCounts {
+  /** The IDs of the group's management clusters. */
+  readonly ids: readonly string[];
+}
+
+/**
+ * The count and regions of a plan's management clusters after sizing, with their scale tiers and the region of the
+ * canary (the management cluster that is upgraded first).
+ */
+export interface SizedManagementClusterPlacement extends ManagementClusterPlacement {
+  /**
+   * The scale tiers of the NKP scaling guide that the management clusters fall into, without duplicates and smallest
+   * first.
+   */
+  readonly sizedAs: readonly Exclude<ScalingGuideTierId, "extreme">[];
+  /** The region of the canary management cluster, if any. The canary is in the BOM but is not counted in `clusters`. */
+  readonly canary?: string;
+}
+
+/** The workload clusters and machines that run in one region. */
+export interface RegionClusterAndMachineCounts {
+  readonly name: string;
+  readonly workloadClusters: ModelValue;
+  readonly machines: ModelValue;
+}
+
+/** A region with its management clusters. `managedFrom` names the region that manages its workload clusters. */
+export interface RegionManagementAssignment extends RegionClusterAndMachineCounts {
+  readonly managementClusters: ModelValue;
+  readonly managedFrom: string;
+}
+
+/**
+ * Resolves the "auto" layout. The result is "single" unless the NKP scaling guide, the management cluster count or a
+ * requirement such as data residency calls for several management clusters.
+ */
+function resolveLayout(
+  context: SizingContext,
+  count: Scenario["managementClusters"],
+  advice: ScalingGuideRecommendedLayout | undefined
+): ManagementClusterLayoutId {
+  const {scenario} = context;
+  if (scenario.layout !== "auto") return scenario.layout;
+  if (advice?.isHierarchical) return "hierarchical";
+  const needsSeveral =
+    count === "auto" ? needsClusterPerRegion(scenario) || needsRedundantManagementClusters(context) : count > 1;
+  if (!(advice || needsSeveral || hasResidencyOutsideFirstRegion(scenario))) return "single";
+  return scenario.regions.length > 1 ? "regional" : "multi";
+}
+
+/**
+ * Returns whether any region other than the first has a data residency requirement. A single management cluster runs in
+ * the first region, so it would violate that requirement.
+ */
+export function hasResidencyOutsideFirstRegion({residency, regions}: Pick<Scenario, "residency" | "regions">): boolean {
+  return residency.length > 0 && regions.slice(1).some(({name}) => residency.includes(name));
+}
+
+/**
+ * Returns the indexes of the regions that must have a management cluster for data residency, plus the first region. The
+ * list is empty if no region after the first requires data residency.
+ */
+function listRegionsRequiredByResidency(scenario: Scenario): number[] {
+  if (!hasResidencyOutsideFirstRegion(scenario)) return [];
+  return scenario.regions.flatMap(({name}, index) => (index === 0 || scenario.residency.includes(name) ? index : []));
+}
+
+/** Returns whether any workload control planes run as pods on the management clusters. */
+export function usesHostedControlPlanes(scenario: Scenario): boolean {
+  const {hostedControlPlanes, classes} = scenario;
+  return (
+    hostedControlPlanes !== "managed" &&
+    (classes.length ? classes.some(hasNoControlPlaneMachines) : hasNoControlPlaneMachines(scenario))
+  );
+}
+
+const needsClusterPerRegion = (scenario: Scenario) =>
+  scenario.regions.length > 1 && (!scenario.remoteManagement || usesHostedControlPlanes(scenario));
+
+/**
+ * Returns whether at least two management clusters are needed, for staged upgrades or to recover within the maximum
+ * outage time.
+ */
+export const needsRedundantManagementClusters = (context: SizingContext): boolean =>
+  context.scenario.upgradeFirst === "part" || isRestoreSlowerThanMaxOutage(context);
+
+/** Returns whether a layout puts all management clusters in the first region. */
+export function isSingleRegionLayout(layout: ManagementClusterLayoutId): boolean {
+  return layout === "single" || layout === "sharded" || layout === "multi";
+}
+
+/**
+ * Creates a formula that always returns `count`, the fewest management clusters that satisfy the limits. The number
+ * comes from a search, so the formula only supplies the text that explains it to the user.
+ */
+export function createManagementClusterCountFormula(count: number): Formula {
+  return {
+    prose: "searched",
+    names: ["initial count"],
+    format: (initialCount) =>
+      `smallest count (at least ${initialCount}) that preserves headroom on every limit that scaling out relieves`,
+    apply: () => count
+  };
+}
+
+/**
+ * Chooses the layout and the number of management clusters, and distributes them over the regions.
+ *
+ * @param solvedCount the count to use instead of the initial one, when limits require more management clusters
+ */
+export function placeManagementClusters(
+  context: SizingContext,
+  advice?: ScalingGuideRecommendedLayout,
+  solvedCount?: number
+): ManagementClusterPlacement {
+  const {scenario} = context;
+  const layout = resolveLayout(context, solvedCount ?? scenario.managementClusters, advice);
+  const initialCount = countManagementClusters(layout, advice, context);
+  const clusters =
+    solvedCount === undefined
+      ? initialCount
+      : figure(
+          "Management clusters required to stay within limits",
+          "clusters",
+          createManagementClusterCountFormula(solvedCount),
+          initialCount
+        );
+
+  return {
+    layout,
+    clusters,
+    regions: distributeManagementClusters(layout, clusters, context),
+    raised: solvedCount !== undefined,
+    shards: countShards(layout, context)
+  };
+}
+
+function countManagementClusters(
+  layout: ManagementClusterLayoutId,
+  advice: ScalingGuideRecommendedLayout | undefined,
+  context: SizingContext
+): ModelValue {
+  const {input} = context;
+  if (layout === "single" || layout === "sharded")
+    return createValueCitingScenarioField(
+      "layout",
+      `One management cluster (${upperFirst(layout)} layout)`,
+      "clusters",
+      1
+    );
+  const initialCount = computeInitialCount(layout, advice, context);
+  if (holdsForAllSamples((count, clusters) => count <= clusters, initialCount, input("clusters"))) return initialCount;
+  return figure("Management clusters, capped at the workload cluster count", "clusters")`
+    min(${initialCount}, ${input("clusters")})`;
+}
+
+function computeInitialCount(
+  layout: ManagementClusterLayoutId,
+  advice: ScalingGuideRecommendedLayout | undefined,
+  context: SizingContext
+): ModelValue {
+  const {managementClusters} = context.scenario;
+  if (managementClusters !== "auto")
+    return createValueCitingScenarioField(
+      "managementClusters",
+      "Management clusters (your setting)",
+      "clusters",
+      managementClusters
+    );
+
+  const minimumCount = computeMinimumCount(layout, advice !== undefined, context);
+  const initialCount = figure("Management clusters", "clusters");
+  return advice
+    ? initialCount`max(${minimumCount}, ${advice.counts[0]}, ${advice.counts[1]})`
+    : initialCount`${minimumCount}`;
+}
+
+/**
+ * Returns the fewest management clusters that the scenario's requirements and layout allow, before any limit applies.
+ */
+function computeMinimumCount(
+  layout: ManagementClusterLayoutId,
+  followsGuide: boolean,
+  context: SizingContext
+): ModelValue {
+  const {scenario} = context;
+  const regions = scenario.regions.length;
+  const isRegional = scenario.layout !== "auto" || needsClusterPerRegion(scenario);
+  const matchesRegions = layout === "multi" ? scenario.matchRegionCount : isRegional;
+  if (regions > 1 && (followsGuide || matchesRegions))
+    return createValueCitingScenarioField("regions", "Number of regions", "regions", regions);
+
+  const required = layout === "multi" ? 0 : listRegionsRequiredByResidency(scenario).length;
+  if (required)
+    return createValueCitingScenarioField(
+      "residency",
+      "The first region and regions with data residency",
+      "regions",
+      required
+    );
+
+  if (!needsRedundantManagementClusters(context))
+    return createValueCitingScenarioField("layout", "No requirement for a second management cluster", "clusters", 1);
+  const field = scenario.upgradeFirst === "part" ? "upgradeFirst" : "outageMinutes";
+  return createValueCitingScenarioField(field, "At least two management clusters required", "clusters", 2);
+}
+
+/**
+ * Distributes management clusters over the regions, so that the busiest has as little load as possible. In a
+ * single-region layout, all go in the first region.
+ */
+function distributeManagementClusters(
+  layout: ManagementClusterLayoutId,
+  clusters: ModelValue,
+  context: SizingContext
+): RegionManagementAssignment[] {
+  const {scenario, input} = context;
+  const {regions} = scenario;
+  const first = regions[0]?.name ?? "";
+  if (regions.length < 2)
+    return [
+      {
+        name: first,
+        managementClusters: clusters,
+        workloadClusters: input("clusters"),
+        machines: input("machines"),
+        managedFrom: first
+      }
+    ];
+
+  const isMultiRegion = !isSingleRegionLayout(layout);
+  const weights = regions.map(({share}) => share);
+  const required = listRegionsRequiredByResidency(scenario);
+  const countsByRegion = isMultiRegion
+    ? branchOnModelValues((count) => apportionToMinimizePeakLoad(count, weights, required), clusters)
+    : [1];
+  const shares = getRegionShares(regions);
+  const none = createValueCitingScenarioField(
+    "layout",
+    "No management clusters outside the first region",
+    "clusters",
+    0
+  );
+  const allocation = (name: string, index: number) =>
+    figure(
+      `Management clusters in ${name}`,
+      "clusters",
+      createMinPeakLoadSplitFormula(index, required),
+      clusters,
+      ...shares
+    );
+
+  const managingIndexes = assignManagingRegionToEachRegion(weights, countsByRegion);
+  return getRegionLoads(context).map(({name, workloadClusters, machines}, index) => ({
+    name,
+    managementClusters: isMultiRegion ? allocation(name, index) : index ? none : clusters,
+    workloadClusters,
+    machines,
+    managedFrom: regions[managingIndexes[index] ?? index]?.name ?? name
+  }));
+}
+
+/**
+ * Divides workload clusters and machines among regions, in proportion to each region's `share`. A region that gets no
+ * clusters gets no machines.
+ */
+export function distributeFleetAcrossRegions(
+  regions: Scenario["regions"],
+  fleet: ClusterAndMachineCounts
+): RegionClusterAndMachineCounts[] {
+  const shares = getRegionShares(regions);
+  const counts = branchOnModelValues((count) => allocateToRegions(count, regions), fleet.clusters);
+  const populated = regions.flatMap((_, index) => (counts[index] ? [index] : []));
+  const populatedShares = populated.flatMap((index) => shares[index] ?? []);
+
+  return regions.map(({name}, index) => {
+    const allocation = (
+      quantity: string,
+      unit: string,
+      total: ModelValue,
+      weights: readonly ModelValue[],
+      at: number
+    ) => figure(`${quantity} in ${name}`, unit, createWeightedSplitFormula(at), total, ...weights);
+    return {
+      name,
+      workloadClusters: allocation("Workload clusters", "clusters", fleet.clusters, shares, index),
+      machines: populated.includes(index)
+        ? allocation("Machines", "machines", fleet.machines, populatedShares, populated.indexOf(index))
+        : createValueCitingScenarioField("clusters", `No clusters or machines in ${name}`, "machines", 0)
+    };
+  });
+}
+
+/**
+ * Returns the workload clusters and machines in each region. The result is cached, because the planner needs it for
+ * every management cluster count that it tries.
+ */
+const getRegionLoads = memoize(({scenario, input}: SizingContext) =>
+  distributeFleetAcrossRegions(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
+);
+
+function getRegionShares(regions: Scenario["regions"]): ModelValue[] {
+  return regions.map(({name, share}) => createValueCitingScenarioField("regions", `Fleet share in ${name}`, "", share));
+}
+
+function allocateToRegions(total: number, regions: Scenario["regions"]): readonly number[] {
+  return apportionByWeightCached(total, ...regions.map(({share}) => share));
+}
+
+function countShards(layout: ManagementClusterLayoutId, {scenario: {shards}, rule, input}: SizingContext): ModelValue {
+  if (layout !== "sharded") return createValueCitingScenarioField("layout", "Not sharded", "shards", 1);
+  if (shards !== "auto")
+    return createValueCitingScenarioField("shards", "Namespace shards (your setting)", "shards", shards);
+  return figure("Namespace shards", "shards", ceilRatioFormula, input("clusters"), rule("clusters-per-shard"));
+}
+
+/**
+ * Divides the fleet's workload clusters and machines among the management clusters. Within a region, the split is as
+ * even as possible, with the largest part first.
+ */
+export function splitFleetAmongManagementClusters({
+  regions,
+  environments
+}: Pick<ManagementClusterPlacement, "regions" | "environments">): ManagementClusterFleetShare[] {
+  let numbered = 0;
+  const splitRegion = (
+    region: RegionManagementAssignment,
+    _: number,
+    regions: readonly RegionManagementAssignment[]
+  ) => {
+    const managed = regions.filter(({managedFrom}) => managedFrom === region.name);
+    const total = (unit: string, getValue: (region: RegionManagementAssignment) => ModelValue) =>
+      sumValues(`All ${unit} managed from ${region.name}`, unit, managed.map(getValue));
+    const clusters = total("clusters", ({workloadClusters}) => workloadClusters);
+    const machines = total("machines", ({machines}) => machines);
+
+    const count = toNumberBranchingOnSamples(region.managementClusters);
+    return range(count).map((index) => {
+      const divideEvenly = (label: string, unit: string, whole: ModelValue) =>
+        count === 1 ? whole : figure(label, unit, createEvenSplitFormula(index), whole, region.managementClusters);
+      const id = `mc${++numbered}`;
+      return {
+        id,
+        region: region.name,
+        clusters: divideEvenly(`Workload clusters managed by ${id}`, "clusters", clusters),
+        machines: divideEvenly(`Machines managed by ${id}`, "machines", machines)
+      };
+    });
+  };
+  return environments
+    ? environments.flatMap((environment) => environment.regions.flatMap(splitRegion))
+    : regions.flatMap(splitRegion);
+}
+
+/**
+ * Returns the region entries of all environments, or the fleet's own if it has no environments. A region can appear
+ * more than once, because each environment can manage it from a different region.
+ */
+export const listRegionsAcrossEnvironments = <Region>(management: {
+  readonly regions: readonly Region[];
+  readonly environments?: readonly {readonly regions: readonly Region[]}[];
+}): readonly Region[] => management.environments?.flatMap(({regions}) => regions) ?? management.regions;
+
+/**
+ * Returns a copy of a scenario with `clusters` workload clusters, keeping its machines per cluster or its mix of
+ * cluster profiles. If that would exceed the maximum machine count, the copy has that maximum and no profiles.
+ */
+export function scaleScenarioToClusterCount(scenario: Scenario, clusters: number): Scenario {
+  const {max} = scenarioFields.machines;
+  const classes = scenario.classes.length ? scaleClusterProfiles(scenario.classes, clusters) : [];
+  const uniformMachines = Math.min(
+    max,
+    Math.max(clusters, Math.round((scenario.machines / scenario.clusters) * clusters))
+  );
+  const machines = classes.length ? sumClustersAndMachinesInProfiles(classes).machines : uniformMachines;
+  return machines > max
+    ? {...scenario, classes: [], clusters, machines: max}
+    : {...scenario, classes, clusters, machines};
+}
+
+/**
+ * Scales the cluster count of each profile (a group of equally sized workload clusters) so that the counts add up to
+ * `clusters`, and drops empty profiles. A larger total never gives a profile fewer clusters.
+ */
+export function scaleClusterProfiles(classes: readonly ClusterProfile[], clusters: number): ClusterProfile[] {
+  const weights = classes.map((row) => row.clusters);
+  const allocation = apportionByWeight(clusters, weights);
+  return classes.flatMap((row, index) => (allocation[index] ? {...row, clusters: allocation[index]} : []));
+}
+
+export const hasNoControlPlaneMachines = ({controlPlaneMachines}: {readonly controlPlaneMachines: number}): boolean =>
+  controlPlaneMachines === 0;
+
+/** Counts the workload clusters whose control plane is run by a cloud service, such as EKS. */
+export function countCloudManagedClusters(scenario: Scenario): ModelValue {
+  const {classes, clusters, hostedControlPlanes} = scenario;
+  const none = (field: "hostedControlPlanes" | "controlPlaneMachines" | "classes") =>
+    createValueCitingScenarioField(field, "No cloud-managed control planes", "clusters", 0);
+  if (hostedControlPlanes !== "managed") return none("hostedControlPlanes");
+  if (!classes.length)
+    return hasNoControlPlaneMachines(scenario)
+      ? createValueCitingScenarioField("clusters", "Workload clusters", "clusters", clusters)
+      : none("controlPlaneMachines");
+
+  const managed = classes
+    .filter(hasNoControlPlaneMachines)
+    .map((profile) =>
+      createValueCitingScenarioField("classes", `Clusters in profile ${profile.name}`, "clusters", profile.clusters)
+    );
+  if (managed.length < 2) return managed[0] ?? none("classes");
+  return figure("Clusters with a managed control plane", "clusters", sumFormula, ...managed);
+}
+
+/** Divides the clusters with a cloud-managed control plane among regions, in the same proportions as the fleet. */
+export function distributeCloudManagedClusters(clusters: ModelValue, regions: Scenario["regions"]): ModelValue[] {
+  if (regions.length < 2) return [clusters];
+  const shares = getRegionShares(regions);
+  return regions.map(({name}, index) =>
+    figure(
+      `Clusters with a managed control plane in ${name}`,
+      "clusters",
+      createWeightedSplitFormula(index),
+      clusters,
+      ...shares
+    )
+  );
+}
+
+/**
+ * Returns whether the planner may add management clusters for `reason`: an exceeded capacity limit ("limits"), or more
+ * workload clusters than one has been benchmarked with ("size"). It is false if the scenario or layout fixes the count.
+ */
+export function canAddManagementClusters(reason: "limits" | "size", context: SizingContext): boolean {
+  const {managementClusters, layout} = context.scenario;
+  const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
+  return !isFixed && getSizingMethodTraits(context.scenario).scaleOutTriggers.includes(reason);
+}
+
+/**
+ * Assigns a fleet to management clusters that stay where they are.
+ *
+ * @param clusterRegions the region of each management cluster
+ */
+export function keepManagementClustersInPlace(
+  layout: ManagementClusterLayoutId,
+  clusterRegions: readonly string[],
+  context: SizingContext
+): ManagementClusterPlacement {
+  const {regions} = context.scenario;
+  const counts = regions.map(({name}) => clusterRegions.filter((region) => region === name).length);
+  const managingIndexes = assignManagingRegionToEachRegion(
+    regions.map(({share}) => share),
+    counts
+  );
+  const cite = (label: string, count = 0) =>
+    createValueCitingScenarioField("managementClusters", label, "clusters", count);
+  return {
+    layout,
+    clusters: cite("Running management clusters", sum(counts)),
+    regions: getRegionLoads(context).map(({name, workloadClusters, machines}, index) => ({
+      name,
+      managementClusters: cite(`Running management clusters in ${name}`, counts[index]),
+      workloadClusters,
+      machines,
+      managedFrom: regions[managingIndexes[index] ?? index]?.name ?? name
+    })),
+    raised: false,
+    shards: countShards(layout, context)
+  };
+}

@@ -1,0 +1,39 @@
+// Reports how much object storage a shorter raw retention or replica deduplication would save.
+
+import {toNumberBranchingOnSamples} from "../../common/engine/value.js";
+import {formatToAboutThreeDigits} from "../../common/text/format.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Notice} from "../base/bill.js";
+import {createSizingContext} from "../base/context.js";
+import {createNotice} from "../base/notices.js";
+import {estimateThanosStorageDemand} from "../demand/long-term-metrics.js";
+import type {TraceablePlan} from "./values.js";
+
+const SUGGESTED_RAW_DAYS = 30;
+const SMALLEST_REPORTED_BUCKET_TB = 1;
+
+/**
+ * Returns a message with the object storage that a shorter raw metrics retention or replica deduplication would save.
+ * Returns `undefined` unless the plan uses calculated sizing and stores at least 1 TB of centralized metrics.
+ */
+export function buildMetricsStorageSavingsNotice(
+  {scenario, demand}: Pick<TraceablePlan, "scenario" | "demand">,
+  catalog: Catalog
+): Notice | undefined {
+  if (!scenario.centraliseMetrics || scenario.basis !== "demand") return undefined;
+  const storedTB = toNumberBranchingOnSamples(demand.fleet.objectStorageTB.likely);
+  if (storedTB < SMALLEST_REPORTED_BUCKET_TB) return undefined;
+
+  const context = createSizingContext({...scenario, rawRetentionDays: SUGGESTED_RAW_DAYS}, catalog);
+  const rawTB =
+    storedTB -
+    toNumberBranchingOnSamples(estimateThanosStorageDemand(demand.fleet.series, context).objectStorageTB.likely);
+  const replicas = toNumberBranchingOnSamples(context.rule("prometheus-replicas"));
+  return createNotice(catalog, "metrics-savings", {
+    days: SUGGESTED_RAW_DAYS,
+    // Without downsampling, the raw samples are the only history.
+    rawTB: rawTB > 0 && scenario.resolutions > 1 && formatToAboutThreeDigits(rawTB),
+    rawPercent: Math.round((100 * rawTB) / storedTB),
+    replicaTB: formatToAboutThreeDigits(storedTB * (1 - 1 / replicas))
+  });
+}

@@ -1,0 +1,207 @@
+// Runs the model's pipeline: demand, design, evaluation and prices. See docs/contributing/architecture.md.
+
+import type {LowPlanHigh} from "../../common/engine/estimates.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy, toNumberBranchingOnSamples} from "../../common/engine/value.js";
+import {getRowById} from "../../inputs/catalog/lookup.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {isReplaceableByManagedControlPlane, type Notice, type TraceableBomLine} from "../base/bill.js";
+import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
+import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type NodeGroupSizeField} from "../base/guide.js";
+import {createNotice} from "../base/notices.js";
+import {computeCost} from "../cost/cost.js";
+import {buildPriceWarningsAndNotes} from "../cost/notices.js";
+import {createPricingContext, type PricingContext} from "../cost/pricing.js";
+import {provisionDesign} from "../cost/provision.js";
+import {summarizeProvisionedHardware} from "../cost/purchase-summary.js";
+import type {ManagementClusterDemand} from "../demand/demand.js";
+import type {DesignConstraints} from "../design/design.js";
+import {evaluate} from "../evaluation/evaluate.js";
+import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
+import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
+import {resolveDesign} from "../fleet/resolve-design.js";
+import {findLargestManagementCluster, summarizeDesign, type TraceableUnpricedPlan} from "../fleet/size-fleet.js";
+import {buildNodeOverflowNotices} from "./node-utilization.js";
+import {buildPlanNotices, sortWarningsFirst} from "./notices.js";
+import type {Plan, TraceablePlan} from "./values.js";
+
+export type {Plan, TraceablePlan};
+
+/**
+ * Plans the management plane for a fleet. It is pure: the same scenario and catalog always give the same plan.
+ *
+ * @param scenario the fields that differ from the defaults. They must already be validated.
+ */
+export function plan(scenario: ScenarioInput, catalog: Catalog, constraints: DesignConstraints = {}): Plan {
+  return evaluateAsNumbers(() => buildTraceablePlan(scenario, catalog, constraints));
+}
+
+/**
+ * Sizes and prices a fleet's management plane. The caller's evaluator decides what each value in the result is: a plain
+ * number, a tree of formulas (inside `evaluateWithExplanations()`), or a set of Monte Carlo samples.
+ */
+export function buildTraceablePlan(
+  input: ScenarioInput,
+  tables: Catalog,
+  constraints: DesignConstraints = {}
+): TraceablePlan {
+  const catalog = applyOverrides(tables, input);
+  const scenario = completeScenario(input, catalog);
+
+  const resolved = resolveDesign(scenario, catalog, constraints);
+  const evaluation = evaluate(resolved.design, resolved.demand);
+  const sizing = summarizeDesign(resolved, evaluation);
+  const pricing = createPricingContext(scenario, catalog, constraints);
+  const figures = pricing ? addCost(sizing.figures, pricing) : sizing.figures;
+
+  const quotaReport = lazy(() =>
+    checkProviderQuotas(
+      {scenario, regions: figures.management.regions, managementUsage: sumManagementResourcesByRegion(figures)},
+      catalog
+    )
+  );
+  const planned: TraceablePlan = defineLazyProperties(Object.assign(figures, {constraints, evaluation}), {
+    design: () => provisionDesign(resolved.design, planned.provisioned, planned.cost?.hosts),
+    scaleOutLimitId: () => findLimitForcingMoreManagementClusters(sizing)?.id,
+    selectedClusterId: () => findLargestManagementCluster(sizing.sized)?.fleetShare.id ?? "",
+    publishedSizes: () => findPublishedSizes(findLargestManagementCluster(sizing.sized)?.fleetShare, sizing.context),
+    quotas: () => quotaReport().quotas,
+    uncheckedQuotas: () => quotaReport().unchecked,
+    notices: () =>
+      addPricedNotices(addBenchmarkLimitNotices(buildPlanNotices(planned, sizing), planned, catalog), planned, catalog),
+    warnings: () => addPricedNotices(buildPlanNotices(planned, sizing, true), planned, catalog).filter(isWarning)
+  });
+  return planned;
+}
+
+function addCost(figures: TraceableUnpricedPlan, pricing: PricingContext): TraceableUnpricedPlan {
+  const cost = lazy(() => computeCost(figures, pricing));
+  return defineLazyProperties(figures, {
+    cost,
+    provisioned: () => summarizeProvisionedHardware(figures, cost(), pricing)
+  });
+}
+
+/** Adds the notices that depend on what the plan buys, and puts the warnings first. */
+function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, catalog: Catalog): Notice[] {
+  const {cost} = planned;
+  return sortWarningsFirst([
+    ...notices,
+    ...buildNodeOverflowNotices(planned, catalog),
+    ...(cost && catalog.prices ? buildPriceWarningsAndNotes(planned, cost, catalog.prices, catalog) : [])
+  ]);
+}
+
+const isWarning = ({level}: Notice) => level === "warning";
+
+/**
+ * Adds a message to `notices` if the plan has extra management clusters only because no benchmark has tested more
+ * machines on one. The message states how many are extra and what they cost.
+ */
+function addBenchmarkLimitNotices(notices: readonly Notice[], current: TraceablePlan, catalog: Catalog): Notice[] {
+  return notices.flatMap((notice) => {
+    if (notice.code !== "raised-by-limit") return notice;
+
+    const clusters = toNumberBranchingOnSamples(current.management.clusters);
+    const unrestricted = plan(current.scenario, catalog, {ignoresMachineBenchmark: true});
+    const extraClusters = clusters - unrestricted.management.clusters;
+    if (extraClusters <= 0) return notice;
+
+    const usd =
+      current.cost && unrestricted.cost
+        ? Math.max(0, Math.round(toNumberBranchingOnSamples(current.cost.month.plan) - unrestricted.cost.month.plan))
+        : 0;
+    const maxMachines = getRowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
+    return [
+      notice,
+      createNotice(catalog, "not-measured-further", {clusters, more: extraClusters, most: maxMachines, usd})
+    ];
+  });
+}
+
+function findPublishedSizes(
+  largest: ManagementClusterFleetShare | undefined,
+  {input, catalog}: SizingContext
+): TraceablePlan["publishedSizes"] {
+  const fleet = interpolatePublishedControlPlaneSizes(input("clusters"), input("machines"), catalog);
+  return {
+    fleet,
+    largest: largest ? interpolatePublishedControlPlaneSizes(largest.clusters, largest.machines, catalog) : fleet
+  };
+}
+
+/** The total nodes, vCPU, memory and disk of a plan. */
+export interface PlanHardwareTotals extends Readonly<Record<NodeGroupSizeField, LowPlanHigh>> {
+  /** For each total, the dotted path to pass to `explain()`, such as `totals.vcpu`. */
+  readonly paths: Readonly<Record<NodeGroupSizeField, string>>;
+  /** The number of physical servers, if the plan buys any. */
+  readonly hosts?: LowPlanHigh;
+}
+
+/**
+ * Returns the total hardware that a plan buys or, if it has no prices, the total that it requires. The purchased total
+ * can exceed the required total, because instances come in fixed sizes and pod-based components need VMs to run on.
+ */
+export function getPlanHardwareTotals(plan: Pick<Plan, "provisioned" | "totals">): PlanHardwareTotals {
+  const {provisioned} = plan;
+  if (!provisioned) return {...plan.totals, paths: buildTotalPaths("totals", "nodes")};
+  const hosts = getPurchasedServerCount(provisioned);
+  const machines = {
+    ...provisioned.totals,
+    nodes: provisioned.totals.instances,
+    paths: buildTotalPaths("bought.totals", "instances")
+  };
+  return hosts ? {...machines, hosts} : machines;
+}
+
+/** Returns the number of physical servers that a plan buys, or `undefined` if it buys none. */
+export function getPurchasedServerCount(bought: Plan["provisioned"]): LowPlanHigh | undefined {
+  return bought?.orders.find(({id}) => id === "host")?.count;
+}
+
+function buildTotalPaths(prefix: string, nodes: string): PlanHardwareTotals["paths"] {
+  return mapNodeGroupSizeFields((column) => `${prefix}.${column === "nodes" ? nodes : column}`);
+}
+
+/** Returns whether a managed Kubernetes service provides a BOM line, so that no machines are purchased for it. */
+export function isProvidedByManagedService(
+  line: Pick<TraceableBomLine, "role">,
+  {scenario, cost}: Pick<TraceablePlan, "scenario" | "cost">
+): boolean {
+  return (
+    scenario.managedControlPlane &&
+    cost !== undefined &&
+    cost.priceBook !== "onprem" &&
+    isReplaceableByManagedControlPlane(line)
+  );
+}
+
+/**
+ * Returns the estimated load on the management cluster that configuration files are sized for, by default the largest.
+ */
+export function findLargestManagementClusterDemand(
+  plan: Pick<Plan, "demand" | "selectedClusterId">
+): ManagementClusterDemand | undefined {
+  return listManagementClusterDemands(plan).find(({id}) => id === plan.selectedClusterId);
+}
+
+/** Returns the estimated load on each management cluster, with the canary management cluster last. */
+export const listManagementClusterDemands = ({demand}: Pick<Plan, "demand">): ManagementClusterDemand[] =>
+  demand.managementClusters.concat(demand.canary ?? []);
+
+/**
+ * Returns a copy of a plan whose configuration files are sized for the management cluster `id` instead of the largest.
+ */
+export const targetConfigFilesAtManagementCluster = (plan: Plan, id: string): Plan => ({
+  ...plan,
+  selectedClusterId: id
+});
+
+/**
+ * Returns whether the metrics in a PromQL query exist on the plan's management clusters. Managed control planes do not
+ * expose etcd or scheduler metrics.
+ */
+export const arePromqlMetricsAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}): boolean =>
+  !plan.scenario.managedControlPlane || !/\b(?:etcd|scheduler)_|"kube-scheduler"/.test(expr);

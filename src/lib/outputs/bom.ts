@@ -1,0 +1,43 @@
+// Exports the BOM as CSV, with the same content as the table on screen.
+
+import {type Bom, type BomLine, getBomTierName} from "../analyses/bom/bom.js";
+import {type ColumnDefinitions, renderCsv} from "../common/text/columns.js";
+import type {Currency} from "../common/text/currency.js";
+
+/**
+ * Formats the BOM as CSV, with one row per BOM line and no totals. A plan with overrides gets a last column for them.
+ */
+export function formatBomAsCsv({lines, currency, scope, overrides}: Bom): string {
+  return renderCsv(
+    {Scope: () => scope, ...buildBomColumns(currency), ...(overrides && {Overrides: () => overrides})},
+    lines
+  );
+}
+
+/** Returns the BOM's columns for the CSV file and for the BOM sheet of the purchase order workbook. */
+export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> {
+  return {
+    Region: ({region}) => region,
+    "Management cluster": ({managementCluster}) => managementCluster,
+    Tier: ({tier}) => (tier ? getBomTierName(tier) : "Other costs"),
+    Component: ({component}) => component,
+    Item: ({item}) => item,
+    "Runs on": ({runsOn}) => runsOn,
+    "Prerequisites (not priced)": ({prerequisites}) => prerequisites?.join("; "),
+    Quantity: ({quantity}) => quantity || "",
+    "vCPU each": ({vcpu}) => vcpu || "",
+    "RAM each (GiB)": ({memoryGiB}) => memoryGiB || "",
+    "Disk each (GiB)": ({diskGiB}) => diskGiB || "",
+    "Total vCPU": ({quantity, vcpu}) => quantity * vcpu || "",
+    "Total RAM (GiB)": ({quantity, memoryGiB}) => quantity * memoryGiB || "",
+    "Total disk (GiB)": ({quantity, diskGiB}) => quantity * diskGiB || "",
+    "Object storage (TB)": ({objectTB}) => objectTB || "",
+    "Min. IOPS per disk": ({iops}) => iops,
+    "Max. p99 write latency (ms)": ({latencyMs}) => latencyMs,
+    "Min. etcd sequential IOPS": ({sequentialIops}) => sequentialIops,
+    "Min. etcd throughput (MB/s)": ({throughputMBps}) => throughputMBps,
+    [`Upfront (${currency.code})`]: ({upfront}) => upfront,
+    [`Monthly (${currency.code})`]: ({monthly}) => monthly,
+    [`Amortized monthly (${currency.code})`]: ({amortized}) => amortized
+  };
+}

@@ -1,0 +1,169 @@
+// Exports a comparison of scenarios as CSV, as a short summary, or as a Markdown comment for a pull request.
+
+import {least} from "d3-array";
+import {
+  buildHardwareAndTcoComparisonRows,
+  comparePlansOnAllMetrics,
+  formatComparisonMetricLabel,
+  formatComparisonMetricValue,
+  type NamedPlanToCompare,
+  type PlanComparisonMetricKey,
+  planComparisonMetrics
+} from "../analyses/compare/compare.js";
+import {computeDepreciationInWholeUsd, type ForecastCostTotals, formatTcoLabel} from "../analyses/growth/money.js";
+import {type CsvCell, escapeMarkdown, formatCsv, formatPercent, formatUsd} from "../common/text/format.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {capacityLimitSeverityLabels} from "../inputs/catalog/vocabulary.js";
+import {formatScenarioQuery} from "../inputs/scenario/link.js";
+import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
+import {getCloudCommitmentTerm} from "../model/cost/cost.js";
+import {
+  describeInfeasibility,
+  formatPlanHeadline,
+  formatUpfrontAndMonthlyPayments,
+  isInfeasible
+} from "../model/plan/headline.js";
+import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
+
+/**
+ * Returns one record per scenario and compared quantity, such as vCPU or cost, so that a spreadsheet can pivot them.
+ */
+export function buildPlanComparisonRecords(
+  compared: readonly NamedPlanToCompare[],
+  catalog: Catalog
+): Record<string, CsvCell>[] {
+  return comparePlansOnAllMetrics(compared).flatMap(({level, id, figure, values, deltas}) =>
+    compared.map(({name, plan}, index) => ({
+      level,
+      id,
+      figure,
+      unit: planComparisonMetrics[figure].unit,
+      scenario: name,
+      plan: values[index]?.plan,
+      delta_to_first: deltas[index],
+      price_book: plan.cost?.priceBook,
+      commitment: getCloudCommitmentTerm(plan.cost),
+      scenario_link: formatScenarioQuery(plan.scenario, catalog),
+      data_version: plan.dataVersion,
+      low: values[index]?.low,
+      high: values[index]?.high
+    }))
+  );
+}
+
+/** Formats a scenario comparison as CSV, with one row per scenario and compared quantity, such as vCPU or cost. */
+export function formatPlanComparisonCsv(compared: readonly NamedPlanToCompare[], catalog: Catalog): string {
+  const records = buildPlanComparisonRecords(compared, catalog);
+  return formatCsv(Object.keys(records[0] ?? {}), records);
+}
+
+function formatSignedDifference(figure: PlanComparisonMetricKey, difference: number): string {
+  if (difference === 0) return "";
+  return `${difference > 0 ? "+" : "-"}${formatComparisonMetricValue(figure, Math.abs(difference))}`;
+}
+
+/** Returns a paragraph that names the cheapest feasible plan and then describes each plan, infeasible plans last. */
+export function formatPlanComparisonSummary(compared: readonly NamedPlanToCompare[], catalog: Catalog): string {
+  const feasible = compared.filter(({plan}) => !isInfeasible(plan));
+  const descriptions = feasible.flatMap(({name, plan, money}) => [
+    formatMessage(catalog, "compared-takes", {
+      name,
+      nodes: getPlanHardwareTotals(plan).nodes.plan,
+      paid: formatUpfrontAndMonthlyPayments(plan, catalog, money)
+    }),
+    ...describeTco(money, catalog)
+  ]);
+  return [
+    ...describeCheapest(feasible, catalog),
+    ...(feasible.length ? descriptions : [formatMessage(catalog, "compared-none")]),
+    ...compared.flatMap(({name, plan}) => describeInfeasibility(plan, catalog, name) || [])
+  ].join(" ");
+}
+
+/**
+ * Returns a sentence that names the cheapest plan, or an empty list if there is nothing to compare. Plans are ranked by
+ * TCO if their planning horizons are equal, and otherwise by amortized monthly cost.
+ */
+function describeCheapest(compared: readonly NamedPlanToCompare[], catalog: Catalog): string[] {
+  const horizon = compared[0]?.money?.months;
+  const isByTco = horizon !== undefined && compared.every(({money}) => money?.months === horizon);
+  const cheapest = least(compared, ({plan, money}) => (isByTco ? money?.tco : plan.cost?.month.plan) ?? Number.NaN);
+  if (!cheapest || compared.length < 2) return [];
+  return [
+    formatMessage(catalog, "compared-cheapest", {name: cheapest.name, label: isByTco && formatTcoLabel(horizon)})
+  ];
+}
+
+/** Returns a sentence that states the TCO and the depreciation it includes, or no sentence if there are no prices. */
+function describeTco(money: ForecastCostTotals | undefined, catalog: Catalog): string[] {
+  if (!money) return [];
+  const params = {
+    label: formatTcoLabel(money.months),
+    tco: formatUsd(money.tco),
+    depreciation: computeDepreciationInWholeUsd(money)
+  };
+  return [formatMessage(catalog, "compared-tco", params)];
+}
+
+const MAX_LIMIT_ROWS = 5;
+
+/**
+ * Formats the differences in hardware, cost and limit utilization as a Markdown comment for a pull request. Two plans
+ * are labeled Before and After. Three or more are shown by name as alternatives.
+ */
+export function formatPlanDiffPullRequestComment(compared: readonly NamedPlanToCompare[], catalog: Catalog): string {
+  const plans = compared.map(({plan}) => plan);
+  const names = compared.length === 2 ? ["Before", "After"] : compared.map(({name}) => escapeMarkdown(name));
+  const after = compared.length === 2 && compared[1];
+  const sentence = after
+    ? [
+        formatMessage(catalog, "after-change", {plan: formatPlanHeadline(after.plan, catalog)}),
+        ...describeTco(after.money, catalog)
+      ].join(" ")
+    : formatPlanComparisonSummary(compared, catalog);
+
+  const rows = [...buildChangedTotalRows(compared), ...buildChangedLimitRows(plans)];
+  const table = rows.length
+    ? `${formatMarkdownRow(["", ...names])}\n${formatMarkdownRow(["---", ...names.map(() => "--:")])}\n${rows.map(formatMarkdownRow).join("\n")}`
+    : formatMessage(catalog, "unchanged");
+  return `### Headroom\n\n${escapeMarkdown(sentence)}\n\n${table}\n`;
+}
+
+function buildChangedTotalRows(compared: readonly NamedPlanToCompare[]): string[][] {
+  return buildHardwareAndTcoComparisonRows(compared).flatMap(({figure, values, deltas}) => {
+    if (!deltas.some((delta) => delta)) return [];
+    const cells = deltas.map(
+      (delta, index) =>
+        `${formatComparisonMetricValue(figure, values[index]?.plan ?? 0)}${delta ? ` (${formatSignedDifference(figure, delta)})` : ""}`
+    );
+    return [[formatComparisonMetricLabel(figure, compared), ...cells]];
+  });
+}
+
+/**
+ * Returns table rows that compare the plans' utilization of capacity limits. It includes every limit that the last plan
+ * exceeds. Of the other limits, it includes the most utilized few whose utilization differs between the plans.
+ */
+function buildChangedLimitRows(plans: readonly Plan[]): string[][] {
+  const rows = (plans.at(-1)?.limits ?? []).flatMap((limit) => {
+    const cells = plans.map(({limits}) => formatUtilization(limits.find(({id}) => id === limit.id)));
+    return new Set(cells).size > 1 || limit.status === "over" ? [{limit, cells}] : [];
+  });
+  return rows
+    .filter(({limit}, index) => index < MAX_LIMIT_ROWS || limit.status === "over")
+    .map(({limit, cells}) => [
+      `Utilization: ${escapeMarkdown(limit.label)} (${capacityLimitSeverityLabels[limit.class]})`,
+      ...cells
+    ]);
+}
+
+function formatUtilization(limit: EvaluatedCapacityLimit | undefined): string {
+  if (!limit) return "";
+  const used = formatPercent(limit.utilisation);
+  return limit.status === "over" ? `**${used}, exceeded**` : used;
+}
+
+function formatMarkdownRow(cells: readonly string[]): string {
+  return `| ${cells.join(" | ")} |`;
+}

@@ -1,0 +1,145 @@
+// Exports the cost line items of a plan as a CSV file or a workbook sheet.
+
+import {
+  type ColumnDefinition,
+  type ColumnDefinitions,
+  defineConstantValueColumns,
+  expandToLowPlanHighColumns
+} from "../common/text/columns.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {computeMonthlyPaymentsByCostLine} from "../model/cost/cost.js";
+import {priceWarningAndNoteCodes} from "../model/cost/notices.js";
+import type {Plan} from "../model/plan/plan.js";
+import {buildCostTableColumns, type CostTableRow, formatAmortizationNote} from "./cost-lines.js";
+import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
+
+/** Returns a row for each cost line item, followed by the total. Returns no rows if the price book is not loaded. */
+export function buildCostTableRows({cost, scenario}: Plan, catalog: Catalog): CostTableRow[] {
+  if (!cost || !catalog.prices) return [];
+
+  const monthlyPayments = computeMonthlyPaymentsByCostLine(cost, {book: catalog.prices, scenario, catalog});
+  const lines = cost.lines.map((line) => ({
+    line,
+    month: line.month.plan,
+    upfront: line.upfront?.plan ?? 0,
+    eachMonth: monthlyPayments.get(line.id) ?? 0
+  }));
+  return [...lines, {month: cost.month.plan, upfront: cost.upfront.plan, eachMonth: cost.eachMonth.plan}];
+}
+
+/** Returns the sheet definition for the cost line items: the columns and their number formats. */
+export function defineCostLineItemSheet(
+  plan: Plan,
+  catalog: Catalog,
+  columns = buildCostTableColumns(plan, catalog)
+): SpreadsheetTableDefinition<CostTableRow> {
+  const sums = {"Cost a month (USD)": "usd", "Paid at the start (USD)": "usd"} as const;
+  return {
+    columns,
+    numberFormats: {Quantity: "count", "Unit price (USD)": "price", ...sums},
+    isTotal: ({line}) => !line
+  };
+}
+
+/** Formats the cost line items as CSV. Machine-readable columns, which link each item to its BOM line, come last. */
+export function formatCostCsv(
+  plan: Plan,
+  catalog: Catalog,
+  permalink: string,
+  displayedColumns?: ColumnDefinitions<CostTableRow>
+): string {
+  const columns = {
+    ...buildCostTableColumns(plan, catalog),
+    ...machineReadableColumns(plan, catalog, permalink),
+    ...displayedColumns
+  };
+  return formatSheetCsv(defineCostLineItemSheet(plan, catalog, columns), buildCostTableRows(plan, catalog));
+}
+
+function machineReadableColumns(
+  plan: Plan,
+  {sources}: Pick<Catalog, "sources">,
+  permalink: string
+): ColumnDefinitions<CostTableRow> {
+  const {bill, cost, scenario, notices, dataVersion} = plan;
+  const billLinesById = new Map(bill.map((line) => [line.id, line]));
+  const findBillLine = ({line}: CostTableRow) => billLinesById.get(line?.lineId ?? "");
+  const warnings = notices.filter(({level, code}) => level === "warning" || priceWarningAndNoteCodes.includes(code));
+
+  return {
+    cost_line: ({line}) => line?.id,
+    line: ({line}) => line?.lineId,
+    region: ({line}) => line?.region,
+    management_cluster: ({line}) => line?.managementCluster,
+    role: ({line}) => line?.role,
+    component: (row) => findBillLine(row)?.component,
+    ...expandToLowPlanHighColumns({nodes: (row: CostTableRow) => findBillLine(row)?.nodes}),
+    instances: (row) => findBillLine(row)?.instances,
+    ...expandToLowPlanHighColumns({
+      vcpu_per_unit: (row: CostTableRow) => findBillLine(row)?.vcpu,
+      memory_gib_per_unit: (row: CostTableRow) => findBillLine(row)?.memoryGiB,
+      storage_gb_per_unit: (row: CostTableRow) => findBillLine(row)?.storageGB
+    }),
+    kind: ({line}) => line?.kind,
+    item: ({line}) => line?.item,
+    price_id: ({line}) => line?.priceId,
+    unit: ({line}) => line?.unit,
+    ...expandToLowPlanHighColumns({
+      unit_price_usd: ({line}: CostTableRow) => line?.unitPrice,
+      quantity: ({line}: CostTableRow) => line?.quantity,
+      usd_month: ({line}: CostTableRow) => line?.month
+    }),
+    share: ({line, month}) => line && (cost?.month.plan ? month / cost.month.plan : 0),
+    ...expandToLowPlanHighColumns({upfront_usd: ({line}: CostTableRow) => line?.upfront ?? undefined}),
+    price_as_of: ({line}) => line && (line.asOf ?? "undated"),
+    confidence: ({line}) => line?.confidence,
+    price_kind: ({line}) => line?.priceKind,
+    price_changed: ({line}) => line?.priceId && Object.hasOwn(scenario.prices, line.priceId),
+    source: ({line}) => line?.source,
+    source_title: ({line}) => sources.find(({id}) => id === line?.source)?.title,
+    ...defineConstantValueColumns({
+      price_book: cost?.priceBook,
+      book_version: cost?.bookVersion,
+      own_book: cost?.ownBook,
+      commitment: cost?.commitment,
+      notices: [...new Set(warnings.map(({code}) => code))].join(" "),
+      scenario: scenario.name,
+      permalink,
+      data_version: dataVersion
+    }),
+    usd_each_month: ({eachMonth}) => eachMonth
+  };
+}
+
+/** The workbook's names for cost table columns. The CSV file keeps its older headings for backward compatibility. */
+const workbookHeadings: Readonly<Record<string, string>> = {
+  Part: "Component",
+  "Kind of cost": "Cost type",
+  "Prices from": "Price region"
+};
+
+/** Returns the workbook's sheet of line items, with the upfront, monthly and amortized monthly cost side by side. */
+export function defineExcelCostLineItemSheet(
+  plan: Plan,
+  catalog: Catalog,
+  displayedColumns?: ColumnDefinitions<CostTableRow>
+): SpreadsheetTableDefinition<CostTableRow> {
+  const sheet = defineCostLineItemSheet(plan, catalog, displayedColumns);
+  const costs: ColumnDefinitions<CostTableRow> = {
+    "Upfront (USD)": ({upfront}) => upfront,
+    "Monthly (USD)": ({eachMonth}) => eachMonth,
+    "Amortized monthly (USD)": ({month}) => month
+  };
+  const note = formatAmortizationNote(plan, catalog);
+
+  const columns = Object.entries(sheet.columns).flatMap(
+    ([name, column]): [string, ColumnDefinition<CostTableRow>][] => {
+      if (name === "Cost a month (USD)") return Object.entries(costs);
+      if (name === "Paid at the start (USD)") return [];
+      if (name === "Item") return [[name, (row) => (row.line ? column(row) : note)]];
+      return [[workbookHeadings[name] ?? name, column]];
+    }
+  );
+  const figures = Object.fromEntries(Object.keys(costs).map((name) => [name, "usd"] as const));
+  return {...sheet, columns: Object.fromEntries(columns), numberFormats: {...sheet.numberFormats, ...figures}};
+}

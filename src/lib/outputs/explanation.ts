@@ -1,0 +1,64 @@
+// Formats the output of `headroom explain`, as an indented tree or as JSON.
+
+import {formatFormulaValueWithUnit} from "../common/text/format.js";
+import {preventLineBreaks, wrapText} from "../common/text/terminal.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {findOverridableParameter} from "../inputs/scenario/overrides/parameters.js";
+import type {Explanation} from "../model/base/explanation.js";
+
+/** The maximum indentation when printing how a number is calculated, so that deeply nested lines have room for text. */
+const MAX_INDENT_LEVELS = 30;
+
+/**
+ * Formats how a number is calculated as an indented tree. A value used several times is expanded only the first time.
+ */
+export function formatExplanationTree(root: Explanation, catalog: Catalog): string {
+  const explained = new Set<Explanation>();
+
+  const formatTerm = (explanation: Explanation, depth: number): string[] => {
+    const {label, place, substituted, terms = []} = explanation;
+    const indent = "  ".repeat(Math.min(depth, MAX_INDENT_LEVELS));
+    const line = (text: string, offset = "") => wrapText(text, indent + offset, `${indent}    `);
+    const head = `${place ? `${label} (${place})` : label} ${preventLineBreaks(`= ${formatFormulaValueWithUnit(explanation)}`)}`;
+    if (terms.length > 0 && explained.has(explanation)) return [line(`${head} (see above)`)];
+
+    explained.add(explanation);
+    return [
+      line(`${head} ${describeOrigin(explanation, catalog)}`),
+      ...(substituted === undefined ? [] : [line(`= ${substituted}`, "  ")]),
+      ...terms.flatMap((term) => formatTerm(term, depth + 1))
+    ];
+  };
+
+  return formatTerm(root, 0).join("\n");
+}
+
+/** Serializes how a number is calculated as JSON. A value used several times lists its operands (`terms`) only once. */
+export function formatExplanationJson(explanation: Explanation): string {
+  const explained = new Set<unknown>();
+  const expandOnce = (term: Explanation): Explanation => {
+    const {terms, ...fields} = toPlainTerm(term);
+    if (!terms || explained.has(term)) return fields;
+    explained.add(term);
+    return {...fields, terms: terms.map(expandOnce)};
+  };
+  return JSON.stringify(expandOnce(explanation), null, 2);
+}
+
+/** Converts a node of a formula tree to plain data, using its `toJSON()` method if it has one. */
+const toPlainTerm = (term: Explanation & {toJSON?(): Explanation}): Explanation => term.toJSON?.() ?? term;
+
+/** Returns the source of a parameter or the name of an input, or "" for a calculated value. */
+function describeOrigin(
+  {cell, field, source, section, kind, measuredRange, defaultValue}: Explanation,
+  catalog: Catalog
+): string {
+  if (!cell) return field ? `[input: ${field}]` : "";
+  const parameter = findOverridableParameter({cell}, catalog);
+  const flag = parameter ? `; ${preventLineBreaks(`--set ${parameter.id}`)}` : "";
+  if (defaultValue !== undefined) return `[your value; default ${defaultValue}${flag}]`;
+
+  const title = catalog.sources.find(({id}) => id === source)?.title ?? source;
+  const measured = measuredRange ? `, tested range: ${measuredRange}` : "";
+  return `[source: ${title}, ${section}; ${kind}${measured}; data/${cell.file}, row ${cell.row}, column ${cell.column}${flag}]`;
+}

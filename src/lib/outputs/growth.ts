@@ -1,0 +1,436 @@
+// Exports a growth forecast as CSV, JSON or a terminal report.
+
+import {range} from "d3-array";
+import {buildActionPlan, buildHardwareAndCostForecast} from "../analyses/growth/actions.js";
+import type {OrderDeadline} from "../analyses/growth/fleet.js";
+import type {GrowthForecast} from "../analyses/growth/forecast.js";
+import {describeNewCommitments, describePurchase, formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/headroom/table.js";
+import type {GrowthForecastMonth, HardwareResourceQuantities} from "../analyses/growth/inventory.js";
+import {
+  type ForecastPercentileBands,
+  findLimitBreach,
+  type MonthlyForecastPercentiles
+} from "../analyses/growth/limit-timelines.js";
+import {explainPaymentsVsAmortizedCost, type ScheduledHardwarePurchase} from "../analyses/growth/purchases.js";
+import type {FleetGrowthMonteCarloResults} from "../analyses/risk/growth-risk.js";
+import {
+  type ColumnDefinitions,
+  defineColumnsFromPropertyNames,
+  defineConstantValueColumns,
+  expandToLowPlanHighColumns,
+  pickColumns,
+  renderCsv
+} from "../common/text/columns.js";
+import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
+import {
+  type CsvCell,
+  formatNumber,
+  formatPercent,
+  formatScaleTierName,
+  joinParagraphs,
+  upperFirst
+} from "../common/text/format.js";
+import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {getCapacityLimitRow} from "../model/base/context.js";
+import {getPlanHardwareTotals} from "../model/plan/plan.js";
+import {monthlyForecastTableColumns} from "./months.js";
+import {toReleasedCapacityForecast, toReleasedPayments} from "./released-forecast.js";
+import {
+  FIRST_BOTTLENECKS_TITLE,
+  formatActionPlanSection,
+  formatCostSummaryTable,
+  formatFirstBottlenecksNotes,
+  formatFirstBottlenecksTable,
+  formatHardwareToReserveNow,
+  formatHardwareTotals,
+  formatNoticeList,
+  formatPaymentsByYear,
+  formatProbability,
+  getForecastCurrency,
+  listForecastWarnings,
+  terminalLimitSeverityLabels
+} from "./terminal-sections.js";
+
+const purchaseStages = ["before", "added", "after"] as const;
+
+/** A quantity before a purchase, the amount that the purchase adds, and the quantity afterward. */
+type BeforeAndAfter<T> = Readonly<Record<(typeof purchaseStages)[number], T>>;
+
+/** Returns the metadata columns of a forecast CSV: date, price book, scenario name, permalink and data version. */
+const originColumns = ({growth, months}: GrowthForecast, {version}: Catalog, permalink: string) =>
+  defineConstantValueColumns({
+    today: growth.today,
+    price_book: months[0]?.plan.cost?.priceBook,
+    scenario: growth.scenario.name,
+    permalink,
+    data_version: version
+  });
+
+/**
+ * Formats the growth forecast as CSV, with one row per month. The `used_...` columns give each limit's utilization as a
+ * ratio. `spent_usd` is the cumulative amortized cost, not the cash paid: it spreads upfront payments over time.
+ */
+export function formatForecastCsv(
+  forecast: GrowthForecast,
+  catalog: Catalog,
+  permalink: string,
+  bands?: ForecastPercentileBands,
+  displayedColumns = monthlyForecastTableColumns
+): string {
+  const limits = forecast.limits.map(({id}) => id).sort();
+  const utilizationColumn = (id: string) => (month: GrowthForecastMonth) =>
+    month.plan.limits.find((limit) => limit.id === id)?.utilisation;
+  const percentileColumns = (name: string, monthlyBands: readonly MonthlyForecastPercentiles[] = []) =>
+    (["p10", "p50", "p90"] as const).map((percentile) => [
+      `${name}_${percentile}`,
+      ({fleet}: GrowthForecastMonth) => monthlyBands.find(({month}) => month === fleet.month)?.[percentile]
+    ]);
+
+  const columns: ColumnDefinitions<GrowthForecastMonth> = {
+    month: ({fleet}) => fleet.month,
+    ...pickColumns(displayedColumns, "date clusters machines tier management_clusters nodes vcpu memory_gib"),
+    storage_gb: ({plan}) => Math.round(getPlanHardwareTotals(plan).storageGB.plan),
+    object_tb: ({plan}) => plan.totals.objectTB.plan,
+    binding: ({plan}) => plan.binding,
+    over: ({plan}) => plan.limits.flatMap(({id, status}) => (status === "over" ? [id] : [])).join(" "),
+    usd_month: ({cost}) => cost?.plan,
+    spent_usd: ({spent}) => spent?.plan,
+    ...Object.fromEntries(limits.map((id) => [`used_${id}`, utilizationColumn(id)])),
+    ...(bands &&
+      Object.fromEntries([
+        ...percentileColumns("usd_month", bands.cost),
+        ...percentileColumns("spent_usd", bands.spent)
+      ])),
+    ...originColumns(forecast, catalog, permalink),
+    ...expandToLowPlanHighColumns<GrowthForecastMonth>({usd_month: ({cost}) => cost, spent_usd: ({spent}) => spent}),
+    ...displayedColumns
+  };
+  return renderCsv(columns, forecast.months);
+}
+
+/** One row of the purchases CSV, such as the hosts that a purchase adds in a region, or the nodes of one role. */
+interface PurchaseItem {
+  readonly kind: string;
+  readonly region?: string;
+  readonly role?: string;
+  readonly item?: string;
+  readonly termsVcpu?: number;
+  readonly hosts?: BeforeAndAfter<number>;
+  readonly amounts?: BeforeAndAfter<Partial<HardwareResourceQuantities>>;
+}
+
+/**
+ * Formats the forecast's purchases as CSV, with one row per purchased item. A negative amount in an `..._added` column
+ * is hardware that is replaced. The `purchase_...` costs appear only in a purchase's first row, so they can be summed.
+ */
+export function formatPurchasesCsv(forecast: GrowthForecast, catalog: Catalog, permalink: string): string {
+  type Row = PurchaseItem & {readonly purchase: ScheduledHardwarePurchase; readonly isFirst: boolean};
+  const {months, growth, purchases} = forecast;
+  const rows = purchases.flatMap((purchase) =>
+    listPurchaseItems(purchase).map((item, index): Row => ({...item, purchase, isFirst: index === 0}))
+  );
+
+  const stageColumns = (
+    name: string,
+    getValues: (row: Row) => BeforeAndAfter<CsvCell> | undefined
+  ): ColumnDefinitions<Row> =>
+    Object.fromEntries(purchaseStages.map((stage) => [`${name}_${stage}`, (row: Row) => getValues(row)?.[stage]]));
+  const amountColumns = (key: keyof HardwareResourceQuantities, name: string) =>
+    stageColumns(
+      name,
+      ({amounts: values}) => values && {before: values.before[key], added: values.added[key], after: values.after[key]}
+    );
+
+  const columns: ColumnDefinitions<Row> = {
+    purchase: ({purchase}) => purchase.number,
+    order_by: ({purchase}) => purchase.orderBy,
+    late: ({purchase}) => purchase.late,
+    needed_by: ({purchase}) => purchase.date,
+    lasts_to: ({purchase}) => months[purchase.lastsTo]?.fleet.date,
+    ...defineColumnsFromPropertyNames("kind", "region", "role", "item", "termsVcpu"),
+    ...stageColumns("hosts", ({hosts}) => hosts),
+    ...amountColumns("nodes", "nodes"),
+    ...amountColumns("vcpu", "vcpu"),
+    ...amountColumns("memoryGiB", "memory_gib"),
+    ...amountColumns("storageGB", "storage_gb"),
+    ...amountColumns("objectTB", "object_tb"),
+    purchase_usd_month_before: ({purchase, isFirst}) => (isFirst ? purchase.costBefore : undefined),
+    purchase_usd_month_after: ({purchase, isFirst}) => (isFirst ? purchase.costAfter : undefined),
+    purchase_upfront_usd: ({purchase, isFirst}) => (isFirst ? purchase.upfront : undefined),
+    // Cloud instances have no lead time.
+    lead_months: ({purchase}) => (purchase.onHosts ? growth.settings.leadMonths : 0),
+    lead_days: ({purchase}) => (purchase.onHosts ? growth.settings.leadDays : 0),
+    ...originColumns(forecast, catalog, permalink)
+  };
+  return renderCsv(columns, rows);
+}
+
+/**
+ * Splits a scheduled purchase into CSV rows. A cloud purchase has rows for instances and commitments. An on-premises
+ * purchase has rows for each region's hosts and node roles, or a single row if it only replaces old hosts.
+ */
+function listPurchaseItems({
+  onHosts,
+  hosts,
+  drives,
+  quotas,
+  machines,
+  terms,
+  lines
+}: ScheduledHardwarePurchase): PurchaseItem[] {
+  const pickSize = ({nodes, vcpu, memoryGiB}: HardwareResourceQuantities) => ({nodes, vcpu, memoryGiB});
+  const ordered: PurchaseItem[] = [
+    ...machines.map(({region, item, before, added, after}) => ({
+      kind: "machines",
+      region,
+      item,
+      amounts: {before: pickSize(before), added: pickSize(added), after: pickSize(after)}
+    })),
+    ...terms.map(({region, family: item, vcpu: termsVcpu}) => ({kind: "terms", region, item, termsVcpu}))
+  ];
+
+  if (quotas.length) return ordered.length ? ordered : [{kind: "machines"}];
+  if (!hosts.length && !drives.length && !lines.length) return [{kind: "hosts anew"}];
+  return [
+    ...hosts.map((counts) => ({kind: "hosts", region: counts.region, hosts: counts})),
+    ...drives.map((counts) => ({kind: "hosts with hard drives", region: counts.region, hosts: counts})),
+    ...lines.map(({region, role, ...amounts}) => ({kind: onHosts ? "carried by hosts" : "role", region, role, amounts}))
+  ];
+}
+
+/** Formats the forecast's payments in USD as CSV, with one row per payment period. */
+export function formatPaymentsCsv(forecast: GrowthForecast, catalog: Catalog, permalink: string): string {
+  const columns: ColumnDefinitions<GrowthForecast["payments"][number]> = {
+    ...defineColumnsFromPropertyNames("from", "to", "months"),
+    usd_bought: ({purchased}) => purchased,
+    usd_renewed: ({renewed}) => renewed,
+    usd_by_month: ({byMonth}) => byMonth,
+    usd_total: ({total}) => total,
+    ...originColumns(forecast, catalog, permalink)
+  };
+  return renderCsv(columns, forecast.payments);
+}
+
+/** Returns the forecast in the `headroom.growth/1` JSON format. */
+export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): object {
+  const {growth, months, limits, tiers, scaleOuts, firstScaleOut, purchases, payments, money, warnings, notices} =
+    forecast;
+  return {
+    schema: "headroom.growth/1",
+    dataVersion: months[0]?.plan.dataVersion,
+    headline: formatForecastSummaryParagraph(forecast, catalog),
+    today: growth.today,
+    start: growth.start,
+    growth: growth.settings,
+    scenario: growth.scenario,
+    months: months.map(toMonthJson),
+    limits: limits.map(({tight = null, over = null, ...rest}) => ({...rest, tight, over})),
+    tiers,
+    managementClusters: scaleOuts,
+    moreManagementClusters: firstScaleOut ?? null,
+    purchases,
+    payments: payments.map(toReleasedPayments),
+    money,
+    warnings,
+    notices,
+    outlook: buildHardwareAndCostForecast(forecast, catalog),
+    actions: buildActionPlan(forecast, catalog),
+    room: toReleasedCapacityForecast(forecastRemainingCapacity(forecast))
+  };
+}
+
+/**
+ * Returns the JSON for one forecast month. `totals` is the required hardware, and `bought` is the provisioned hardware.
+ */
+function toMonthJson({fleet: {bounded: _, classes: __, ...fleet}, plan, cost, spent, paid}: GrowthForecastMonth) {
+  const {tier, management, totals, provisioned, limits, binding} = plan;
+  return {
+    ...fleet,
+    tier: tier.id,
+    managementClusters: management.clusters,
+    totals,
+    bought: provisioned?.totals,
+    binding,
+    utilisation: Object.fromEntries(limits.map(({id, utilisation}) => [id, utilisation])),
+    cost,
+    spent,
+    paid: paid && toReleasedPayments(paid)
+  };
+}
+
+const MONTHS_PER_YEAR = 12;
+
+/** Formats a table of the capacity limits that the fleet will reach first, with notes on how each is calculated. */
+export function formatFirstBottlenecksReport(
+  {rows}: Pick<RemainingCapacityForecast, "rows">,
+  endDate?: string
+): string {
+  return [formatFirstBottlenecksTable(rows, endDate), formatFirstBottlenecksNotes(rows)].filter(Boolean).join("\n");
+}
+
+/** Formats the report of `headroom grow --format table`. */
+export function formatForecastReport(forecast: GrowthForecast, catalog: Catalog, budget?: number): string {
+  const endDate = forecast.months.at(-1)?.fleet.date;
+  const hasPrices = forecast.payments.length > 0;
+  const currency = getForecastCurrency(forecast);
+
+  // The amortized total needs its own sentence only if it differs from the TCO in the table.
+  const isSameAsTco = Math.abs((forecast.months.at(-1)?.spent?.plan ?? 0) - (forecast.money?.tco ?? 0)) < 1;
+  const amortizedTotal = isSameAsTco
+    ? ""
+    : wrapText(convertDollarAmountsInText(explainPaymentsVsAmortizedCost(forecast, catalog), currency));
+  return joinParagraphs(
+    wrapText(formatForecastSummaryParagraph(forecast, catalog)),
+    formatInitialHardware(forecast),
+    formatActionPlanSection(forecast),
+    formatTitledSection(
+      FIRST_BOTTLENECKS_TITLE,
+      formatFirstBottlenecksReport(forecastRemainingCapacity(forecast), endDate)
+    ),
+    formatTitledSection("Forecast", formatForecastTable(forecast.months, currency)),
+    formatTitledSection(
+      "Projected limit utilization",
+      formatLimitTable(forecast) || wrapText(formatMessage(catalog, "never-tight"))
+    ),
+    formatTitledSection("Purchases and reservations", formatPurchasesTable(forecast, catalog)),
+    hasPrices &&
+      formatTitledSection(
+        "Cost (management plane only)",
+        formatCostSummaryTable({...forecast, budget}),
+        amortizedTotal
+      ),
+    formatPaymentsByYear(forecast),
+    formatTitledSection(
+      "Warnings",
+      formatNoticeList(listForecastWarnings(forecast), currency),
+      formatBulletList(forecast.notices.map(({message}) => message))
+    )
+  );
+}
+
+/** Formats the hardware required today and the hardware to reserve for growth. Returns "" if nothing is reserved. */
+function formatInitialHardware(forecast: GrowthForecast): string {
+  const plan = forecast.months[0]?.plan;
+  const reserve = formatHardwareToReserveNow(forecast);
+  if (!plan || !reserve) return "";
+  return wrapText(`Required today: ${formatHardwareTotals(plan)}\n${reserve}`);
+}
+
+/** Formats a growth forecast as a terminal table, with a row for every twelfth month and for the final month. */
+function formatForecastTable(months: readonly GrowthForecastMonth[], currency: Currency): string {
+  const yearlyMonths = months.filter((_, index) => index % MONTHS_PER_YEAR === 0 || index === months.length - 1);
+  const rows = yearlyMonths.map(({fleet, plan, paid}) => {
+    const {nodes, vcpu, hosts} = getPlanHardwareTotals(plan);
+    return [
+      fleet.date,
+      formatNumber(fleet.clusters),
+      formatNumber(fleet.machines),
+      upperFirst(formatScaleTierName(plan.tier.id)),
+      formatNumber(plan.management.clusters),
+      formatNumber(nodes.plan),
+      formatNumber(vcpu.plan),
+      hosts ? formatNumber(hosts.plan) : "",
+      moneyCell(paid?.byMonth, currency)
+    ];
+  });
+  const nodesHeading = months[0]?.plan.scenario.priceBook === "onprem" ? "VMs" : "INSTANCES";
+  return formatTerminalTable(
+    ["DATE", "CLUSTERS", "MACHINES", "SCALE TIER", "MGMT CLUSTERS", nodesHeading, "vCPU", "SERVERS IN USE", "MONTHLY"],
+    rows
+  );
+}
+
+function formatLimitTable(forecast: GrowthForecast): string {
+  const rows = forecast.limits.flatMap((limit) => {
+    const {label, first, last, tight} = limit;
+    const {over, avoided} = findLimitBreach(limit, forecast);
+    if (!tight && !over) return [];
+    const dates = over ? [`${over.date}${avoided ? " (without expansion)" : ""}`, formatOrderDate(over)] : [];
+    return [
+      [
+        label,
+        terminalLimitSeverityLabels[limit.class],
+        ...[first, last].map(formatPercent),
+        tight?.date ?? "",
+        ...dates
+      ]
+    ];
+  });
+  return formatTerminalTable(["LIMIT", "TYPE", "INITIAL", "FINAL", "NEAR LIMIT ON", "EXCEEDED ON", "ORDER BY"], rows);
+}
+
+const formatOrderDate = ({orderBy, late}: OrderDeadline) => `${orderBy}${late ? " (late)" : ""}`;
+
+function formatPurchasesTable(forecast: GrowthForecast, catalog: Catalog): string {
+  const {purchases, months} = forecast;
+  const currency = getForecastCurrency(forecast);
+  const rows = purchases.map((purchase) => [
+    String(purchase.number),
+    formatOrderDate(purchase),
+    purchase.date,
+    convertDollarAmountsInText(describeItems(purchase, catalog), currency),
+    moneyCell(purchase.upfront, currency),
+    ...[purchase.month - 1, purchase.month].map((month) => moneyCell(months[month]?.paid?.byMonth, currency))
+  ]);
+  return formatTerminalTable(
+    ["#", "ORDER BY", "NEEDED BY", "ITEMS", "UPFRONT", "MONTHLY\nBEFORE", "MONTHLY\nAFTER"],
+    rows
+  );
+}
+
+function describeItems(purchase: ScheduledHardwarePurchase, catalog: Catalog): string {
+  const items = [describePurchase(purchase, catalog), describeNewCommitments(purchase, catalog)]
+    .filter(Boolean)
+    .join("; new ");
+  const isReservation = purchase.reserved && !purchase.hosts.some(({added}) => added > 0);
+  return isReservation ? `Reserve ${items}` : items;
+}
+
+function moneyCell(usd: number | undefined, currency: Currency): string {
+  return usd === undefined ? "" : formatUsdInCurrency(usd, currency);
+}
+
+/** The most date columns in one terminal table. A longer forecast is split into several tables. */
+const DATES_PER_TABLE = 6;
+
+/** Formats the simulated cost ranges of a forecast, and the probability of exceeding each limit. */
+export function formatForecastRiskReport(
+  {draws, seed, months, bands, over, otherTier}: FleetGrowthMonteCarloResults,
+  forecast: GrowthForecast,
+  catalog: Catalog
+): string {
+  const {months: forecastMonths, limits} = forecast;
+  const getDate = (month: number) => forecastMonths[month]?.fleet.date ?? "";
+  const yearlyMonths = months.filter((month, index) => month % MONTHS_PER_YEAR === 0 || index === months.length - 1);
+
+  const costRows = yearlyMonths.map((month) => {
+    const monthly = bands.cost?.find((band) => band.month === month);
+    const cumulative = bands.spent?.find((band) => band.month === month);
+    const amounts = [monthly?.p10, monthly?.p50, monthly?.p90, cumulative?.p10, cumulative?.p50, cumulative?.p90];
+    return [getDate(month), ...amounts.map((usd) => moneyCell(usd, getForecastCurrency(forecast)))];
+  });
+  const costHeadings = ["MONTHLY", "CUMULATIVE"].flatMap((name) =>
+    ["P10", "P50", "P90"].map((percentile) => `${name} ${percentile}`)
+  );
+
+  const chanceTables = range(0, yearlyMonths.length, DATES_PER_TABLE).map((first) => {
+    const columns = yearlyMonths.slice(first, first + DATES_PER_TABLE);
+    const rows = over.map(({id, by}) => [
+      limits.find((limit) => limit.id === id)?.label ?? getCapacityLimitRow(id, catalog).label,
+      ...columns.map((month) => formatProbability(by.find((entry) => entry.month === month)?.chance ?? 0))
+    ]);
+    return formatTerminalTable(["LIMIT", ...columns.map(getDate)], rows);
+  });
+
+  return joinParagraphs(
+    wrapText(formatMessage(catalog, "drawn", {draws, seed: String(seed), otherTier: formatProbability(otherTier)})),
+    formatTitledSection("Simulated amortized cost", formatTerminalTable(["DATE", ...costHeadings], costRows)),
+    formatTitledSection(
+      "Probability of exceeding a limit by each date",
+      joinParagraphs(...chanceTables) || wrapText(formatMessage(catalog, "never-over"))
+    )
+  );
+}

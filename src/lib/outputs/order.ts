@@ -1,0 +1,543 @@
+// Builds the order list of a plan: what to order now and later, the other costs, and the total. The CSV file, the
+// order workbook and the request for quote all use these rows.
+
+import {group, range, rollups, sum} from "d3-array";
+import {getBomTierNameForRole} from "../analyses/bom/bom.js";
+import {getEtcdDiskTargets, listPrerequisites} from "../analyses/bom/prerequisites.js";
+import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
+import {type ActionPlanStep, buildActionPlan} from "../analyses/growth/actions.js";
+import {addDays, addMonths, formatForecastDate} from "../analyses/growth/dates.js";
+import {type GrowthForecastInputs, subtractLeadTime} from "../analyses/growth/fleet.js";
+import type {GrowthForecast} from "../analyses/growth/forecast.js";
+import {
+  buildCostSummaryRows,
+  computeExtraHostUpfrontCost,
+  listHardwareBoughtForGrowth
+} from "../analyses/growth/money.js";
+import {describeHardwareToReserveNow} from "../analyses/growth/reserve.js";
+import {listCapacityForGrowth} from "../analyses/growth/reserved-capacity.js";
+import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
+import {roundToCents} from "../common/engine/formula-compiler.js";
+import type {ColumnDefinitions} from "../common/text/columns.js";
+import {type MessageParams, renderMessage} from "../common/text/message-template.js";
+import {getRowById} from "../inputs/catalog/lookup.js";
+import type {PriceBook} from "../inputs/catalog/price-books.js";
+import type {Catalog, OperationsTables} from "../inputs/catalog/tables.js";
+import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
+import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
+import {
+  type CostLineItem,
+  computeMonthlyPaymentsByCostLine,
+  getCostLineTermMonths,
+  lacksLicenseCosts,
+  listOmittedCostNames,
+  sumObjectStorageOnHostsTB
+} from "../model/cost/cost.js";
+import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
+import {
+  type CostCategory,
+  findPriceRegionMapping,
+  getCloudRegionToDeployIn,
+  getCostItemLabel,
+  userSuppliedPriceCitation
+} from "../model/cost/pricing.js";
+import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
+import {findNumericPerformanceTarget} from "../model/demand/targets.js";
+import {describePurchasedHardware, formatUpfrontAndMonthlyPayments, isOnExistingHosts} from "../model/plan/headline.js";
+import type {Plan} from "../model/plan/plan.js";
+import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../model/plan/tier-quote.js";
+import {listDisabledOptionalBomTiers} from "../model/plan/tiers.js";
+import {formatAmortizationNote} from "./cost-lines.js";
+import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
+import type {ForecastCostsWithP90Budget} from "./tco-tables.js";
+
+/** A row of a plan's purchase order list: an item to order, a usage-based cost or a note. Amounts are in USD. */
+export interface PurchaseOrderRow
+  extends Partial<OrderAmounts>,
+    Partial<Record<"specification" | "unit" | "place" | "orderBy" | "neededBy", string>> {
+  readonly item: string;
+  /** The BOM tier, or `undefined` for items that serve several BOM tiers, such as servers and data transfer. */
+  readonly tier?: string | undefined;
+  /** The p99 write latency in ms that the item's disks must meet, or `undefined` if there is no target. */
+  readonly latencyMs?: number | undefined;
+  /**
+   * The number to add to `quantity` in a request for quote, which merges the servers for today and for growth into one
+   * row. With two servers for growth, it is +2 in today's server row and −2 in the growth row.
+   */
+  readonly quantityAdjustment?: number;
+  /**
+   * The section that the row belongs to: order now, order later, other costs such as electricity, notes, or the total.
+   */
+  readonly list: "order" | "later" | "other" | "note" | "total";
+}
+
+/**
+ * A row's quantity and prices. `month` is the amortized monthly cost, and `eachMonth` is only the recurring payment.
+ */
+type OrderAmounts = Readonly<
+  Record<"quantity" | "unitPrice" | "month" | "unitUpfront" | "upfront" | "unitEachMonth" | "eachMonth", number>
+>;
+
+const propertyColumns = (keys: Readonly<Record<string, keyof PurchaseOrderRow>>): ColumnDefinitions<PurchaseOrderRow> =>
+  Object.fromEntries(Object.entries(keys).map(([name, key]) => [name, (row: PurchaseOrderRow) => row[key]]));
+
+const CSV_UNIT_UPFRONT = "Unit price at the start (USD)";
+const CSV_UPFRONT = "Paid at the start (USD)";
+const CSV_MONTHLY = "Paid each month (USD)";
+const itemColumns = {Item: "item", Specification: "specification", Quantity: "quantity", Unit: "unit"} as const;
+const tierAndLatency = {Tier: "tier", "Max. p99 write latency (ms)": "latencyMs"} as const;
+
+const orderSheet: SpreadsheetTableDefinition<PurchaseOrderRow> = {
+  columns: propertyColumns({
+    ...itemColumns,
+    "Unit price a month (USD)": "unitPrice",
+    "Sum a month (USD)": "month",
+    [CSV_UNIT_UPFRONT]: "unitUpfront",
+    [CSV_UPFRONT]: "upfront",
+    Place: "place",
+    "Needed by": "neededBy",
+    "Order by": "orderBy",
+    [CSV_MONTHLY]: "eachMonth",
+    List: "list",
+    ...tierAndLatency
+  }),
+  numberFormats: {
+    Quantity: "count",
+    "Unit price a month (USD)": "price",
+    "Sum a month (USD)": "usd",
+    [CSV_UNIT_UPFRONT]: "share",
+    [CSV_UPFRONT]: "usd",
+    [CSV_MONTHLY]: "usd"
+  },
+  isTotal: ({list}) => list === "total"
+};
+
+const UNIT_UPFRONT = "Unit price, upfront (USD)";
+const UPFRONT = "Upfront (USD)";
+const UNIT_MONTHLY = "Unit price, monthly (USD)";
+const MONTHLY = "Monthly (USD)";
+
+/**
+ * The definition of the Excel sheet for a purchase order or a request for quote, with upfront and monthly prices. Its
+ * totals are formulas, so they update as prices are entered.
+ */
+export const purchaseOrderSheetDefinition: SpreadsheetTableDefinition<PurchaseOrderRow> = {
+  ...orderSheet,
+  columns: {
+    ...propertyColumns({...itemColumns, [UNIT_UPFRONT]: "unitUpfront"}),
+    [UPFRONT]: ({unit, upfront}) => upfront ?? (unit && 0),
+    [UNIT_MONTHLY]: (row) => row.unitEachMonth,
+    [MONTHLY]: (row) => row.eachMonth ?? (row.unit && 0),
+    ...propertyColumns({Location: "place", "Order by": "orderBy", "Needed by": "neededBy", ...tierAndLatency})
+  },
+  numberFormats: {
+    Quantity: "count",
+    [UNIT_UPFRONT]: "share",
+    [UPFRONT]: "usd",
+    [UNIT_MONTHLY]: "price",
+    [MONTHLY]: "usd"
+  },
+  products: {[UPFRONT]: ["Quantity", UNIT_UPFRONT], [MONTHLY]: ["Quantity", UNIT_MONTHLY]}
+};
+
+/** The definition of the Excel sheet of purchases that growth will require later, with the reason and dates of each. */
+export const futurePurchasesSheetDefinition: SpreadsheetTableDefinition<PurchaseOrderRow> = {
+  ...orderSheet,
+  columns: propertyColumns({Item: "item", Reason: "specification", "Order by": "orderBy", "Needed by": "neededBy"})
+};
+
+type OrderTexts = OperationsTables["orders"];
+
+/** Renders the item, specification and unit of a row from its templates in data/text/orders.csv. */
+function renderItemText(texts: OrderTexts, id: string, params: MessageParams) {
+  const {item, specification, unit} = getRowById(texts, id, "text/orders.csv");
+  return {
+    item: renderMessage(item, params),
+    specification: renderMessage(specification, params),
+    unit: renderMessage(unit, params)
+  };
+}
+
+const resourceTextIds = {vcpu: "vcpu", memoryGiB: "memory", diskGiB: "disk", objectTB: "objects"} as const;
+
+const laterKinds: readonly ActionPlanStep["kind"][] = ["order", "reserve", "quota", "management-clusters"];
+
+/** The kinds of cost that are not ordered from a vendor, and so are listed under "Other costs". */
+const nonOrderableCostKinds: readonly CostCategory[] = ["power", "space", "transfer", "own"];
+
+/**
+ * Builds a plan's purchase order list, with identical items merged into one row. It is empty if the plan has no prices.
+ *
+ * The list starts with what to order now, including unpriced server accessories. Later purchases for growth follow, but
+ * are not part of the total. Then come other costs such as electricity, optional BOM tiers, notes and the total.
+ *
+ * @param neededBy The required delivery date in ISO format. Defaults to the delivery date of an order placed today.
+ */
+export function buildPurchaseOrderRows(
+  plan: Plan,
+  catalog: Catalog,
+  texts: OrderTexts,
+  forecast: GrowthForecast & ForecastCostsWithP90Budget,
+  neededBy?: string
+): PurchaseOrderRow[] {
+  const {prices} = catalog;
+  const {cost, provisioned, scenario} = plan;
+  if (!cost || !prices) return [];
+
+  const row = (list: PurchaseOrderRow["list"], id: string, params: MessageParams = {}): PurchaseOrderRow => ({
+    list,
+    ...renderItemText(texts, id, params)
+  });
+  const machines = new Map(provisioned?.lines.map((line) => [line.lineId, line]));
+  const monthlyPayments = computeMonthlyPaymentsByCostLine(cost, {book: prices, scenario, catalog});
+  const addedForGrowth = forecast.months.slice(0, 1).flatMap(listHardwareBoughtForGrowth);
+  const serversByRegion = rollups(
+    forecast.months[0]?.newAssets.filter(({family}) => family === "hosts") ?? [],
+    (purchases) => sum(purchases, ({units}) => units),
+    ({region}) => region
+  );
+  const dates = computeOrderDates(forecast.growth, serversByRegion.length > 0, neededBy);
+
+  // Turn the cost lines into orderable items, and merge the identical ones.
+  const costLines = cost.lines.filter(
+    ({kind, quantity, unitPrice}) => quantity.plan > 0 && (kind !== "support" || unitPrice.plan > 0)
+  );
+  const items = Array.from(group(costLines, getItemKey).values(), (lines): OrderableItem => {
+    const [line] = lines as [CostLineItem, ...CostLineItem[]];
+    const machine = machines.get(line.lineId ?? "");
+    return {
+      ...describeItem(line, machine, plan, prices, texts),
+      tier: line.role ? getBomTierNameForRole(line.role) : undefined,
+      latencyMs: findLatencyTargetMs(line, machine, plan),
+      quantityAdjustment: sum(addedForGrowth, ({region, family, units}) =>
+        region === line.region && family === getServerFamily(line) ? units : 0
+      ),
+      unroundedMonth: sum(lines, ({unitPrice, quantity}) => unitPrice.plan * quantity.plan),
+      month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
+      upfront: exactCostSumFormula.apply(...lines.map(({upfront}) => upfront?.plan ?? 0)),
+      eachMonth: exactCostSumFormula.apply(...lines.map(({id}) => monthlyPayments.get(id) ?? 0)),
+      place: line.kind === "own" ? "" : formatLocation(line.region, plan),
+      ...(nonOrderableCostKinds.includes(line.kind) ? {list: "other"} : {list: "order", ...dates})
+    };
+  });
+  const identicalItems = group(items, ({item, specification, unit, place, tier, latencyMs}) =>
+    JSON.stringify([item, specification, unit, place, tier, latencyMs])
+  );
+  const pricedRows = Array.from(identicalItems.values(), mergeItems);
+
+  // Add the hosts that the first order includes for growth, and the unpriced accessories of all servers.
+  const growthHostRows = addedForGrowth.map(({region, family, units: quantity, upfrontPerUnit}) => ({
+    ...row("order", isOnExistingHosts(cost) ? "list/hosts" : `list/more-${family}`),
+    quantity,
+    unitUpfront: upfrontPerUnit,
+    upfront: roundToCents(quantity * upfrontPerUnit),
+    place: region,
+    ...dates,
+    quantityAdjustment: isOnExistingHosts(cost) ? 0 : -quantity
+  }));
+  const accessoryRows = serversByRegion.flatMap(([region, servers]) =>
+    Object.entries({
+      "network-cards": servers,
+      switches: SWITCHES_PER_SERVER,
+      cables: SWITCHES_PER_SERVER * servers,
+      ...(!usesBareMetalNodes(scenario) && {hypervisors: servers})
+    }).map(([id, quantity]) => ({
+      ...row("order", `list/${id}`, {servers, paths: SWITCHES_PER_SERVER}),
+      quantity,
+      place: formatLocation(region, plan),
+      ...dates
+    }))
+  );
+
+  // Reserved capacity has no price here, because the forecast charges for it once it is in use.
+  const growthCapacityRows = listCapacityForGrowth(forecast).map(({resource, quantity, region, until}) => ({
+    ...row("order", `list/more-${resourceTextIds[resource]}`, {until: formatForecastDate(until)}),
+    quantity,
+    place: region,
+    ...dates
+  }));
+
+  // Later orders and optional tiers are for information, and are not part of the total.
+  const laterRows = buildActionPlan(forecast, catalog)
+    .filter(({kind, neededBy}) => laterKinds.includes(kind) && neededBy > forecast.growth.start)
+    .map(({kind, what, why, date, neededBy}) => {
+      const purchase =
+        kind === "order" ? forecast.purchases.find((candidate) => candidate.date === neededBy) : undefined;
+      return {
+        ...row("later", "list/later", {what, why, usd: Math.round(purchase?.upfront ?? 0)}),
+        orderBy: date,
+        neededBy
+      };
+    });
+  const optionalRows = listDisabledOptionalBomTiers(plan, catalog).map(({name, added, why}) => ({
+    ...row("other", "list/option", {
+      name,
+      added: describeHardwareChange(added, catalog),
+      outcome: describeTierCostIfFreeOrCheaper(added.month, plan, catalog),
+      usd: Math.round(added.month ?? 0),
+      why
+    }),
+    quantity: 0,
+    unitPrice: added.month ?? 0,
+    month: 0,
+    upfront: 0
+  }));
+
+  const amortizedNote = formatAmortizationNote(plan, catalog, ["Unit price a month", "Sum a month"]);
+  const total = {
+    month: cost.month.plan,
+    upfront: roundToCents(cost.upfront.plan + computeExtraHostUpfrontCost(plan, forecast.money)),
+    eachMonth: cost.eachMonth.plan
+  };
+  return [
+    ...pricedRows.filter(({list}) => list === "order"),
+    ...growthHostRows,
+    ...growthCapacityRows,
+    ...accessoryRows,
+    ...laterRows,
+    ...pricedRows.filter(({list}) => list === "other"),
+    ...listUnpricedRegionalVmManagers(plan).map((group) => ({
+      ...row("other", "list/vm-manager", {name: group.name, region: group.region, size: describeVmManagerSize(group)}),
+      quantity: group.instances
+    })),
+    ...listPrerequisites(plan).map(({name, managementClusters}) => ({
+      ...row("other", "list/prerequisite", {name}),
+      quantity: managementClusters.length
+    })),
+    ...optionalRows,
+    ...buildNoteRows(plan, catalog, texts, forecast),
+    ...(lacksLicenseCosts(cost) ? [row("other", "list/licences")] : []),
+    row("other", "list/missing", {parts: listOmittedCostNames(cost).join("; ")}),
+    {
+      ...row("total", "list/total", {
+        paid: formatUpfrontAndMonthlyPayments(plan, catalog, {...total, atStart: total.upfront}),
+        contained: amortizedNote
+      }),
+      ...total
+    }
+  ];
+}
+
+/**
+ * Builds the notes below a purchase order. They state the TCO and, if that includes depreciation, the cash total. If
+ * the plan reserves hardware for growth, they also compare it with the hardware required today.
+ */
+function buildNoteRows(
+  {provisioned}: Plan,
+  catalog: Catalog,
+  texts: OrderTexts,
+  forecast: GrowthForecast & ForecastCostsWithP90Budget
+): PurchaseOrderRow[] {
+  const {money, budget} = forecast;
+  const reserve = describeHardwareToReserveNow(forecast);
+  const tco = money && buildCostSummaryRows(money, catalog, budget).at(-1);
+  const note = (id: string, params: MessageParams): PurchaseOrderRow => ({
+    list: "note",
+    ...renderItemText(texts, `list/${id}`, params)
+  });
+
+  const rows: PurchaseOrderRow[] = [];
+  if (reserve && provisioned)
+    rows.push(
+      note("required-today", {hardware: describePurchasedHardware(provisioned, catalog)}),
+      note("reserve-now", reserve)
+    );
+  if (tco) rows.push(note("in-all", {name: tco.name, usd: tco.usd, notes: tco.notes.join(" ")}));
+  if (money?.depreciation) rows.push(note("payments", {usd: Math.round(money.total)}));
+  return rows;
+}
+
+/** The number of switches that each server is cabled to, so that it survives the failure of one cable or switch. */
+const SWITCHES_PER_SERVER = 2;
+
+/** Returns the order and delivery dates. Only servers have a lead time; everything else is available immediately. */
+function computeOrderDates(
+  {today, settings}: GrowthForecastInputs,
+  buysServers: boolean,
+  neededBy: string | undefined
+) {
+  const lead = buysServers ? {months: settings.leadMonths, days: settings.leadDays} : {months: 0, days: 0};
+  if (neededBy) return {orderBy: subtractLeadTime(neededBy, lead), neededBy};
+  return {orderBy: today, neededBy: addDays(addMonths(today, lead.months), lead.days)};
+}
+
+/**
+ * Returns a grouping key that combines a disk's capacity, IOPS and throughput charges into one order item. Other cost
+ * lines stay separate, so each is its own key.
+ */
+function getItemKey(line: CostLineItem): CostLineItem | string {
+  return line.kind === "block" ? `${line.lineId}/${isSystemDisk(line) ? "system" : "data"}` : line;
+}
+
+/**
+ * Returns which hardware a purchase, support or license cost belongs to: "drives" for hard drives, or "hosts" for
+ * servers. Returns false for other kinds of cost.
+ */
+const getServerFamily = ({id, kind}: CostLineItem) =>
+  ["server", "drives", "support", "licence"].includes(kind) && (id.includes("drives") ? "drives" : "hosts");
+
+const isSystemDisk = ({id, lineId}: CostLineItem) => id.startsWith(`${lineId}/system`);
+
+/** A purchase order row with a quantity and prices. `unroundedMonth` is its amortized monthly cost before rounding. */
+type OrderableItem = PurchaseOrderRow &
+  Pick<OrderAmounts, "quantity" | "month" | "upfront" | "eachMonth"> & {readonly unroundedMonth: number};
+
+/** Merges identical items into one row whose quantity times unit price equals its total, to the cent. */
+function mergeItems(items: readonly OrderableItem[]): PurchaseOrderRow {
+  const [{unroundedMonth: _, ...first}] = items as [OrderableItem, ...OrderableItem[]];
+  const exactQuantity = sum(items, (item) => item.quantity);
+  const unroundedMonth = sum(items, (item) => item.unroundedMonth);
+  const sumUsd = (key: "month" | "upfront" | "eachMonth") =>
+    exactCostSumFormula.apply(...items.map((item) => item[key]));
+  const month = sumUsd("month");
+  const upfront = sumUsd("upfront");
+  const eachMonth = sumUsd("eachMonth");
+
+  // Round half away from zero, as a spreadsheet does.
+  const cents = (usd: number) => Math.sign(usd) * roundToCents(Math.abs(usd));
+  const exactPrice = (cents(unroundedMonth) === cents(month) ? unroundedMonth : month) / exactQuantity;
+  const quantity = roundToFewestDecimals(exactQuantity, (count) => cents(count * exactPrice) === cents(month));
+  const unitPrice = roundToFewestDecimals(exactPrice, (price) => cents(quantity * price) === cents(month));
+  const unitEachMonth =
+    eachMonth === month
+      ? unitPrice
+      : roundToFewestDecimals(eachMonth / quantity, (price) => cents(quantity * price) === cents(eachMonth));
+
+  return {
+    ...first,
+    quantity,
+    unitPrice,
+    month,
+    unitUpfront: upfront / exactQuantity,
+    upfront,
+    unitEachMonth,
+    eachMonth
+  };
+}
+
+/** Rounds a number to the fewest decimals that `isAccurate` accepts, so that prices are readable and still add up. */
+function roundToFewestDecimals(number: number, isAccurate: (rounded: number) => boolean): number {
+  return (
+    range(6)
+      .map((decimals) => Number(number.toFixed(decimals)))
+      .find((rounded) => rounded > 0 && isAccurate(rounded)) ?? number
+  );
+}
+
+/** Returns the delivery location: the fleet's region, followed by the cloud region if that has a different name. */
+function formatLocation(region: string, {cost, scenario}: Plan): string {
+  const place = findPriceRegionMapping(cost?.places ?? [], region);
+  const name = region === GLOBAL_REGION ? (scenario.regions[0]?.name ?? region) : region;
+  const cloudRegion = place ? getCloudRegionToDeployIn(place) : name;
+  return cloudRegion === name ? name : `${name} (${cloudRegion})`;
+}
+
+/** Returns the name, specification, unit and order quantity of the item that a cost line pays for. */
+function describeItem(
+  line: CostLineItem,
+  machine: VmsProvisionedForBomLine | undefined,
+  plan: Plan,
+  prices: PriceBook,
+  texts: OrderTexts
+) {
+  const {kind, item, unit, quantity, lineId} = line;
+  const objects = kind === "hosts" ? plan.bill.find(({id}) => id === lineId)?.objectTB?.plan : undefined;
+  const id = objects ? "line/objects" : (texts.find((row) => row.id === item)?.id ?? `line/${kind}`);
+
+  const params = {
+    item: getCostItemLabel(item),
+    unit,
+    [prices.id]: true,
+    tier: plan.scenario.controlPlaneTier.toUpperCase(),
+    term: getCostLineTermMonths(line, plan.scenario, prices),
+    own: plan.cost?.notIncluded.find((excluded) => excluded.id === item)?.item ?? item,
+    label: prices.host.find((input) => input.id === line.priceId)?.label,
+    ...(machine && buildMachineParams(line, machine, prices)),
+    ...(providesDataDisk(line, machine) &&
+      getEtcdDiskTargets(
+        plan.bill.filter(({id}) => id === lineId),
+        plan
+      )),
+    ...(kind === "server" && buildServerParams(line, plan, prices))
+  };
+
+  const isByMachine = kind === "block" || kind === "hosts";
+  const count = isByMachine ? (machine?.count.plan ?? 0) : quantity.plan / (unit === "h" ? HOURS_PER_MONTH : 1);
+  return {...renderItemText(texts, id, params), quantity: objects ?? count};
+}
+
+/**
+ * Returns the p99 write latency target in ms of an item that provides a data disk: a volume, a VM or a server. Returns
+ * `undefined` for other items, or if there is no target.
+ */
+function findLatencyTargetMs(
+  line: CostLineItem,
+  machine: VmsProvisionedForBomLine | undefined,
+  plan: Plan
+): number | undefined {
+  if (line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
+
+  return (providesDataDisk(line, machine) && plan.bill.find(({id}) => id === line.lineId)?.latencyMs) || undefined;
+}
+
+function providesDataDisk(line: CostLineItem, machine: VmsProvisionedForBomLine | undefined): boolean {
+  return (
+    line.kind === "hosts" ||
+    (line.kind === "block" && !isSystemDisk(line)) ||
+    (line.kind === "compute" && machine?.disk?.item === "local")
+  );
+}
+
+/** Returns the message parameters that describe a VM or cloud instance and either its data disk or its boot disk. */
+function buildMachineParams(
+  line: CostLineItem,
+  {vcpu, memoryGiB, disk, systemDisk}: VmsProvisionedForBomLine,
+  {id, volumes}: PriceBook
+) {
+  const isSystem = line.kind === "block" ? isSystemDisk(line) : !disk;
+  const volume = volumes.find((candidate) => candidate.id === `${id}/${(isSystem ? systemDisk : disk)?.item}`);
+  const diskIops = isSystem ? undefined : disk?.iops;
+  return {
+    vcpu: vcpu.plan,
+    memoryGiB: memoryGiB.plan,
+    diskGiB: roundUpToOrderableDiskGiB((isSystem ? systemDisk?.sizeGiB : disk?.sizeGiB.plan) ?? 0),
+    diskIops,
+    volume: volume?.label ?? line.item.replace("/", ", "),
+    provisionedIops: volume?.iopsBy === "provisioned" && (diskIops ?? volume.includedIops)
+  };
+}
+
+/** Returns the message parameters that describe a server: its size, power draw, object storage and disk targets. */
+function buildServerParams(
+  {id, priceId, quantity, region}: CostLineItem,
+  plan: Plan,
+  {host: inputs}: PriceBook
+): MessageParams {
+  const sibling = (kind: CostCategory) => plan.cost?.lines.find((line) => line.id === id.replace(/server$/, kind));
+  const kilowatts = sibling("space")?.quantity.plan ?? 0;
+  const input = (name: string) => inputs.find((row) => row.id === priceId.replace("server-usd", name));
+  const [cores, memory, disk, support] = ["cores", "memory-gib", "disk-tb", "support-rate"].map(input);
+  const effectiveValue = (row: typeof cores) => row && (plan.scenario.prices[row.id] ?? row.likely);
+  const isBuiltInSize = effectiveValue(cores) === cores?.likely && cores?.source !== userSuppliedPriceCitation.source;
+
+  return {
+    server: isBuiltInSize && input("server-usd")?.label.replace(/^Server with /, ""),
+    cores: effectiveValue(cores),
+    serverGiB: effectiveValue(memory),
+    serverTB: effectiveValue(disk),
+    hasSupport:
+      support?.likely === 0 &&
+      support.source !== userSuppliedPriceCitation.source &&
+      !sibling("support")?.unitPrice.plan,
+    watts: Math.round((1_000 * kilowatts) / quantity.plan),
+    objectTB: !sibling("drives") && sumObjectStorageOnHostsTB(region, plan),
+    ...getEtcdDiskTargets(plan.bill, plan),
+    iops: findNumericPerformanceTarget(plan.targets, "iops"),
+    ms: findNumericPerformanceTarget(plan.targets, "fsync-p99")
+  };
+}
+
+/** Formats a plan's purchase order as CSV: what to order now and later, other costs, notes and the total. */
+export function formatPurchaseOrderCsv(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): string {
+  return formatSheetCsv(orderSheet, buildPurchaseOrderRows(...orderArgs));
+}

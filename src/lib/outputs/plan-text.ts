@@ -1,0 +1,418 @@
+// Formats the report of `headroom plan --format table`.
+
+import {groups} from "d3-array";
+import {type Bom, bomCostColumnKeys, buildBom, PREPURCHASED_HARDWARE_BOM_LINE_ID} from "../analyses/bom/bom.js";
+import {getRequiredDiskGiB} from "../analyses/bom/disk-targets.js";
+import {
+  type BomGroup,
+  type BomTotals,
+  describeBomLineSizes,
+  getMachineNoun,
+  groupBom,
+  sumBomLines
+} from "../analyses/bom/groups.js";
+import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
+import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
+import {forecastRemainingCapacity} from "../analyses/growth/headroom/table.js";
+import {findExtraHostPurchase} from "../analyses/growth/money.js";
+import {dropFalseSavings} from "../analyses/growth/offers.js";
+import {describeSelfHostedVsManagedMetricsCost} from "../analyses/whatif/alternatives.js";
+import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
+import {
+  formatCount,
+  formatNumber,
+  formatPercent,
+  formatToAboutThreeDigits,
+  formatUsdDelta,
+  joinParagraphs,
+  lowerFirst,
+  upperFirst
+} from "../common/text/format.js";
+import {
+  formatBulletList,
+  formatTerminalTable,
+  formatTitledSection,
+  preventLineBreaks,
+  type TerminalTableRow,
+  wrapText
+} from "../common/text/terminal.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
+import type {FieldKey, ScenarioInput} from "../inputs/scenario/fields.js";
+import {formatFlag} from "../inputs/scenario/flag-names.js";
+import {describeOverrides} from "../inputs/scenario/overrides/describe.js";
+import {getSizingMethodTraits} from "../model/base/basis-traits.js";
+import type {PlanBomLine} from "../model/base/bill.js";
+import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
+import {listOmittedCostNames} from "../model/cost/cost.js";
+import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../model/cost/existing-hosts.js";
+import {formatBomRegion} from "../model/cost/pricing.js";
+import {listManagementDesignAlternatives, type ManagementDesignAlternative} from "../model/plan/design-options.js";
+import {
+  describeAmortizedCost,
+  describeManagementClusters,
+  describePaymentTermsAndPriceCaveats,
+  describePlanCost,
+  formatPlanHeadline,
+  hasAnyPricedItem
+} from "../model/plan/headline.js";
+import {describeNkpClusterGuidance} from "../model/plan/nkp-guidance.js";
+import {listNodeUtilization} from "../model/plan/node-utilization.js";
+import {buildQuotaTableRows, type QuotaTableRow} from "../model/plan/open-quotas.js";
+import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
+import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
+import {listServerPurchaseAlternatives} from "../model/plan/server-options.js";
+import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../model/plan/tier-quote.js";
+import {
+  estimateCanaryClusterCost,
+  estimateManagedControlPlaneCost,
+  listDisabledOptionalBomTiers
+} from "../model/plan/tiers.js";
+import {
+  FIRST_BOTTLENECKS_TITLE,
+  formatActionPlanSection,
+  formatCapacityLimitName,
+  formatCostSummaryTable,
+  formatFirstBottlenecksNotes,
+  formatFirstBottlenecksTable,
+  formatHardwareToReserveNow,
+  formatNoticeList,
+  formatPaymentsByYear,
+  type GrowthForecastWithP90Budget,
+  listForecastWarnings,
+  terminalLimitSeverityLabels,
+  terminalLimitStatusLabels
+} from "./terminal-sections.js";
+
+/** Options for how much the terminal report of a plan shows. */
+export interface PlanReportOptions {
+  /** Whether to add the action plan, per-node sizing, optional BOM tiers, all capacity limits and notes. */
+  readonly details?: boolean | undefined;
+}
+
+/** The code of the notice that the plan requires tuned controller flags. The report lists it with the warnings. */
+const FLAGS_NEEDED = "flags-needed";
+
+/**
+ * Formats a plan's summary, BOM, cost, first bottlenecks and warnings for a terminal, at most 100 columns wide.
+ *
+ * @param forecast The growth forecast. If it is omitted, the report covers only the current fleet.
+ */
+export function formatPlanReport(
+  plan: Plan,
+  catalog: Catalog,
+  forecast?: GrowthForecastWithP90Budget,
+  {details}: PlanReportOptions = {}
+): string {
+  const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
+  const notes = plan.notices.filter((notice) => !warnings.includes(notice));
+  const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
+
+  return joinParagraphs(
+    wrapText(formatSummary(plan, catalog, forecast)),
+    formatTitledSection(
+      "Overrides",
+      formatBulletList(describeOverrides(plan.scenario, catalog).map(({label, value}) => `${label}: ${value}`))
+    ),
+    bomSection(plan, bom, catalog, forecast),
+    costSection(plan, catalog, forecast),
+    forecast && closestLimitsSection(forecast, details),
+    formatTitledSection(
+      "Warnings",
+      formatNoticeList([...warnings, ...(forecast ? listForecastWarnings(forecast) : [])], bom.currency),
+      formatBulletList(forecast?.notices.map(({message}) => message) ?? [])
+    ),
+    designOptionsSection(plan, catalog, bom.currency, forecast),
+    details
+      ? joinParagraphs(
+          formatDetails(plan, bom, catalog, forecast),
+          formatTitledSection("Notes", formatNoticeList(notes, bom.currency))
+        )
+      : formatDetailsHint(notes.length)
+  );
+}
+
+function formatSummary(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP90Budget | undefined): string {
+  if (!forecast) return formatPlanHeadline(plan, catalog);
+  const {heading, lead} = buildForecastHeadline(forecast);
+  return `${heading} ${lead}`;
+}
+
+function formatDetailsHint(noteCount: number): string {
+  const last = noteCount ? formatCount(noteCount, "notes") : "cost breakdown";
+  return `Add --details for the action plan, per-node sizing, optional tiers, all limits and ${last}.`;
+}
+
+function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthForecastWithP90Budget | undefined): string {
+  const row = (name: string, sizes: readonly string[], totals: BomTotals) => [
+    name,
+    sizes.join("\n"),
+    ...[totals.vms, totals.vcpu, totals.memoryGiB, totals.diskGiB].map(formatWhole),
+    ...bomCostColumnKeys.map((key) => formatCost(totals[key], bom.currency))
+  ];
+  const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeBomLineSizes(group.lines) : [], group);
+
+  const tierGroups = groupBom(bom, "tier");
+  const today = tierGroups.filter(({key}) => key !== PREPURCHASED_HARDWARE_BOM_LINE_ID);
+  const added = tierGroups.find(({key}) => key === PREPURCHASED_HARDWARE_BOM_LINE_ID);
+  const rows = [
+    ...today.map(groupRow),
+    row("Required today", [], sumBomLines(today.flatMap(({lines}) => lines))),
+    ...(added ? [groupRow(added), row("First order", [], sumBomLines(bom.lines))] : [])
+  ];
+
+  const countHeading =
+    (plan.cost && plan.cost.priceBook !== "onprem") || getMachineNoun(bom.lines) !== "VM" ? "COUNT" : "VMs";
+  const hardwareHeadings = [countHeading, "vCPU", "RAM\n(GiB)", "DISK\n(GiB)"];
+  const servers = getPlanHardwareTotals(plan).hosts;
+  const reserve = forecast && formatHardwareToReserveNow(forecast);
+  return formatTitledSection(
+    `Bill of materials (${describeManagementClusters(plan, catalog, getSizingMethodTraits(plan.scenario).usesScaleTiers)})`,
+    formatTerminalTable(
+      ["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"],
+      rows
+    ),
+    servers && `Servers required today: ${formatNumber(servers.plan)}`,
+    reserve && wrapText(reserve),
+    wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
+    wrapText(describeNkpClusterGuidance(plan, catalog))
+  );
+}
+
+/** Rounds an amount to an integer and formats it. Returns "" for 0. */
+function formatWhole(amount: number): string {
+  return amount ? formatNumber(Math.round(amount)) : "";
+}
+
+/** Formats an amount that is already converted to `currency`, or returns "" for zero. */
+function formatCost(amount: number, currency: Currency): string {
+  return amount ? formatCurrencyAmount(amount, currency) : "";
+}
+
+function costSection(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP90Budget | undefined): string {
+  if (!plan.cost) return "";
+
+  // The table already gives the amounts and says whether licenses are excluded.
+  const table = forecast && formatCostSummaryTable(forecast);
+  const summary =
+    table && hasAnyPricedItem(plan.cost)
+      ? describePaymentTermsAndPriceCaveats(plan.cost, catalog)
+      : describePlanCost(plan, catalog);
+  return formatTitledSection("Cost (management plane only)", table, summary && wrapText(summary));
+}
+
+function closestLimitsSection(forecast: GrowthForecastWithP90Budget, withNotes = false): string {
+  const {rows} = forecastRemainingCapacity(forecast);
+  const table = formatFirstBottlenecksTable(rows, forecast.months.at(-1)?.fleet.date);
+  const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
+  const scope =
+    hasSeveral && wrapText("Object and VM counts are per management cluster. CPU and memory are summed across nodes.");
+  return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, withNotes ? formatFirstBottlenecksNotes(rows) : scope);
+}
+
+function formatDetails(
+  plan: Plan,
+  bom: Bom,
+  catalog: Catalog,
+  forecast: GrowthForecastWithP90Budget | undefined
+): string {
+  const convert = (text: string) => convertDollarAmountsInText(text, bom.currency);
+  const existingHosts = checkExistingHostCapacity(plan, catalog);
+  return joinParagraphs(
+    forecast && formatTitledSection("Forecast", wrapText(describeFleetGrowth(forecast.growth, catalog))),
+    forecast && formatActionPlanSection(forecast),
+    existingHosts &&
+      formatTitledSection(
+        "Existing hosts",
+        wrapText(convert(describeExistingHostCapacityCheck(existingHosts, catalog)))
+      ),
+    requirementsSection(plan),
+    optionalTiersSection(plan, catalog, bom.currency),
+    formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog, forecast).map(convert))),
+    costBreakdownSection(plan, bom, catalog),
+    forecast && formatPaymentsByYear(forecast),
+    nodeUtilizationSection(plan, catalog),
+    limitsSection(plan.limits),
+    quotasSection(buildQuotaTableRows(plan, catalog))
+  );
+}
+
+function requirementsSection(plan: Plan): string {
+  const withUnit = (value: number | null | undefined, unit: string) => (value ? `${formatNumber(value)} ${unit}` : "");
+  const lineRow = (line: PlanBomLine) => [
+    line.managementCluster ? `${line.component} (${line.managementCluster})` : line.component,
+    formatWhole(line.nodes.plan || (line.instances ?? 0)),
+    line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
+    withUnit(line.memoryGiB.plan, "GiB"),
+    withUnit(line.objectTB?.plan, "TB") ||
+      withUnit(roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, line.id)), "GiB"),
+    line.storageClass ?? "",
+    formatWhole(line.iops ?? 0),
+    withUnit(line.latencyMs, "ms")
+  ];
+  const rows = groups(plan.bill, ({region}) => region).flatMap(([region, lines]): TerminalTableRow[] => [
+    `Region: ${formatBomRegion(region, plan.scenario)}`,
+    ...lines.map(lineRow)
+  ]);
+
+  const {vcpu, memoryGiB} = plan.totals;
+  const isManaged = plan.bill.some((line) => isProvidedByManagedService(line, plan));
+  const scope = isManaged ? ", including the managed control plane (not counted in the BOM)" : "";
+  return formatTitledSection(
+    "Minimum requirements per node or pod",
+    formatTerminalTable(
+      ["COMPONENT", "COUNT", "vCPU", "RAM", "DISK", "DISK TYPE", "MIN. IOPS", "MAX. P99 FSYNC"],
+      rows
+    ),
+    `Total: ${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM${scope}`
+  );
+}
+
+const formatOption = ({text, input}: Pick<ManagementDesignAlternative, "text" | "input">): string =>
+  `${text} (${formatInputAsFlags(input)}).`;
+
+function designOptionsSection(
+  plan: Plan,
+  catalog: Catalog,
+  currency: Currency,
+  forecast?: GrowthForecastWithP90Budget
+): string {
+  const options = dropFalseSavings(listManagementDesignAlternatives(plan, catalog), forecast).map((option) =>
+    convertDollarAmountsInText(formatOption(option), currency)
+  );
+  return formatTitledSection("Alternative designs", formatBulletList(options));
+}
+
+function formatInputAsFlags(input: ScenarioInput): string {
+  return Object.entries(input)
+    .map(([key, value]) => preventLineBreaks(formatFlag(key as FieldKey, String(value))))
+    .join(" ");
+}
+
+function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency): string {
+  const tiers = listDisabledOptionalBomTiers(plan, catalog);
+  const rows = tiers.map(({name, added, input}) => [
+    name,
+    describeHardwareChange(added, catalog),
+    added.month === undefined
+      ? ""
+      : convertDollarAmountsInText(
+          describeTierCostIfFreeOrCheaper(added.month, plan, catalog) ?? formatUsdDelta(added.month),
+          currency
+        ),
+    formatInputAsFlags(input)
+  ]);
+  return formatTitledSection(
+    "Optional tiers (not included)",
+    formatTerminalTable(["TIER", "ADDS IN TOTAL", "AMORTIZED\nMONTHLY", "FLAG"], rows),
+    formatBulletList(tiers.map(({name, why}) => `${name}: ${why}`)),
+    tiers.filter(({added}) => added.month === 0).length > 1 &&
+      "Each tier is priced separately. Adding several can require more hardware."
+  );
+}
+
+function listOtherOptions(plan: Plan, catalog: Catalog, forecast?: GrowthForecastWithP90Budget): string[] {
+  if (!plan.cost) return [];
+  const [managed] = dropFalseSavings([estimateManagedControlPlaneCost(plan, catalog)], forecast);
+  const metrics = describeSelfHostedVsManagedMetricsCost(plan, catalog);
+  const canary = estimateCanaryClusterCost(plan, catalog);
+  const change = Math.round(managed?.month ?? 0);
+  return [
+    managed &&
+      formatMessage(catalog, "managed-offer", {
+        name: managed.name,
+        less: Math.max(0, -change),
+        more: Math.max(0, change)
+      }),
+    ...dropFalseSavings(listServerPurchaseAlternatives(plan, catalog), forecast).map(formatOption),
+    metrics && `${metrics} (--managed-metrics true --centralize-metrics false).`,
+    canary && `${canary.text} (${formatFlag("upgradeFirst", "canary")}).`
+  ].flatMap((option) => option || []);
+}
+
+function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catalog): string {
+  const {cost} = plan;
+  if (!cost) return "";
+
+  const components = groups(lines, ({role, component}) => (role ? getBomRoleDisplayName(role) : component));
+  const rows = components.map(([name, componentLines]) => {
+    const {upfront, monthly} = sumBomLines(componentLines);
+    const ids = new Set(componentLines.map(({id}) => id));
+    const required = plan.bill.filter(({id}) => ids.has(id));
+    const {machines, disks} = describePurchasedMachinesAndDisks(plan, required);
+    return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];
+  });
+
+  const notes = [
+    cost.priceBook === "onprem" && components.length > 1 && formatMessage(catalog, "cost-shares"),
+    convertDollarAmountsInText(describeAmortizedCost(plan, catalog), currency),
+    formatMessage(catalog, "memo-not-included", {
+      parts: listOmittedCostNames(cost).map(lowerFirst).join("; ")
+    })
+  ];
+  return formatTitledSection(
+    "Cost by component",
+    formatTerminalTable(["COMPONENT", "UPFRONT", "MONTHLY", "SPECIFICATION", "DISK PER NODE"], rows),
+    formatBulletList(notes.flatMap((note) => note || []))
+  );
+}
+
+function nodeUtilizationSection(plan: Plan, catalog: Catalog): string {
+  const rows = listNodeUtilization(plan, catalog).map(({pool, resource, unit, used, usedHigh, nodeSize}) => [
+    pool,
+    upperFirst(resource),
+    formatToAboutThreeDigits(used),
+    `${formatNumber(nodeSize)} ${unit}`,
+    formatPercent(used / nodeSize),
+    formatPercent(usedHigh / nodeSize)
+  ]);
+  const headings = ["NODE POOL", "RESOURCE", "PER NODE", "NODE SIZE", "USED", "USED (HIGH\nESTIMATE)"];
+  return formatTitledSection("Node utilization with one node down (N+1)", formatTerminalTable(headings, rows));
+}
+
+function limitsSection(limits: readonly EvaluatedCapacityLimit[]): string {
+  const rows = limits.map((limit) => [
+    formatCapacityLimitName(limit),
+    terminalLimitSeverityLabels[limit.class],
+    formatToAboutThreeDigits(limit.demand),
+    `${formatToAboutThreeDigits(limit.capacity)} ${limit.unit}`,
+    formatPercent(limit.utilisation),
+    limit.low === limit.high ? "" : `${formatPercent(limit.low)}–${formatPercent(limit.high)}`,
+    limit.status === "ok" ? "" : terminalLimitStatusLabels[limit.status],
+    limit.needs === null ? "" : formatNumber(limit.needs)
+  ]);
+  const headings = [
+    "LIMIT",
+    "TYPE",
+    "CURRENT",
+    "MAXIMUM",
+    "USED",
+    "USED\n(RANGE)",
+    "STATUS",
+    "MGMT CLUSTERS\nREQUIRED"
+  ];
+  return formatTitledSection("All limits", formatTerminalTable(headings, rows));
+}
+
+function quotasSection(quotas: readonly QuotaTableRow[]): string {
+  const formatQuota = (amount: number | null | undefined) =>
+    typeof amount === "number" ? formatToAboutThreeDigits(amount) : "";
+  const rows = groups(quotas, ({region}) => region ?? "")
+    .sort(([a], [b]) => Number(a !== "") - Number(b !== ""))
+    .flatMap(([region, lines]): TerminalTableRow[] => [
+      ...(region ? [`Region: ${region}`] : []),
+      ...lines.map(({id, label, demand, capacity, action}) => [
+        label,
+        id,
+        formatQuota(demand),
+        formatQuota(capacity),
+        action
+      ])
+    ]);
+  return formatTitledSection(
+    "Provider quotas",
+    formatTerminalTable(["QUOTA", "KEY FOR --quota", "REQUIRED", "LIMIT", "ACTION"], rows)
+  );
+}

@@ -1,0 +1,191 @@
+// Exports a plan as JSON, and its detailed BOM as CSV.
+
+import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
+import type {FailureAnalysis} from "../analyses/failure/messages.js";
+import {
+  type ActionPlanStep,
+  buildExportedGrowthForecast,
+  type HardwareAndCostForecast
+} from "../analyses/growth/actions.js";
+import {computeCurrentRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/headroom/table.js";
+import type {P10P50P90, P10P90Interval} from "../analyses/risk/summary.js";
+import {roundToCents} from "../common/engine/formula-compiler.js";
+import {evaluateAsNumbers} from "../common/engine/value.js";
+import {
+  type ColumnDefinitions,
+  defineConstantValueColumns,
+  expandToLowPlanHighColumns,
+  pickColumns,
+  renderCsv
+} from "../common/text/columns.js";
+import {roundToThreeDigits} from "../common/text/format.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {Scenario} from "../inputs/scenario/fields.js";
+import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
+import {getCloudCommitmentTerm} from "../model/cost/cost.js";
+import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
+import {estimateSeriesPerWorkloadCluster} from "../model/demand/demand.js";
+import {findMaxSupportedWorkloadClusters, type MaxSupportedWorkloadClusters} from "../model/plan/capacity.js";
+import type {Plan} from "../model/plan/plan.js";
+import {type PlanV2, toPlanV2} from "../model/plan/released-plan.js";
+import {listNonHardwareCosts, listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
+import {buildDetailedBomColumns, type DetailedBomRow} from "./detailed-bom.js";
+import {type ReleasedCapacityForecast, toReleasedCapacityForecast} from "./released-forecast.js";
+
+/**
+ * The settings whose "auto" value is replaced by the calculated number in a plan's JSON, for backward compatibility.
+ */
+export const autoFieldKeysExportedAsNumbers = ["seriesPerCluster", "prismConcurrency", "prismCreateSeconds"] as const;
+
+type ResolvedAutoField = (typeof autoFieldKeysExportedAsNumbers)[number];
+
+/** A plan as exported to JSON, with its failure analysis, capacity for growth, and P10 to P90 cost range. */
+export interface PlanFile extends PlanV2 {
+  readonly scenario: Scenario & Readonly<Record<ResolvedAutoField, number>>;
+  /** The scenario fields that were left at "auto". In `scenario`, they hold the numbers that the plan calculated. */
+  readonly auto: readonly ResolvedAutoField[];
+  readonly failure: FailureAnalysis;
+  /** The P10, P50 and P90 of `cost.month`, the amortized monthly cost. It is omitted if there are no prices. */
+  readonly costInterval?: P10P50P90;
+  /**
+   * The plan's capacity in workload clusters. `clusters` is the maximum under the management clusters' limits, and
+   * `enough` is the maximum before any resource runs out. A growth forecast adds the capacity by month and its
+   * shortages.
+   */
+  readonly room: PlanV2["room"] &
+    Pick<RemainingCapacityForecast, "enough" | "rows"> &
+    Partial<Pick<ReleasedCapacityForecast, "months" | "shortages">>;
+  /** How large the fleet can grow on the purchased hardware, and on the current management clusters. */
+  readonly lasts: Pick<MaxSupportedWorkloadClusters, "layout" | "more"> & {
+    /** The largest number of workload clusters that the planned hardware supports as it is. */
+    readonly bought: number;
+  };
+  /** The monthly growth forecast up to the scenario's `by` date. It is omitted if the fleet does not grow. */
+  readonly outlook?: HardwareAndCostForecast;
+  /** The dated steps that growth requires, such as ordering servers. They are omitted if the fleet does not grow. */
+  readonly actions?: readonly ActionPlanStep[];
+}
+
+/**
+ * Converts a plan to its JSON format, which adds failure analysis, capacity and any growth forecast.
+ *
+ * @param catalog The tables that the plan was calculated with, including its price book.
+ * @param today The ISO date that the forecast starts from. If it is omitted, there is no forecast.
+ */
+export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90, today?: string): PlanFile {
+  const growth = today ? buildExportedGrowthForecast(plan.scenario, catalog, today) : undefined;
+  const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
+  const supported = findMaxSupportedWorkloadClusters(plan, catalog);
+  const range = interval && {costInterval: {p10: interval.p10, p50: interval.p50, p90: interval.p90}};
+
+  return {
+    ...toPlanV2(plan, catalog),
+    ...resolveAutoFields(plan.scenario, catalog),
+    failure: analyzeZoneClusterAndRegionOutages(plan, catalog),
+    lasts: {bought: supported.onHardware, layout: supported.layout, more: supported.more},
+    ...range,
+    room: {...plan.capacity, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))},
+    ...(growth && {outlook: growth.outlook, actions: growth.actions})
+  };
+}
+
+/** Replaces "auto" settings with their calculated numbers, and lists which settings were replaced. */
+function resolveAutoFields(scenario: Scenario, catalog: Catalog): Pick<PlanFile, "scenario" | "auto"> {
+  const {seconds, atOnce} = evaluateAsNumbers(() => getMachineProvisioningSpeed({scenario, catalog}));
+  const numbers = {
+    seriesPerCluster: estimateSeriesPerWorkloadCluster(scenario, catalog),
+    prismConcurrency: atOnce,
+    prismCreateSeconds: seconds.likely
+  };
+  return {
+    scenario: {...scenario, ...numbers},
+    auto: autoFieldKeysExportedAsNumbers.filter((key) => scenario[key] === "auto")
+  };
+}
+
+/** Serializes a plan as indented JSON, including its failure analysis, remaining capacity and any growth forecast. */
+export function formatPlanJson(...planArgs: Parameters<typeof buildPlanFile>): string {
+  return `${JSON.stringify(buildPlanFile(...planArgs), null, 2)}\n`;
+}
+
+const AMOUNT_COLUMNS = `nodes vcpu_per_unit memory_gib_per_unit storage_gb_per_unit vcpu_total memory_gib_total storage_gb_total
+  object_tb_total`;
+
+/**
+ * Formats the detailed BOM as CSV. It includes costs without hardware, such as traffic, so that the rows add up to the
+ * plan's cost. New columns must go at the end, because users rely on the column order.
+ */
+export function formatDetailedBomCsv(
+  plan: Plan,
+  {sources}: Catalog,
+  permalink: string,
+  interval?: P10P90Interval,
+  displayedColumns = buildDetailedBomColumns(plan)
+): string {
+  const {cost, scenario, notices, dataVersion} = plan;
+  const warnings = notices.filter(({level, code}) => level === "warning" || code === "extrapolated");
+  const machines = new Map(plan.provisioned?.lines.map((line) => [line.lineId, line]));
+  const loads = plan.platform && splitBomUsageIntoCapiAndPlatform(plan);
+
+  const findPurchase = ({line}: DetailedBomRow) => machines.get(line.id);
+  const findSource = ({line}: DetailedBomRow) => sources.find(({id}) => id === line.source);
+  const loadColumn = (consumer: "clusterApi" | "platform", resource: "vcpu" | "memoryGiB") => (row: DetailedBomRow) => {
+    const amount = loads?.get(row.line.id)?.[consumer][resource];
+    return amount && roundToThreeDigits(amount);
+  };
+
+  const columns: ColumnDefinitions<DetailedBomRow> = {
+    ...pickColumns(displayedColumns, "line region"),
+    management_cluster: ({line}) => line.managementCluster,
+    role: ({line}) => line.role,
+    ...pickColumns(displayedColumns, "component"),
+    hosts_etcd: ({line}) => line.hostsEtcd,
+    bought_item: (row) => findPurchase(row)?.item,
+    bought_count: (row) => findPurchase(row)?.count,
+    bought_vcpu_each: (row) => findPurchase(row)?.vcpu,
+    bought_memory_gib_each: (row) => findPurchase(row)?.memoryGiB,
+    bought_disk: (row) => findPurchase(row)?.disk?.item,
+    bought_disk_gib_each: (row) => findPurchase(row)?.disk?.sizeGiB,
+    bought_disk_iops: (row) => findPurchase(row)?.disk?.iops,
+    bought_disk_targets: (row) => findPurchase(row)?.disk?.targets,
+    bought_system_disk: (row) => findPurchase(row)?.systemDisk?.item,
+    bought_system_disk_gib_each: (row) => findPurchase(row)?.systemDisk?.sizeGiB,
+    ...pickColumns(displayedColumns, `instances ${AMOUNT_COLUMNS} storage_class iops fsync_p99_ms`),
+    usd_month: ({sum}) => sum.month,
+    cost_share: ({sum: {month}}) => (month && cost?.month.plan ? month.plan / cost.month.plan : undefined),
+    ...defineConstantValueColumns({
+      total_usd_month: cost?.month.plan,
+      total_usd_month_p10: interval && roundToCents(interval.p10),
+      total_usd_month_p90: interval && roundToCents(interval.p90),
+      price_book: cost && (cost.ownBook || cost.priceBook),
+      commitment: getCloudCommitmentTerm(cost)
+    }),
+    basis: ({line}) => line.basis,
+    notices: () => [...new Set(warnings.map(({code}) => code))].join(" "),
+    source: ({line}) => line.source,
+    source_title: (row) => findSource(row)?.title,
+    source_date: (row) => findSource(row)?.date ?? (findSource(row) && `undated, accessed ${findSource(row)?.read}`),
+    source_kind: (row) => findSource(row)?.kind,
+    ...defineConstantValueColumns({scenario: scenario.name, permalink, data_version: dataVersion}),
+    ...expandToLowPlanHighColumns({
+      ...pickColumns(displayedColumns, AMOUNT_COLUMNS),
+      usd_month: ({sum}: DetailedBomRow) => sum.month
+    }),
+    cluster_api_vcpu: loadColumn("clusterApi", "vcpu"),
+    cluster_api_memory_gib: loadColumn("clusterApi", "memoryGiB"),
+    platform_vcpu: loadColumn("platform", "vcpu"),
+    platform_memory_gib: loadColumn("platform", "memoryGiB"),
+    write_mb_per_second: ({line}) => line.writeMBps,
+    usd_at_start: ({sum}) => sum.atStart,
+    usd_each_month: ({sum}) => sum.eachMonth,
+    ...displayedColumns
+  };
+
+  const extras = listNonHardwareCosts(plan).map(({id, name: component, month, atStart}) => ({
+    line: {id, component},
+    lines: [],
+    regions: [GLOBAL_REGION],
+    sum: {month, eachMonth: month, atStart: atStart ?? undefined}
+  }));
+  return renderCsv(columns, [...listUnmergedBomRows(plan), ...extras]);
+}

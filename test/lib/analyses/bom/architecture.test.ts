@@ -1,0 +1,83 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {
+  type ArchitectureDiagram,
+  buildArchitectureDiagram,
+  findRegionBlastRadius,
+  formatClusterCardTitle
+} from "../../../../src/lib/analyses/bom/architecture.js";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {USD} from "../../../../src/lib/common/text/currency.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {onprem} from "../../../support/priced.js";
+
+function planArchitecture(input: ScenarioInput): ArchitectureDiagram {
+  const planned = plan(input, onprem);
+  return buildArchitectureDiagram(planned, buildBom(planned, {currency: USD}));
+}
+
+describe("architecture diagram", () => {
+  test("splits 1,800 clusters evenly across three regions with one management cluster each", () => {
+    const {regions, globalRegion} = planArchitecture(xl);
+    expect(globalRegion).toBe("us-west");
+    expect(regions.map(({name, workloadClusters, machines}) => [name, workloadClusters, machines])).toEqual([
+      ["us-west", 600, 15_000],
+      ["us-east", 600, 15_000],
+      ["eu", 600, 15_000]
+    ]);
+    expect(regions.flatMap(({cards}) => cards.map((card) => card.workloadClusters))).toEqual([600, 600, 600]);
+  });
+
+  test.each([1, 6, 200])("draws every VM once with %i management clusters", (managementClusters) => {
+    const input = {...xl, managementClusters};
+    const {global, regions} = planArchitecture(input);
+    const cards = regions.flatMap((region) => region.cards);
+    const outsideCards = [...global, ...regions.flatMap(({shared}) => shared)];
+    const vms =
+      sum(cards, ({ids, pools}) => ids.length * sum(pools, ({quantity}) => quantity)) +
+      sum(outsideCards, ({quantity}) => quantity);
+
+    expect(vms).toBe(plan(input, onprem).provisioned?.totals.instances.plan);
+    expect(new Set(cards.flatMap(({ids}) => ids)).size).toBe(managementClusters);
+    expect(cards.length).toBeLessThanOrEqual(12);
+  });
+
+  test("shows which region manages a region that has no management cluster of its own", () => {
+    const [, remote] = planArchitecture({...xl, layout: "multi"}).regions;
+    expect(remote).toMatchObject({name: "us-east", managedFrom: "us-west", cards: []});
+  });
+});
+
+describe("management cluster card titles", () => {
+  test.each([
+    [["mc1"], "mc1"],
+    [["mc9", "mc10", "mc11"], "mc9–mc11"],
+    [["mc1", "mc3", "mc4"], "mc1 and 2 more"]
+  ])("abbreviates %j as %s", (ids, title) => {
+    expect(formatClusterCardTitle({ids})).toBe(title);
+  });
+});
+
+describe("blast radius of a region failure", () => {
+  test("is only the failed region's clusters in a regional layout", () => {
+    const blastRadius = findRegionBlastRadius("eu", plan(xl, onprem), onprem);
+    expect(blastRadius).toMatchObject({down: 600, unmanaged: 0, dependentRegions: [], losesGlobalTier: false});
+    expect(blastRadius?.share).toBeCloseTo(1 / 3);
+  });
+
+  test("includes every region if the failed region hosts a centralized layout's management clusters", () => {
+    expect(findRegionBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
+      down: 600,
+      unmanaged: 1_200,
+      share: 1,
+      dependentRegions: ["us-east", "eu"],
+      losesGlobalTier: true
+    });
+  });
+
+  test("is undefined for an unknown region", () => {
+    expect(findRegionBlastRadius("apac", plan(xl, onprem), onprem)).toBeUndefined();
+  });
+});

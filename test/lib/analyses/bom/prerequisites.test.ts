@@ -1,0 +1,43 @@
+import {csvParse} from "d3";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {describeEtcdDiskTargets, listPrerequisites} from "../../../../src/lib/analyses/bom/prerequisites.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
+import {pricedCatalog} from "../../../support/library.js";
+
+const onprem = await pricedCatalog("onprem");
+const aws = await pricedCatalog("aws");
+
+describe("BOM CSV", () => {
+  const planned = plan(
+    {
+      vmManagerScope: "management-cluster",
+      clusters: 900,
+      layout: "multi",
+      managementClusters: 3,
+      etcdNodes: "own",
+      upgradeFirst: "canary"
+    },
+    onprem
+  );
+  const rows = csvParse(formatBomAsCsv(buildBom(planned)));
+
+  test("lists one Prism Central per management cluster, except for the canary", () => {
+    const withPrism = rows.filter((row) => row["Prerequisites (not priced)"]?.includes("Prism Central"));
+    expect(withPrism.map((row) => row["Management cluster"])).toEqual(["mc1", "mc2", "mc3"]);
+  });
+
+  test("lists etcd's IOPS and throughput targets only on the etcd row", () => {
+    const withTargets = rows.filter((row) => row["Management cluster"] === "mc1" && row["Min. etcd sequential IOPS"]);
+    expect(withTargets).toMatchObject([
+      {Tier: "Dedicated etcd", "Min. etcd sequential IOPS": "500", "Min. etcd throughput (MB/s)": "100"}
+    ]);
+  });
+});
+
+test("the only prerequisite of a plan with a managed control plane is a backup location", () => {
+  const planned = plan({provider: "aws", managedControlPlane: true}, aws);
+  expect(listPrerequisites(planned).map(({name}) => name)).toEqual(["Backup location"]);
+  expect(describeEtcdDiskTargets(planned)).toBe("");
+});

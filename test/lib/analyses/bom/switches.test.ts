@@ -1,0 +1,53 @@
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {
+  type BomTierToggleState,
+  getBomTierToggleState,
+  switchableBomTierIds
+} from "../../../../src/lib/analyses/bom/switches.js";
+import {USD} from "../../../../src/lib/common/text/currency.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import type {BomTierId} from "../../../../src/lib/inputs/tiers/registry.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {aws, onprem} from "../../../support/priced.js";
+
+function getSwitch(tier: BomTierId, input: ScenarioInput): BomTierToggleState {
+  const planned = plan(input, input.provider === "aws" ? aws : onprem);
+  return getBomTierToggleState(tier, planned, buildBom(planned, {currency: USD}));
+}
+
+const fleets: Readonly<Record<string, ScenarioInput>> = {
+  "the XL fleet": xl,
+  "a small fleet": {clusters: 15},
+  "a fleet on EKS": {clusters: 90, provider: "aws", managedControlPlane: true},
+  "a hierarchical layout": {...xl, layout: "hierarchical"},
+  "the guide's design": {...xl, basis: "guide"},
+  "the larger of both sizings": {...xl, basis: "larger"}
+};
+
+describe("on/off switches for optional BOM tiers", () => {
+  test.each(Object.entries(fleets))(
+    "turn their BOM tier on and off, unless the switch is read-only, for %s",
+    (_, input) => {
+      for (const tier of switchableBomTierIds) {
+        const {isOn, changes, lockedBecause} = getSwitch(tier, input);
+        if (lockedBecause) continue;
+
+        const flipped = getSwitch(tier, {...input, ...changes});
+        expect(flipped.isOn, tier).toBe(!isOn);
+        expect(getSwitch(tier, {...input, ...changes, ...flipped.changes}).isOn, tier).toBe(isOn);
+      }
+    }
+  );
+
+  test.each([
+    ["the XL fleet", []],
+    ["a small fleet", ["fleet"]],
+    ["a fleet on EKS", ["etcd", "fleet"]],
+    ["a hierarchical layout", ["fleet"]],
+    ["the guide's design", switchableBomTierIds]
+  ])("in %s, are read-only for exactly these BOM tiers: %j", (name, locked) => {
+    expect(switchableBomTierIds.filter((tier) => getSwitch(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
+  });
+});

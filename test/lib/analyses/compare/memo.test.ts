@@ -1,0 +1,189 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {shortlistLayoutScenarios} from "../../../../src/lib/analyses/compare/compare.js";
+import {comparedScenarioLetters} from "../../../../src/lib/analyses/compare/comparison.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {buildScaleOutThresholdRow} from "../../../../src/lib/analyses/compare/option-rows.js";
+import {formatUsd} from "../../../../src/lib/common/text/format.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {pricedCatalog} from "../../../support/library.js";
+
+const today = new Date("2026-11-22T23:00:00Z");
+const priced = await pricedCatalog("onprem");
+const cloud = await pricedCatalog("aws");
+const singleCluster: ScenarioInput = {clusters: 300, name: "One", basis: "guide"};
+const threeClusters: ScenarioInput = {...singleCluster, name: "Three", layout: "multi", managementClusters: 3};
+
+const buildOption = (letter: string, input: ScenarioInput, optionCatalog = priced) => ({
+  letter,
+  name: input.name ?? letter,
+  plan: plan(input, optionCatalog),
+  catalog: optionCatalog
+});
+
+const inCloud = {...singleCluster, priceBook: "aws"} as const;
+const threeInCloud = {...threeClusters, ...inCloud, name: ""};
+const buildMemo = (inputs: readonly ScenarioInput[], selected = 0) => {
+  const options = inputs.map((input, index) =>
+    buildOption(comparedScenarioLetters[index] ?? "", input, input.priceBook ? cloud : priced)
+  );
+  return buildDecisionMemo(options, priced, today, selected);
+};
+const summarize = (inputs: readonly ScenarioInput[], selected = 0) => {
+  const {options, fleet} = buildMemo(inputs, selected);
+  return summarizeSelectedPlan(options, fleet, priced, selected);
+};
+
+describe("decision memo summary", () => {
+  // On demand nothing is prepaid, so the TCO is the sum of the monthly costs.
+  const [cheaper = 0, costlier = 0] = buildMemo([inCloud, threeInCloud]).options.map(({forecast: years}) =>
+    Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
+  );
+
+  test("states the selected option's TCO, and the extra cost and benefit of a costlier option", () => {
+    const summary = summarize([inCloud, threeInCloud]);
+    expect(summary).toContain(
+      `Option A is selected: One, one management cluster, with a 3-year TCO of ${formatUsd(cheaper)}.`
+    );
+    expect(summary).toContain("It has the lowest 3-year TCO. No other option needs fewer VMs.");
+    expect(summary).toContain(
+      `${formatUsd(costlier - cheaper)} higher. Unlike the selected option, it can recover from the failure of a management cluster`
+    );
+  });
+
+  test('describes a costlier option that the user chose as "selected", never "recommended"', () => {
+    const summary = summarize([inCloud, threeInCloud], 1);
+    expect(summary).toMatch(/^Option B is selected/);
+    expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but that option must rebuild`);
+    expect(summary).not.toMatch(/recommend|lowest/i);
+  });
+
+  test("does not call an option cheaper if it plans for a smaller fleet", () => {
+    expect(summarize([inCloud, {...inCloud, clusters: 10}])).not.toMatch(/lower|lowest/);
+  });
+
+  test('omits the label "Option A" if there is only one option', () => {
+    expect(summarize([inCloud])).toMatch(/^Selected design: /);
+  });
+
+  test("uses the display currency", () => {
+    expect(summarize([{...inCloud, currency: {EUR: 2}}, threeInCloud])).toMatch(/^[^$]*€[^$]*$/);
+  });
+
+  test('says "There are no options to compare yet" for an empty list of plans', () => {
+    expect(summarizeSelectedPlan([], "", priced)).toBe("There are no options to compare yet.");
+  });
+});
+
+describe("decision memo", () => {
+  test("starts with a warning if the selected option cannot fail over within its capacity limits", () => {
+    const {warnings} = buildMemo([{clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"}]);
+    expect(warnings[0]).toMatch(/^No failover capacity\. /);
+  });
+
+  test("lists the default fleet growth as an assumption", () => {
+    const assumptions = buildMemo([{clusters: 1_000}]).assumptions.flatMap((group) => group.assumptions);
+    expect(assumptions).toContainEqual({label: "Growth", value: "20% per year", isDefault: true});
+    // 1,000 × 1.2³ = 1,728 clusters of 20 machines.
+    expect(assumptions.map(({value}) => value)).toContain("1,728 clusters, 34,560 machines");
+  });
+
+  test("lists every setting that the user changed, and omits cloud defaults for an on-premises plan", () => {
+    const {assumptions} = buildMemo([{clusters: 100, objectRetentionDays: 396, etcdNodes: "own"}]);
+    const all = assumptions.flatMap((group) => group.assumptions);
+    expect(all.flatMap(({value, isDefault}) => (isDefault ? [] : value))).toEqual(["100", "Dedicated", "396 days"]);
+    expect(all.map(({label}) => label)).not.toContain("Commitment");
+  });
+});
+
+describe("the management cluster layouts that a decision memo compares", () => {
+  test("are the selected layout and up to two that beat it on a measure such as cost or redundancy", () => {
+    const layoutsFor = (input: ScenarioInput) =>
+      shortlistLayoutScenarios(input, cloud).map((each) => plan(each, cloud).management.layout);
+    const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
+    expect(layoutsFor({clusters: 300})).toEqual(["single", "multi"]);
+    // Several management clusters in one region require as much hardware as the regional layout.
+    expect(layoutsFor({clusters: 300, regions})).toEqual(["single", "regional"]);
+    // AWS is more expensive in Europe.
+    expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]);
+    // The regional layout has no global tier.
+    expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual([
+      "hierarchical",
+      "regional",
+      "single"
+    ]);
+    // A single management cluster would exceed its limits.
+    expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single");
+  });
+
+  test('are named after the plan and the layout, as in "Q3, Centralized"', () => {
+    expect(shortlistLayoutScenarios({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
+      "Q3",
+      "Q3, Centralized"
+    ]);
+  });
+});
+
+describe("the capacity row in the decision memo's comparison table", () => {
+  test('is labeled "Next management cluster", or "Capacity exceeded" if no compared layout can add one', () => {
+    const buildRow = (...inputs: ScenarioInput[]) => {
+      const {name, values} = buildScaleOutThresholdRow(buildMemo(inputs).options);
+      return [name, ...values];
+    };
+    // At 20 machines per cluster, cluster 801 exceeds 80% of the 20,000 benchmarked Machines.
+    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 801 clusters"]);
+    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 801 clusters"]);
+    expect(buildRow({clusters: 300}, {clusters: 300, layout: "single"})).toEqual([
+      "Next management cluster",
+      "At 801 clusters",
+      "At 801 clusters"
+    ]);
+  });
+});
+
+describe("the decision that a memo requests", () => {
+  test("names the first reservation and the missing failover capacity", () => {
+    // NKP requires at least 3 × 4 + 4 × 8 vCPU.
+    expect(buildMemo([{clusters: 60}]).decision).toMatch(/without failover capacity, and reserve 44 vCPU/);
+  });
+
+  test("is empty if the design exceeds a limit", () => {
+    expect(buildMemo([{clusters: 1_100, managementClusters: 1}]).decision).toBe("");
+  });
+
+  test("requires a third management cluster if one survivor would exceed Rancher's 5,000 machines", () => {
+    const [warning] = buildMemo([{clusters: 350, machines: 9_000, platform: "rancher"}]).warnings;
+    expect(warning).toMatch(/would require 3 management clusters, \d+ spare vCPU/);
+  });
+
+  test("requires a spare management cluster in each region", () => {
+    // Each region has 22,000 Machines, which require two management clusters after a failure.
+    const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
+    const [warning] = buildMemo([{clusters: 1_800, machines: 66_000, regions}]).warnings;
+    expect(warning).toContain("would require 9 management clusters");
+  });
+
+  test("prices failover for a small fleet as a second, identical management cluster", () => {
+    const monthly = formatUsd(Math.round(plan({clusters: 60}, priced).cost?.month.plan ?? 0));
+    const [warning] = buildMemo([{clusters: 60}]).warnings;
+    expect(warning).toContain("would require 2 management clusters (");
+    expect(warning).toContain(`+${monthly}/month`);
+  });
+});
+
+describe("the options of a memo", () => {
+  // 18,000 Machines require two management clusters, so one of the three regions is managed remotely.
+  const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
+
+  test("include one management cluster per region, with its smaller blast radius", () => {
+    const options = shortlistLayoutScenarios({clusters: 900, regions}, priced);
+    expect(options).toContainEqual(expect.objectContaining({layout: "regional"}));
+    expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 67%");
+  });
+
+  test("are compared directly if only the server delivery date separates their forecasts", () => {
+    const summary = summarize([{clusters: 200}, {clusters: 200, hosts: "new"}], 1);
+    expect(summary).toMatch(/Option A's 3-year TCO is \S+ lower/);
+  });
+});

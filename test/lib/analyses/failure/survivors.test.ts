@@ -1,0 +1,70 @@
+// Checks that the failure analysis takes the surviving hardware as it is.
+
+import {describe, expect, test} from "vitest";
+import {
+  analyzeZoneClusterAndRegionOutages,
+  explainPlanOrFailureValue
+} from "../../../../src/lib/analyses/failure/failure.js";
+import type {FailureScope} from "../../../../src/lib/analyses/failure/losses.js";
+import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {onprem} from "../../../support/priced.js";
+
+const inRegions = (...shares: number[]) => shares.map((share, index) => ({name: "abc".charAt(index), share}));
+
+function findWorst(input: ScenarioInput, scope: FailureScope) {
+  const planned = plan(input, onprem);
+  return {planned, row: findWorstFailure(analyzeZoneClusterAndRegionOutages(planned, onprem), scope)};
+}
+
+describe("the failure of a management cluster", () => {
+  test("overloads the only survivor in its region", () => {
+    const {planned, row} = findWorst(
+      {clusters: 2_100, machines: 52_500, regions: inRegions(0.4, 0.36, 0.24), managementClusters: 7},
+      "management-cluster"
+    );
+    expect(planned.management.regions.map(({managementClusters}) => managementClusters)).toEqual([3, 2, 2]);
+    expect(row).toMatchObject({region: "b", outcome: "taken-over-with-more", survived: false});
+    // The survivor's 18,900 machines need three control plane nodes of 6 vCPU and 24 GiB instead of 4 and 16.
+    expect(row.missing.byRole.find(({role}) => role === "control-plane")).toMatchObject({
+      vcpu: 3 * 2,
+      memoryGiB: 3 * 8
+    });
+    expect(explainPlanOrFailureValue(planned, onprem, "failure.rows.1.missing.vcpu").value).toBe(row.missing.vcpu);
+  });
+
+  test("is tested in a region that does not have the largest management cluster", () => {
+    // In a, two survivors share 36,000 machines. In b, one would have 22,000, which exceeds the benchmark of 20,000.
+    const {row} = findWorst(
+      {
+        clusters: 2_900,
+        machines: 58_000,
+        provider: "other",
+        regions: inRegions(36 / 58, 22 / 58),
+        managementClusters: 5
+      },
+      "management-cluster"
+    );
+    expect(row.region).toBe("b");
+    expect(row.exceeds).toContainEqual(expect.stringContaining("22,000"));
+  });
+});
+
+describe("the global tier", () => {
+  const fleet = {clusters: 900, regions: inRegions(0.3, 0.7), centraliseMetrics: true};
+
+  test("loses a third of its VMs with a zone of the first region, of which one is a spare", () => {
+    const {planned, row} = findWorst(fleet, "site");
+    const stores = Number(planned.bill.find(({role}) => role === "thanos-store")?.instances);
+    expect(row.region).toBe("a");
+    expect(row.missing.byRole.find(({role}) => role === "thanos-store")?.nodes).toBe(Math.ceil(stores / 3) - 1);
+  });
+
+  test("loses its metrics history with the first region", () => {
+    const rows = analyzeZoneClusterAndRegionOutages(plan(fleet, onprem), onprem).rows.filter(
+      ({losesMetrics}) => losesMetrics
+    );
+    expect(rows).toMatchObject([{scope: "region", id: "a", message: expect.stringContaining("without history")}]);
+  });
+});

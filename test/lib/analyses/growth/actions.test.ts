@@ -1,0 +1,135 @@
+import {describe, expect, test} from "vitest";
+import {buildActionPlan, buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/actions.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {hasCapacity} from "../../../../src/lib/model/evaluation/violations.js";
+import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {aws, onprem} from "../../../support/priced.js";
+
+const TODAY = "2026-12-22";
+const summarize = (input: ScenarioInput, catalog = onprem) =>
+  buildExportedGrowthForecast(plan(input, catalog).scenario, catalog, TODAY);
+
+describe("the monthly forecast up to a target fleet size and date", () => {
+  test("is undefined without a growth target", () => {
+    expect(summarize({clusters: 60})).toBeUndefined();
+  });
+
+  test("runs from next month to the target date, with yearly costs that add up to the total", () => {
+    const outlook = summarize({clusters: 60, to: 200, by: "2028-12-01"})?.outlook;
+    expect(outlook?.months).toHaveLength(24);
+    expect(outlook?.months[0]).toMatchObject({date: "2027-01-01", clusters: 60, machines: 1_200});
+    expect(outlook?.months.at(-1)).toMatchObject({date: "2028-12-01", clusters: 200, machines: 4_000});
+    expect(outlook?.years.map(({year, months}) => [year, months])).toEqual([[2027, 12], [2028, 11]]); // biome-ignore format: pairs
+    const cents = (outlook?.months ?? []).slice(0, -1).map(({usd}) => Math.round(100 * (usd ?? Number.NaN)));
+    expect(outlook?.total).toBeCloseTo(cents.reduce((a, b) => a + b) / 100, 6);
+    expect(outlook?.years.reduce((sum, {usd}) => sum + usd, 0)).toBeCloseTo(outlook?.total ?? 0, 6);
+  });
+
+  test("treats a past target date as next month", () => {
+    expect(summarize({clusters: 60, to: 70, by: "2020-01-01"})?.outlook.months.map(({clusters}) => clusters)).toEqual([
+      60, 70
+    ]);
+  });
+
+  test("looks at most ten years ahead", () => {
+    expect(summarize({clusters: 60, to: 70, by: "2050-01-01"})?.outlook.months).toHaveLength(121);
+  });
+});
+
+describe("the schedule of actions that fleet growth requires", () => {
+  test("dates every action no earlier than today and no later than its deadline", () => {
+    const onHosts = summarize({
+      vmManagerScope: "management-cluster",
+      clusters: 60,
+      to: 900,
+      by: "2028-12-01",
+      ownHosts: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}
+    });
+    expect(new Set(onHosts?.actions.map(({kind}) => kind))).toEqual(
+      new Set(["reserve", "order", "version", "management-clusters"])
+    );
+    expect(onHosts?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
+    const cloud = buildActionPlan(
+      forecastGrowth({clusters: 140, provider: "aws", capiVersion: "v1.11"}, aws, TODAY),
+      aws
+    );
+    expect(cloud.map(({kind}) => kind)).toEqual(expect.arrayContaining(["order", "quota", "flags"]));
+    for (const {date, neededBy} of [...cloud, ...(onHosts?.actions ?? [])]) {
+      expect(date >= TODAY).toBe(true);
+      expect(date <= neededBy).toBe(true);
+    }
+  });
+
+  test("schedules nothing after the target date", () => {
+    const actions = summarize({clusters: 60, provider: "nutanix", to: 200, by: "2028-12-01"})?.actions;
+    expect(actions?.filter(({neededBy}) => neededBy > "2028-12-01")).toEqual([]);
+  });
+
+  test("schedules new management clusters for the date that they are needed", () => {
+    const more = summarize({clusters: 400, provider: "nutanix", to: 900, by: "2028-12-01"})?.actions;
+    const managementActions = more?.filter(({kind}) => kind === "management-clusters") ?? [];
+    expect(managementActions.length).toBeGreaterThan(0);
+    for (const {date, neededBy} of managementActions) expect(date).toBe(neededBy);
+  });
+
+  test("includes the estimated price in an action to order another host", () => {
+    const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
+    const growing = buildActionPlan(
+      forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY),
+      onprem
+    );
+    // The price is that of the cheapest server of at least this size in data/prices/onprem.csv.
+    expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
+  });
+
+  test("schedules adding worker nodes and moving pods to them when a fleet outgrows a three-node management cluster", () => {
+    const findMoves = (clusters: number) =>
+      summarize({clusters, to: 468, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
+        what.startsWith("Add platform workers and move pods")
+      );
+    // Three nodes are enlarged for up to 59 clusters. After that, they get workers in the month in which they are full.
+    const {months, catalog: tables} = forecastGrowth(
+      {clusters: 8, to: 468, by: "2028-12-01", provider: "vsphere"},
+      onprem,
+      TODAY
+    );
+    const {design} = months.findLast(({fleet}) => fleet.clusters <= 59)?.plan ?? expect.fail("No month");
+    const full = months.find(({plan}) => !hasCapacity(evaluateFleet(design, plan.scenario, tables).violations));
+    expect(findMoves(8)).toMatchObject([{neededBy: full?.fleet.date, late: false}]);
+    expect(findMoves(70)).toEqual([]);
+  });
+
+  test("does not tell the user to start nodes that are already running", () => {
+    const ownNodes = {
+      controlPlanes: 3,
+      controlPlaneVcpu: 4,
+      controlPlaneGiB: 16,
+      workers: 3,
+      workerVcpu: 8,
+      workerGiB: 32
+    };
+    const forecast = summarize({clusters: 85, provider: "aws", to: 140, by: "2028-12-01", ownNodes}, aws);
+    expect(forecast?.outlook.months[0]?.has).toMatchObject({vcpu: 36, memoryGiB: 144});
+    expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
+  });
+
+  test("includes management clusters for growth during the servers' delivery time", () => {
+    // Three management clusters hold 48,000 machines with 20% headroom.
+    const fleet = {clusters: 1_900, machines: 47_500, provider: "metal3", basis: "demand", hosts: "new"} as const;
+    const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
+    const [now, onDelivery] = [0, 3].map((month) => forecast.months[month]?.plan.management.clusters ?? 0) as [
+      number,
+      number
+    ];
+    expect(onDelivery).toBeGreaterThan(now);
+    expect(buildForecastHeadline(forecast).heading).toContain(
+      `Build ${onDelivery} management clusters on these servers`
+    );
+    expect(
+      buildActionPlan(forecast, forecast.catalog).find(({kind}) => kind === "management-clusters")?.what
+    ).toContain(`Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`);
+  });
+});

@@ -1,0 +1,165 @@
+import {describe, expect, test} from "vitest";
+import {subtractLeadTime} from "../../../../src/lib/analyses/growth/fleet.js";
+import {explainForecastValue, forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog} from "../../../support/library.js";
+import {aws, onprem} from "../../../support/priced.js";
+
+const TODAY = "2026-11-22";
+
+const {months} = forecastGrowth({clusters: 300, basis: "guide", horizon: 24, clustersPercent: 50}, onprem, TODAY);
+const current = plan({clusters: 300, basis: "guide"}, onprem);
+
+describe("growth forecast", () => {
+  test("traces a number in any forecast month or in the current plan to its formula", () => {
+    for (const month of [0, 7, 24]) {
+      const {plan: planned} = months[month] ?? {};
+      const value = (path: string) => explainForecastValue(months, current, onprem, `growth.${month}.${path}`).value;
+      expect(value("totals.nodes.plan")).toBe(planned?.totals.nodes.plan);
+      expect(value("cost.month.plan")).toBe(planned?.cost?.month.plan);
+      expect(value("limits.objects-per-type.utilisation")).toBe(
+        planned?.limits.find(({id}) => id === "objects-per-type")?.utilisation
+      );
+    }
+    expect(explainForecastValue(months, current, onprem, "totals.nodes.plan").value).toBe(22);
+  });
+
+  const cases: readonly [ScenarioInput, ScenarioInput][] = [
+    [{clusters: 300}, {horizon: 40}],
+    [
+      {clusters: 95, machines: 1_900, basis: "larger"},
+      {horizon: 24, per: "month", clustersPercent: 4, machinesPercent: 6}
+    ],
+    [
+      {clusters: 480, regions: ["a", "b", "c"].map((name) => ({name, share: 1 / 3}))},
+      {horizon: 20, mode: "linear", per: "month", clustersNumber: 60}
+    ]
+  ];
+
+  test("matches plan() for each month's fleet and inherited hardware", () => {
+    for (const [scenario, input] of cases) {
+      const {months} = forecastGrowth({...scenario, ...input}, onprem, TODAY);
+      expect(months.length).toBe((input.horizon ?? 0) + 1);
+      for (const {fleet, plan: planned} of months) {
+        const {clusters, machines} = fleet;
+        const {bill, cost, limits} = plan(
+          {...scenario, ...input, clusters, machines},
+          onprem,
+          fleet.month ? planned.constraints : {}
+        );
+        expect([planned.bill, planned.cost, planned.limits]).toEqual([bill, cost, limits]);
+      }
+    }
+  });
+
+  /** A limit is tight from this utilization, given the default headroom of 20%. */
+  const TIGHT = 0.8;
+
+  test("finds the first month in which each capacity limit is nearly reached or is exceeded", () => {
+    for (const [scenario, input] of cases) {
+      const {months, limits, growth} = forecastGrowth(
+        {...scenario, ...input, leadMonths: 5, leadDays: 10},
+        catalog,
+        TODAY
+      );
+      for (const {fleet, plan: planned} of months)
+        for (const limit of planned.limits) {
+          const limitForecast = limits.find(({id}) => id === limit.id);
+          if (limit.utilisation > 1) expect(limitForecast?.over?.month).toBeLessThanOrEqual(fleet.month);
+          if (limit.utilisation >= TIGHT) expect(limitForecast?.tight?.month).toBeLessThanOrEqual(fleet.month);
+          if (limitForecast?.over?.month === fleet.month) expect(limit.utilisation).toBeGreaterThan(1);
+          if (limitForecast?.tight?.month === fleet.month) expect(limit.utilisation).toBeGreaterThanOrEqual(TIGHT);
+        }
+      for (const {over} of limits) {
+        if (!over) continue;
+        expect(over.orderBy).toBe(subtractLeadTime(over.date, {months: 5, days: 10}));
+        expect(over.late).toBe(over.orderBy < TODAY);
+        expect(over.date).toBe(months[over.month]?.fleet.date);
+      }
+      expect(growth.settings.leadMonths).toBe(5);
+    }
+  });
+
+  test("dates the Prism Central limit, the next scale tier and its hardware order", () => {
+    // A Prism Central's 12,500 VMs are 625 clusters of 20. From 300 clusters at 10 per month, the fleet reaches 80%
+    // (500) in month 20, XL (510) in month 21 and the limit (630) in month 33.
+    const input = {
+      mode: "linear",
+      per: "month",
+      clustersNumber: 10,
+      leadMonths: 2,
+      leadDays: 14,
+      purchaseMonths: 1
+    } as const;
+    const {limits, tiers} = forecastGrowth(
+      {vmManagerScope: "management-cluster", clusters: 300, basis: "guide", managementClusters: 1, ...input},
+      catalog,
+      TODAY
+    );
+    const machines = limits.find(({id}) => id === "prism-vms");
+    expect(machines?.tight).toMatchObject({month: 20, date: "2028-08-01", orderBy: "2028-05-18"});
+    // Month 33 counts from December 2026. The order date is July 1 less 14 days.
+    expect(machines?.over).toMatchObject({month: 33, date: "2029-09-01", orderBy: "2029-06-17", late: false});
+    expect(tiers).toMatchObject([{month: 21, date: "2028-09-01", orderBy: "2028-06-17", from: "large", to: "xl"}]);
+    // This limit is exceeded two months earlier, with 610 of 600 clusters.
+    expect(limits[0]?.id).toBe("clusters-per-management-cluster");
+  });
+
+  test("links each new scale tier or management cluster to its hardware purchase", () => {
+    const input = {
+      mode: "linear",
+      per: "month",
+      clustersNumber: 10,
+      leadMonths: 2,
+      leadDays: 14,
+      purchaseMonths: 3
+    } as const;
+    const {tiers, purchases} = forecastGrowth({clusters: 300, basis: "guide", ...input}, catalog, TODAY);
+    const coveringPurchase = purchases.find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
+    expect(coveringPurchase?.added.nodes).toBeGreaterThan(0);
+    expect(tiers).toMatchObject([
+      {date: "2028-09-01", orderBy: coveringPurchase?.orderBy, purchase: coveringPurchase?.number}
+    ]);
+    const clouds = forecastGrowth({clusters: 500, priceBook: "aws", provider: "aws"}, aws, TODAY);
+    expect(clouds.scaleOuts.length).toBeGreaterThan(0);
+    for (const {date, orderBy, purchase} of clouds.scaleOuts) {
+      expect(orderBy).toBe(date);
+      expect(clouds.purchases.find(({number}) => number === purchase)?.date).toBe(date);
+    }
+  });
+
+  test("reports when and in which region the next management cluster is needed", () => {
+    // The XL tier has one management cluster per 600 clusters, apportioned to the two regions by Sainte-Laguë.
+    const regions = [
+      {name: "a", share: 0.5},
+      {name: "b", share: 0.5}
+    ];
+    const input = {mode: "linear", per: "month", clustersNumber: 100, horizon: 8} as const;
+    const {scaleOuts} = forecastGrowth(
+      {clusters: 1_000, machines: 20_000, regions, basis: "guide", ...input},
+      catalog,
+      TODAY
+    );
+    // Two are full at 1,200 clusters (month 2), a third is needed at 1,300 (month 3), and three are full at 1,800
+    // (month 8).
+    expect(scaleOuts).toMatchObject([{month: 3, date: "2027-03-01", region: "a", from: 1, to: 2, clusters: 3}]);
+  });
+
+  test("accumulates spending to the cent for the low, planned and high estimates", () => {
+    const {months} = forecastGrowth({clusters: 300, priceBook: "aws", horizon: 30}, aws, TODAY);
+    const cents = {low: 0n, plan: 0n, high: 0n};
+    for (const {spent, plan: planned} of months) {
+      for (const bound of ["low", "plan", "high"] as const) {
+        expect(spent?.[bound].toFixed(2)).toBe(
+          `${cents[bound] / 100n}.${String(cents[bound] % 100n).padStart(2, "0")}`
+        );
+        cents[bound] += BigInt((planned.cost?.month[bound] ?? 0).toFixed(2).replace(".", ""));
+      }
+    }
+  });
+
+  test("omits cumulative spending without prices", () => {
+    expect(forecastGrowth({clusters: 300}, catalog, TODAY).months[5]?.spent).toBeUndefined();
+  });
+});

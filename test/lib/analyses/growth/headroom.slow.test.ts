@@ -1,0 +1,321 @@
+import {rollup, sum} from "d3-array";
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
+import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
+import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
+import {
+  computeCurrentRemainingCapacity,
+  forecastRemainingCapacity
+} from "../../../../src/lib/analyses/growth/headroom/table.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
+import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildPlanFile} from "../../../../src/lib/outputs/plan.js";
+import {catalogs as books} from "../../../support/priced.js";
+import {scenario} from "../../../support/scenarios.js";
+import {tries} from "../../../support/tries.js";
+
+const TODAY = "2026-12-25";
+const catalogOf = (input: ScenarioInput) => books[resolvePriceBookId(input)];
+const forecastFleet = (input: ScenarioInput, horizon = 36) =>
+  forecastGrowth({...input, horizon}, catalogOf(input), TODAY);
+const headroomRows = (input: ScenarioInput) =>
+  computeCurrentRemainingCapacity(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
+const steps = (forecast: GrowthForecast) =>
+  buildActionPlan(forecast, forecast.catalog).map(({date, what}) => `${date} ${what}`);
+
+describe("the forecast of remaining capacity", () => {
+  test("accepts free host capacity that exactly equals the plan's vCPU and memory", () => {
+    const fits = (vcpu: number, memoryGiB: number) =>
+      forecastRemainingCapacity(forecastFleet({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
+    expect([fits(44, 176), fits(43, 176), fits(44, 175)]).toEqual([true, false, false]);
+    expect(headroomRows({free: {vcpu: 64, memoryGiB: 256}}).filter(({id}) => id.startsWith("hosts/"))).toMatchObject([
+      {name: "Host CPU", used: 44, capacity: 64, later: null},
+      {name: "Host memory", used: 176, capacity: 256}
+    ]);
+    expect(headroomRows({free: {vcpu: 64}}).filter(({id}) => id.startsWith("hosts/"))).toHaveLength(1);
+  });
+
+  test("tells the user to order another host if the existing hosts lack CPU", () => {
+    const forecast = forecastFleet({free: {vcpu: 30, memoryGiB: 256}});
+    expect(buildForecastHeadline(forecast)).toMatchObject({
+      heading:
+        "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts. You need 1 more host now.",
+      lead: expect.stringContaining("Bottleneck: host CPU. 60 clusters require 44 vCPU (available: 30 vCPU).")
+    });
+    // The price is that of the server in data/prices/onprem.csv.
+    expect(steps(forecast)[0]).toBe(`${TODAY} Order 1 more host for about $35,000`);
+    expect(forecast.money).toMatchObject({atStart: 35_000, servers: 1, later: 0});
+    expect(forecast.money?.eachMonth).toBe(forecastFleet({}).money?.eachMonth);
+  });
+
+  test("reports insufficient capacity when there are only two hosts for three etcd members", () => {
+    expect(
+      forecastRemainingCapacity(forecastFleet({free: {vcpu: 99, memoryGiB: 999, hosts: 2}})).shortages
+    ).toMatchObject([{month: 0, clusters: 0, reason: "hosts/hosts"}]);
+  });
+
+  test("recommends larger hosts when a worker node fits on none of them", () => {
+    // A 64 GiB host, less 40 GiB for storage and hypervisor, cannot hold a 32 GiB worker.
+    expect(steps(forecastFleet({ownHosts: {hosts: 4, cores: 16, memoryGiB: 64}}))[0]).toContain(
+      "Provision larger hosts"
+    );
+  });
+
+  test("counts only 80% of each capacity limit as usable", () => {
+    const rows = headroomRows({vmManagerScope: "management-cluster", clusters: 60});
+    // The limits are 20,000 Machines, 12,500 VMs per Prism Central and 10,000 namespaces. Each cluster has 20
+    // machines.
+    expect(
+      ["objects-per-type", "prism-vms", "namespaces"].map((id) => rows.find((row) => row.id === id))
+    ).toMatchObject([
+      {used: 1_200, capacity: 16_000, clusters: 800},
+      {used: 1_200, capacity: 10_000, clusters: 500},
+      {used: 60, capacity: 8_000, clusters: 8_000}
+    ]);
+  });
+
+  test('schedules one "Plan more management clusters" action when the fleet outgrows its only management cluster', () => {
+    const forecast = forecastFleet({vmManagerScope: "management-cluster", clusters: 450, layout: "single"});
+    // Month 8 has 450 × 1.2^(8/12) = 508 clusters, the first count above the 500 that one Prism Central supports.
+    expect(buildActionPlan(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
+      {neededBy: "2027-09-01", reason: "prism-vms", what: "Plan more management clusters"}
+    ]);
+    expect(forecastRemainingCapacity(forecast).months.at(-1)?.capacity).toBe(500);
+  });
+
+  test("schedules an etcd quota increase and extra workers for a running cluster", () => {
+    const control = {controlPlanes: 3, controlPlaneVcpu: 4, controlPlaneGiB: 16};
+    const ownNodes = {...control, workers: 3, workerVcpu: 8, workerGiB: 32, etcdQuotaGiB: 2};
+    const forecast = forecastFleet({
+      clusters: 180,
+      provider: "aws",
+      growthPercent: 40,
+      ownNodes,
+      measured: {etcdDbMB: 3}
+    });
+    const {rows, months} = forecastRemainingCapacity(forecast);
+    expect(rows[0]).toMatchObject({id: "etcd-db", capacity: expect.closeTo((0.75 * 2 * 2 ** 30) / 1e6)});
+    const done = steps(forecast).map((step) => step.slice(11));
+    expect(done.filter((what) => /etcd quota|worker|^Launch/.test(what)).slice(0, 2)).toEqual([
+      "Raise the etcd quota",
+      "Add 1 worker with 8 vCPU and 32 GiB RAM, the same size as your existing workers"
+    ]);
+    for (const {clusters, capacity} of months) expect(capacity).toBeGreaterThanOrEqual(clusters);
+  });
+
+  test("detects that capacity runs out when machines grow but the cluster count does not", () => {
+    const forecast = forecastGrowth({clusters: 400, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
+    // Month 11 has 8,000 × 1.3^(11/12) = 10,175 machines, the first count above 10,000. At 25.44 machines per cluster,
+    // the capacity is 393 clusters.
+    expect(forecastRemainingCapacity(forecast).shortages.find(({kind}) => kind === "management")).toMatchObject({
+      month: 11,
+      clusters: 393
+    });
+  });
+
+  test('says "3 small VMs are enough" for 8 clusters, unless the fleet will outgrow them or the hosts lack room', () => {
+    const small = {clusters: 8, provider: "vsphere"} as const;
+    expect(buildForecastHeadline(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
+    expect(
+      [{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastHeadline(forecastFleet({...small, ...more})).isSmall)
+    ).toEqual([false, false]);
+  });
+
+  test('is exported in the "room" field of the plan JSON', () => {
+    const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
+    const {room} = buildPlanFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
+    expect(room).toEqual({
+      freePercent: 20,
+      clusters: 500,
+      next: expect.anything(),
+      ...forecastRemainingCapacity(forecastFleet(input))
+    });
+  });
+});
+
+/** Checks whether a plan fits the hardware and management clusters that have been added by the given month. */
+function fitsIn(month: number, planned: Plan, {months, purchases, scaleOuts, growth}: GrowthForecast): boolean {
+  const start = months[0]?.plan as Plan;
+  const done = purchases.filter((item) => item.month <= month);
+  const maxCount = (first: number, counts: readonly number[]) => Math.max(first, ...counts);
+  const isManaged = planned.management.regions.every(({name, managementClusters}, index) => {
+    const later = scaleOuts.flatMap((rise) => (rise.region === name && rise.month <= month ? rise.to : []));
+    return managementClusters <= maxCount(start.management.regions[index]?.managementClusters ?? 0, later);
+  });
+  const hostsIn = (name: string, key: "hosts" | "drives") =>
+    maxCount(
+      0,
+      done.flatMap((item) => item[key].flatMap(({region, after}) => (region === name ? after : [])))
+    );
+  const lines = (candidate: Plan) => candidate.provisioned?.lines ?? [];
+  const total = (boughtLines: NonNullable<Plan["provisioned"]>["lines"], key: "vcpu" | "memoryGiB") =>
+    sum(boughtLines, (item) => item.count.plan * item[key].plan);
+  const {priceBook, hosts, free} = growth.scenario;
+  if (!isManaged) return false;
+  if (priceBook !== "onprem") {
+    const sizes = (candidate: Plan) =>
+      rollup(
+        lines(candidate),
+        (all) => ({
+          nodes: sum(all, ({count}) => count.plan),
+          vcpu: total(all, "vcpu"),
+          memoryGiB: total(all, "memoryGiB")
+        }),
+        ({region, role}) => `${region}/${role}`
+      );
+    const added = done.flatMap((item) => item.lines);
+    return Array.from(sizes(planned)).every(([key, size]) =>
+      (["nodes", "vcpu", "memoryGiB"] as const).every((resource) => {
+        const after = added.flatMap(({region, role, after}) => (`${region}/${role}` === key ? after[resource] : []));
+        return size[resource] <= maxCount(sizes(start).get(key)?.[resource] ?? 0, after);
+      })
+    );
+  }
+  if (hosts === "new")
+    return (planned.cost?.hosts ?? []).every(
+      (regionHosts) =>
+        regionHosts.hosts.plan <= hostsIn(regionHosts.region, "hosts") &&
+        regionHosts.drives.plan <= hostsIn(regionHosts.region, "drives")
+    );
+  const reserved = done.at(-1)?.reserved?.after;
+  if (!free.memoryGiB)
+    return (["vcpu", "memoryGiB"] as const).every(
+      (resource) => total(lines(planned), resource) <= (reserved?.[resource] ?? 0)
+    );
+  // A host has 384 GiB, less 32 for storage and 8 for the hypervisor.
+  return growth.scenario.regions.every(({name}, index) => {
+    const there = lines(planned).filter(({region}) => region === name || (region === "global" && index === 0));
+    return total(there, "memoryGiB") <= (free.memoryGiB ?? 0) + 344 * hostsIn(name, "hosts");
+  });
+}
+
+const fleets: fc.Arbitrary<ScenarioInput> = fc
+  .record({
+    clusters: fc.noBias(fc.integer({min: 0, max: 1_000})).map((step) => Math.round(4_000 ** (step / 1_000))),
+    density: fc.integer({min: 3, max: 40}),
+    regions: fc.integer({min: 1, max: 3}).map(createEqualRegions),
+    provider: fc.constantFrom("nutanix", "vsphere", "metal3", "aws", "azure", "gcp"),
+    growthPercent: fc.integer({min: -20, max: 150}),
+    centraliseMetrics: fc.boolean(),
+    memoryGiB: fc.option(fc.integer({min: 40, max: 1_500}))
+  })
+  .map(({density, memoryGiB, ...fleet}) => ({
+    ...fleet,
+    machines: density * fleet.clusters,
+    ...(memoryGiB && ["nutanix", "vsphere"].includes(fleet.provider) && {free: {memoryGiB}})
+  }));
+
+/** This fleet's next management cluster is in a region that has no servers yet. */
+const secondRegionSoon: ScenarioInput = {
+  clusters: 862,
+  machines: 5_172,
+  regions: createEqualRegions(2),
+  provider: "metal3",
+  centraliseMetrics: true
+};
+
+/** Prometheus moves to dedicated nodes during this fleet's first reservation and outgrows it. */
+const metricsMoveOut: ScenarioInput = {
+  clusters: 191,
+  machines: 955,
+  provider: "vsphere",
+  growthPercent: 26,
+  centraliseMetrics: true
+};
+
+/** These fleets outgrow their capacity repeatedly, so that a short run also covers enough shortages. */
+const fastInCloud: ScenarioInput = {clusters: 600, machines: 12_000, provider: "aws", growthPercent: 120};
+const fastOnHosts: ScenarioInput = {clusters: 400, machines: 8_000, growthPercent: 120, free: {memoryGiB: 256}};
+
+describe("remaining capacity and scheduled purchases", () => {
+  test("schedules a purchase exactly when the fleet outgrows its reported capacity", () => {
+    let shortages = 0;
+    fc.assert(
+      fc.property(fleets, (input) => {
+        const forecast = forecastFleet(input, 21);
+        const headroom = forecastRemainingCapacity(forecast);
+        const above = headroom.months.filter(
+          ({clusters}, month) => month && clusters > (headroom.months[month - 1]?.capacity ?? clusters)
+        );
+        const buying = buildActionPlan(forecast, forecast.catalog).filter(
+          ({kind, neededBy, what}) =>
+            ["order", "reserve", "management-clusters"].includes(kind) &&
+            neededBy > forecast.growth.start &&
+            !what.startsWith("Add platform workers and move pods")
+        );
+        expect([...new Set(buying.map(({neededBy}) => neededBy))].sort()).toEqual(above.map(({date}) => date));
+        expect(buying.filter(({reason}) => !reason)).toEqual([]);
+        shortages += above.length;
+
+        for (const [month, {clusters, capacity}] of headroom.months.entries()) {
+          expect(capacity).toBeGreaterThanOrEqual(clusters);
+          if (capacity === null || capacity === headroom.months[month - 1]?.capacity) continue;
+          const fits = (count: number) =>
+            fitsIn(month, forecast.planFleet(scaleScenarioToClusterCount(forecast.growth.scenario, count)), forecast);
+          expect([month, capacity, fits(Math.max(1, capacity - 1)), fits(capacity), fits(capacity + 1)]).toEqual([
+            month,
+            capacity,
+            true,
+            true,
+            false
+          ]);
+        }
+        expect(headroom.rows[0]?.clusters).toBe(headroom.enough);
+      }),
+      {
+        numRuns: tries(300, 12),
+        endOnFailure: true,
+        examples: [[secondRegionSoon], [metricsMoveOut], [fastInCloud], [fastOnHosts]]
+      }
+    );
+    expect(shortages).toBeGreaterThan(tries(300, 12) / 2);
+  });
+
+  test("starts the forecast after server delivery if no growth target is set", () => {
+    const input = {clusters: 1_800, machines: 45_000, provider: "metal3", centraliseMetrics: true} as const;
+    const {growth, money, months} = forecastFleet(input);
+    // Three months after December 25 is March 25.
+    expect(growth.start).toBe("2027-04-01");
+    expect(money).toMatchObject({forGrowth: 0, atStart: months[0]?.plan.cost?.upfront.plan});
+    const others = [{startsOnDelivery: false}, {to: 2_000}, {hosts: "existing"}, {provider: "aws"}] as const;
+    expect(others.map((other) => forecastFleet({...input, ...other}, 1).growth.start)).toEqual(
+      others.map(() => "2027-01-01")
+    );
+  });
+
+  test("reports finite numbers and a capacity equal to the first limit reached, for any scenario", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        const forecast = forecastFleet({...input, growthPercent: 80}, 3);
+        const {enough, rows} = forecastRemainingCapacity(forecast);
+        expect(
+          JSON.stringify([buildForecastHeadline(forecast), buildActionPlan(forecast, forecast.catalog)])
+        ).not.toMatch(/NaN|undefined|Infinity/);
+        for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
+        expect(rows[0]?.clusters).toBe(enough);
+      }),
+      {numRuns: tries(60, 4), endOnFailure: true}
+    );
+  }, 600_000);
+
+  test("counts servers ordered for growth as capacity", () => {
+    const forecast = forecastFleet({
+      clusters: 1_800,
+      machines: 45_000,
+      provider: "metal3",
+      centraliseMetrics: true,
+      startsOnDelivery: false
+    });
+    const {rows} = forecastRemainingCapacity(forecast);
+    expect(rows[0]?.id).toBe("objects-per-type");
+    expect(forecast.money?.forGrowth).toBeGreaterThan(0);
+    expect(rows.find(({id}) => id === "hosts/memoryGiB")).toMatchObject({
+      name: "Server memory",
+      note: `${forecast.money?.servers} servers, N+1`
+    });
+  });
+});

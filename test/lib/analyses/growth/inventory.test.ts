@@ -1,0 +1,70 @@
+import {describe, expect, test} from "vitest";
+import {
+  computeServerAndCommitmentCosts,
+  type MonthlyServerAndCommitmentNeeds,
+  type ServerOrCloudCommitment
+} from "../../../../src/lib/analyses/growth/inventory.js";
+
+/** Builds units with a three-month term that is prepaid at $30 per unit, or $10/month. */
+const prepaid = (
+  units: number,
+  kind = "m6a",
+  rest: Partial<ServerOrCloudCommitment> = {}
+): ServerOrCloudCommitment => ({
+  kind,
+  region: "us-east-1",
+  family: kind,
+  termMonths: 3,
+  units,
+  monthlyPerUnit: 10,
+  upfrontPerUnit: 30,
+  ...rest
+});
+const month = (clusters: number, ...all: ServerOrCloudCommitment[]): MonthlyServerAndCommitmentNeeds => ({
+  fleet: {clusters, machines: 10 * clusters},
+  assets: all,
+  monthsCovered: 1
+});
+
+describe("cost of prepaid capacity", () => {
+  test("includes unused instances until their commitment ends, and renews only those still needed", () => {
+    // Eight units cost $240 for three months. The fleet then needs five and four, and four are renewed for $120.
+    expect(
+      computeServerAndCommitmentCosts([
+        month(8, prepaid(8)),
+        month(5, prepaid(5)),
+        month(4, prepaid(4)),
+        month(4, prepaid(4))
+      ])
+    ).toMatchObject([
+      {idle: 0, share: 80, bought: 240, renewed: 0},
+      {idle: 30, share: 80, bought: 0, renewed: 0},
+      {idle: 40, share: 80, bought: 0, renewed: 0},
+      {idle: 0, share: 40, bought: 0, renewed: 120}
+    ]);
+  });
+
+  test("charges only for added instances, including those bought ahead of need", () => {
+    const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
+    const bought = (monthsAhead: number) =>
+      computeServerAndCommitmentCosts(
+        growing.map((entry, index) => (index === 1 ? {...entry, monthsCovered: monthsAhead} : entry))
+      ).map((cost) => cost.purchased);
+    expect(bought(1)).toEqual([60, 30, 60, 0]);
+    expect(bought(2)).toEqual([60, 90, 0, 0]);
+    // The two initial units expire in month 3 and are renewed for $60.
+    expect(computeServerAndCommitmentCosts(growing)[3]).toMatchObject({idle: 0, share: 50, bought: 0, renewed: 60});
+  });
+
+  test("amortizes to exactly the prepayment, with the rounding difference in the last month", () => {
+    // Over three months, $100 is $33.33 twice and then $33.34.
+    const third = prepaid(1, "m6a", {monthlyPerUnit: 100 / 3, upfrontPerUnit: 100});
+    const costs = computeServerAndCommitmentCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
+    expect(costs.map(({share, rounding}) => [share, rounding])).toEqual([
+      [33.33, 0],
+      [33.33, 0],
+      [33.34, 0.01],
+      [33.33, 0]
+    ]);
+  });
+});

@@ -1,0 +1,77 @@
+// Checks what a forecast carries from month to month: the bucket's contents, the servers and the instances.
+
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {aws, onprem} from "../../../support/priced.js";
+
+const TODAY = "2026-12-28";
+const metrics = {clusters: 100, provider: "aws", centraliseMetrics: true, growthPercent: 0, horizon: 15} as const;
+
+describe("a new metrics bucket", () => {
+  test("is billed for the samples written so far", () => {
+    const {months, money} = forecastGrowth(metrics, aws, TODAY);
+    const {cost} = plan(metrics, aws);
+    const full = sum(cost?.lines ?? [], ({item, month}) => (item === "object/capacity" ? month.plan : 0));
+    const billedShare = (month: number) => 1 - (Number(cost?.month.plan) - Number(months[month]?.cost?.plan)) / full;
+
+    // Samples are kept for a year, plus a few days until they are deleted.
+    expect([0, 5, 14].map(billedShare)).toEqual([1 / 12, 6 / 12, 1].map((share) => expect.closeTo(share, 1)));
+    expect(money?.eachMonth).toBe(cost?.eachMonth.plan);
+  });
+
+  test("outgrows its initial size only when it has filled", () => {
+    const {months} = forecastGrowth({...metrics, growthPercent: 20}, aws, TODAY);
+    const sizes = months.map(({plan}) => plan.totals.objectTB.plan);
+    expect(sizes[9]).toBe(sizes[0]);
+    // Month 15 holds months 4 to 15, whose mean size is 1.2^(9.5 / 12) = 1.16× the first.
+    expect(Number(sizes[15]) / Number(sizes[0])).toBeCloseTo(1.16, 1);
+  });
+});
+
+describe("outgrown servers", () => {
+  test("are replaced at the full price of the new ones", () => {
+    const fleet = {
+      clusters: 20,
+      machines: 100,
+      to: 3_000,
+      by: "2029-12-01",
+      provider: "metal3",
+      bareMetal: true,
+      platform: "acm"
+    } as const;
+    const {months, money, purchases} = forecastGrowth(fleet, onprem, TODAY);
+    const month = months.findIndex(({fleet}) => fleet.date === money?.serversOutgrownOn);
+    const {cost} = months[month]?.plan ?? {};
+
+    expect(purchases.find((purchase) => purchase.month === month)).toMatchObject({
+      hosts: [{before: 0, added: cost?.hosts[0]?.hosts.plan}],
+      upfront: cost?.upfront.plan
+    });
+    expect(money?.later).toBeGreaterThanOrEqual(Number(cost?.upfront.plan));
+  });
+});
+
+describe("cloud workers", () => {
+  test("are added when the purchased instances are full, not the specified size", () => {
+    // No instance has 5 vCPU and 20 GiB, so both fleets run on 8 vCPU and 32 GiB.
+    const fleet = {
+      clusters: 50,
+      to: 600,
+      by: "2028-01-01",
+      provider: "aws",
+      observabilityNodes: "shared",
+      controllerNodes: "shared",
+      etcdNodes: "shared"
+    } as const;
+    const countFinalWorkers = (input: ScenarioInput) =>
+      forecastGrowth(input, aws, TODAY)
+        .months.at(-1)
+        ?.plan.bill.find(({role}) => role === "platform")?.nodes.plan ?? expect.fail("No workers");
+    expect(countFinalWorkers({...fleet, overrides: {"rule/worker-vcpu": 5, "rule/worker-memory": 20}})).toBe(
+      countFinalWorkers(fleet)
+    );
+  });
+});

@@ -1,0 +1,399 @@
+import {csvParse} from "d3";
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {buildActionPlan, buildHardwareAndCostForecast} from "../../../../src/lib/analyses/growth/actions.js";
+import {subtractLeadTime} from "../../../../src/lib/analyses/growth/fleet.js";
+import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
+import {describeNewCommitments, describePurchase} from "../../../../src/lib/analyses/growth/headline.js";
+import {getHardwareRequiredByPlan, hardwareResourceNames} from "../../../../src/lib/analyses/growth/inventory.js";
+import {listHardwareBoughtForGrowth} from "../../../../src/lib/analyses/growth/money.js";
+import {explainPaymentsVsAmortizedCost} from "../../../../src/lib/analyses/growth/purchases.js";
+import {formatNumber, formatUsd} from "../../../../src/lib/common/text/format.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {getPlanHardwareTotals, type Plan} from "../../../../src/lib/model/plan/plan.js";
+import {formatForecastReport, formatPurchasesCsv} from "../../../../src/lib/outputs/growth.js";
+import {catalog} from "../../../support/library.js";
+import {aws, catalogs as books, onprem} from "../../../support/priced.js";
+import {tries} from "../../../support/tries.js";
+
+const DECEMBER = "2026-12-21";
+const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+
+describe("forecast payments", () => {
+  test("keep amortizing idle servers when the fleet shrinks", () => {
+    const {months, payments} = forecastGrowth(
+      {
+        clusters: 2_500,
+        basis: "larger",
+        hosts: "new",
+        startsOnDelivery: false,
+        // Buying object storage as a service leaves only servers in the order, with no hard drives.
+        prices: {"onprem/object-usd-per-tb-month": 3.6},
+        clustersPercent: -30,
+        horizon: 61
+      },
+      books.onprem,
+      DECEMBER
+    );
+    const hostsIn = (month: number) => months[month]?.plan.cost?.hosts[0]?.hosts.plan ?? Number.NaN;
+    // The server in data/prices/onprem.csv costs $33,300 and is amortized over 60 months, at $555/month.
+    const bought = hostsIn(0) * 33_300;
+    expect(payments[0]).toMatchObject({from: "2027-01-01", months: 0, bought, total: bought});
+    for (const month of [12, 36, 59]) {
+      expect(hostsIn(month)).toBeLessThan(hostsIn(0));
+      expect(months[month]?.plan.cost?.hosts[0]?.server).toBe("two-sockets");
+      expect(months[month]?.idle).toBeCloseTo((hostsIn(0) - hostsIn(month)) * 555, 2);
+    }
+    // After 60 months, only the servers in use are replaced.
+    expect(months[60]?.paid).toMatchObject({bought: 0, renewed: hostsIn(60) * 33_300});
+    expect(months[60]?.cost).toEqual(months[60]?.plan.cost?.month);
+  });
+
+  test("add up to the cumulative amortized cost if a 3-year commitment ends in the forecast's last month", () => {
+    const regions = ["westeurope", "eastus", "japaneast"].map((name) => ({name, share: 1 / 3}));
+    const azure = {provider: "azure", priceBook: "azure", commitment: "3yr", platform: "cluster-api"} as const;
+    const forecast = forecastGrowth(
+      {clusters: 300, regions, layout: "regional", basis: "demand", ...azure},
+      books.azure,
+      DECEMBER
+    );
+    const {months, payments, purchases} = forecast;
+    expect(purchases).toEqual([]);
+    const inCents = (values: readonly number[]) => sum(values.map((usd) => Math.round(usd * 100)));
+    const paid = inCents(payments.map(({total}) => total));
+    expect(inCents([months.at(-1)?.spent?.plan ?? Number.NaN])).toBe(paid);
+    expect(inCents(months.slice(0, -1).map(({cost}) => cost?.plan ?? Number.NaN))).toBe(paid);
+    expect(explainPaymentsVsAmortizedCost(forecast, onprem)).toContain(
+      `amortized cost through January 2030 is ${formatUsd(paid / 100)}.`
+    );
+    // Each region has three control plane nodes and two workers of Standard_D4s_v5, at $0.090846, $0.075837 and
+    // $0.097956 per hour. That is $34,773.57 for 36 months of 730 hours, or $0.09 more than 36 × $965.93.
+    expect(payments[0]?.total).toBe(34_773.57);
+    const last = months[35];
+    expect((last?.cost?.plan ?? 0) - (last?.plan.cost?.month.plan ?? 0)).toBeCloseTo(0.09, 6);
+    expect(last?.idle).toBe(0);
+  });
+
+  test("are consistent with the plan's upfront and monthly costs at any growth rate", () => {
+    const book = fc.constantFrom("onprem", "aws", "azure", "gcp");
+    const fleet = fc.record({clusters: fc.integer({min: 20, max: 1_500}), density: fc.integer({min: 3, max: 30})});
+    const growth = fc.record({
+      clustersPercent: fc.integer({min: -50, max: 80}),
+      horizon: fc.integer({min: 1, max: 40})
+    });
+    const commitments = fc.constantFrom("on-demand", "1yr", "3yr");
+    fc.assert(
+      fc.property(book, fleet, growth, commitments, (priceBook, {clusters, density}, input, commitment) => {
+        const forecast = forecastGrowth(
+          {clusters, machines: clusters * density, hosts: "new", priceBook, commitment, ...input},
+          books[priceBook],
+          DECEMBER
+        );
+        expectAgreement(forecast, priceBook);
+      }),
+      {numRuns: tries(12, 4)}
+    );
+  });
+});
+
+function expectAgreement({months, payments, purchases}: GrowthForecast, priceBook: keyof typeof books): void {
+  const [start, ...years] = payments;
+  const {cost} = months[0]?.plan ?? {};
+  if (!cost || !start) throw new Error("The plan has no prices.");
+  const forGrowth = months.slice(0, 1).flatMap(listHardwareBoughtForGrowth);
+  expect(start.total).toBeCloseTo(
+    cost.upfront.plan + sum(forGrowth.map(({units, upfrontPerUnit}) => units * upfrontPerUnit)),
+    2
+  );
+  expect(months[0]?.paid?.byMonth).toBeCloseTo(cost.eachMonth.plan, 1);
+  if (!forGrowth.length) expect(months[0]?.cost).toEqual(cost.month);
+  const paidFor = purchases
+    .filter(({month, onHosts}) => onHosts || month < months.length - 1)
+    .map(({upfront}) => upfront ?? Number.NaN);
+  // A cloud's initial commitments do not count as an order.
+  const forStart = priceBook === "onprem" ? start.purchased : 0;
+  expect(forStart + sum(years.map(({purchased}) => purchased))).toBeCloseTo(sum(paidFor), 1);
+  // Total payments equal the amortized cost so far plus the residual value of servers and commitments.
+  const residual = sum(payments.map(({total}) => total)) - (months.at(-1)?.spent?.plan ?? Number.NaN);
+  expect(residual).toBeGreaterThan(-0.005);
+  if (cost.upfront.plan === 0 && purchases.every(({upfront}) => upfront === 0)) expect(residual).toBeCloseTo(0, 1);
+  for (const {month, costBefore, costAfter} of purchases)
+    expect([costBefore, costAfter]).toEqual([months[month - 1]?.cost?.plan, months[month]?.cost?.plan]);
+}
+
+describe("order-by date calculation", () => {
+  test("subtracts calendar months, handling month ends and leap years", () => {
+    expect(subtractLeadTime("2027-03-31", {months: 1, days: 0})).toBe("2027-02-28");
+    expect(subtractLeadTime("2028-03-31", {months: 1, days: 0})).toBe("2028-02-29");
+    expect(subtractLeadTime("2100-03-31", {months: 1, days: 0})).toBe("2100-02-28");
+    expect(subtractLeadTime("2027-05-31", {months: 3, days: 0})).toBe("2027-02-28");
+    expect(subtractLeadTime("2027-07-31", {months: 1, days: 0})).toBe("2027-06-30");
+    expect(subtractLeadTime("2028-02-29", {months: 12, days: 0})).toBe("2027-02-28");
+    expect(subtractLeadTime("2029-02-28", {months: 12, days: 0})).toBe("2028-02-28");
+    expect(subtractLeadTime("2027-01-01", {months: 6, days: 0})).toBe("2026-07-01");
+    expect(subtractLeadTime("2027-03-01", {months: 0, days: 0})).toBe("2027-03-01");
+  });
+
+  test("subtracts the lead time's months before its days", () => {
+    expect(subtractLeadTime("2027-03-01", {months: 0, days: 1})).toBe("2027-02-28");
+    expect(subtractLeadTime("2028-03-01", {months: 0, days: 1})).toBe("2028-02-29");
+    expect(subtractLeadTime("2027-01-05", {months: 0, days: 14})).toBe("2026-12-22");
+    // March 31 less one month is February 29, less one week is February 22. Days first would give March 24 and then
+    // February 24.
+    expect(subtractLeadTime("2028-03-31", {months: 1, days: 7})).toBe("2028-02-22");
+    expect(subtractLeadTime("2027-04-01", {months: 2, days: 10})).toBe("2027-01-22");
+  });
+});
+
+const NOVEMBER = "2026-11-22";
+
+/** A fleet at the top of the guide's Small tier through December 2027 and the top of Medium from January 2028. */
+const smallToMedium: ScenarioInput = {
+  clusters: 20,
+  machines: 400,
+  basis: "guide",
+  mode: "milestones",
+  horizon: 14,
+  milestones: [
+    {date: "2027-12-31", clusters: 20, machines: 400},
+    {date: "2028-01-01", clusters: 100, machines: 2_400}
+  ]
+};
+
+describe("purchase schedule", () => {
+  test("has a purchase for the first month in which the fleet outgrows its hardware", () => {
+    const {purchases, months} = forecastGrowth(smallToMedium, catalog, NOVEMBER);
+    expect(purchases.length).toBe(1);
+    const [only] = purchases;
+    expect(only).toMatchObject({
+      number: 1,
+      month: 13,
+      date: "2028-01-01",
+      orderBy: "2027-10-01",
+      late: false,
+      lastsTo: 14
+    });
+    expect(only).toMatchObject({
+      onHosts: false,
+      hosts: [],
+      costBefore: undefined,
+      costAfter: undefined,
+      upfront: undefined
+    });
+    const before = months[12]?.plan;
+    const after = months[13]?.plan;
+    for (const {role, region, added} of only?.lines ?? []) {
+      const line = (source: typeof before) => source?.bill.find((item) => item.role === role && item.region === region);
+      expect(added.nodes).toBe(Math.max(0, (line(after)?.nodes.plan ?? 0) - (line(before)?.nodes.plan ?? 0)));
+      expect(added.vcpu).toBe(Math.max(0, (line(after)?.total.vcpu.plan ?? 0) - (line(before)?.total.vcpu.plan ?? 0)));
+    }
+  });
+
+  test("reserves capacity on existing hosts one year at a time", () => {
+    const fleet = fc.record({
+      clusters: fc.integer({min: 1, max: 2_000}),
+      density: fc.integer({min: 3, max: 30}),
+      centraliseMetrics: fc.boolean(),
+      regions: fc
+        .constantFrom(["a"], ["a", "b", "c"])
+        .map((names) => names.map((name) => ({name, share: 1 / names.length})))
+    });
+    const growth = fc.record({clustersPercent: fc.integer({min: 0, max: 80}), horizon: fc.integer({min: 1, max: 40})});
+    fc.assert(
+      fc.property(fleet, growth, ({clusters, density, ...rest}, input) => {
+        const forecast = forecastGrowth(
+          {clusters, machines: clusters * density, basis: "demand", ...rest, ...input},
+          onprem,
+          DECEMBER
+        );
+        const {purchases, months} = forecast;
+        const findPeak = (size: (plan: Plan) => number, last = months.length) =>
+          Math.max(...months.slice(0, last + 1).map(({plan}) => size(plan)));
+        const outlook = buildHardwareAndCostForecast(forecast, onprem);
+        const reserved = buildActionPlan(forecast, onprem).filter(({kind}) => kind === "reserve");
+        expect(reserved).toHaveLength(purchases.length);
+        expect(purchases.length).toBeLessThanOrEqual(Math.ceil(months.length / 13));
+        for (const [index, {late, month, lastsTo, reserved: reservation}] of purchases.entries()) {
+          const after = reservation?.after;
+          expect([index, late]).toEqual([index, false]);
+          expect(after?.vcpu).toBe(findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan, lastsTo));
+          expect(after?.memoryGiB).toBe(findPeak((plan) => getPlanHardwareTotals(plan).memoryGiB.plan, lastsTo));
+          expect(after?.objectTB).toBeCloseTo(
+            findPeak(({totals}) => totals.objectTB.plan, lastsTo),
+            6
+          );
+          expect(
+            Math.abs(
+              (after?.storageGB ?? 0) / findPeak((plan) => getPlanHardwareTotals(plan).storageGB.plan, lastsTo) - 1
+            )
+          ).toBeLessThan(0.01);
+          expect(outlook.months[month]?.has.vcpu).toBe(after?.vcpu);
+          expect(reserved[index]?.what).toContain(`${formatNumber(after?.vcpu ?? 0)} vCPU`);
+        }
+        expect(purchases.at(-1)?.reserved?.after.vcpu).toBe(findPeak((plan) => getPlanHardwareTotals(plan).vcpu.plan));
+      }),
+      {numRuns: tries(24)}
+    );
+  });
+
+  test("reserves the peak vCPU and the peak memory of the months that a reservation covers", () => {
+    // Every month needs 36 vCPU, as three or six VMs. Memory is 132 GiB for two months and then 144 GiB.
+    const scenario = {clusters: 50, provider: "vsphere", to: 70, by: "2027-12-01", basis: "demand"} as const;
+    const {purchases} = forecastGrowth(scenario, onprem, DECEMBER);
+    expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false, reserved: {after: {vcpu: 36, memoryGiB: 144}}}]);
+  });
+
+  const threeRegions = ["region-1", "region-2", "region-3"].map((name) => ({name, share: 1 / 3}));
+  const inThreeRegions = {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true} as const;
+
+  const scenario = {...inThreeRegions, metricsFilter: "all", hosts: "new"} as const;
+
+  test("orders exactly the BOM's servers for a fleet that does not grow", () => {
+    // The order has 78 servers at $14,700 and 25 sets of twelve drives at $751 each.
+    const steady = forecastGrowth({...scenario, clustersPercent: 0}, onprem, DECEMBER);
+    expect(steady.purchases).toMatchObject([{month: 0, late: false, upfront: 78 * 14_700 + 25 * 12 * 751}]);
+  });
+
+  test("enlarges the first purchase order when a second one could not arrive in time", () => {
+    // More servers are needed after one month, but delivery takes three. The first order therefore covers twelve
+    // months.
+    const nearlyFull = {...scenario, clusters: 1_860, machines: 46_500};
+    const forecast = forecastGrowth({...nearlyFull, purchaseMonths: 12, start: "2027-01-01"}, onprem, DECEMBER);
+    const hosts = forecast.months[12]?.plan.cost?.hosts ?? [];
+    const servers = sum(hosts.map((item) => item.hosts.plan));
+    const drives = sum(hosts.map((item) => item.drives.plan));
+    expect(servers).toBeGreaterThan(78);
+    expect(forecast.purchases[0]).toMatchObject({month: 0, lastsTo: 12, upfront: servers * 14_700 + drives * 12 * 751});
+    expect(forecast.purchases.map(({late}) => late)).not.toContain(true);
+    const orders = buildActionPlan(forecast, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
+    expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
+    expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
+  });
+
+  test("orders the hosts that are missing today first, and hosts for growth later", () => {
+    const ownHosts = {hosts: 4, cores: 64, memoryGiB: 512};
+    const forecast = forecastGrowth({...inThreeRegions, metricsFilter: "all", ownHosts}, onprem, DECEMBER);
+    const [now, next] = buildActionPlan(forecast, onprem).filter(({what}) => what.includes("more host"));
+    // The first region needs 8,856 GiB (19 hosts) and the other two need 2,128 GiB (5 hosts) each. With N+1 that is
+    // 20 + 6 + 6 hosts, of which 12 exist.
+    // The smallest server with 512 GiB costs $33,300.
+    expect(now?.what).toBe("Order 20 more hosts for about $666,000");
+    expect(forecast.money?.atStart).toBe(20 * 33_300);
+    expect([now?.neededBy, next?.neededBy]).toEqual(["2027-01-01", "2027-02-01"]);
+  });
+
+  /** Returns the capacity installed in a month, calculated from the purchases alone. */
+  function installedAt(month: number, {months, purchases}: GrowthForecast): Map<string, number> {
+    const start = purchases[0]?.month === 0 ? undefined : months[0];
+    const installed = new Map<string, number>();
+    const add = (key: string, value: number) => installed.set(key, (installed.get(key) ?? 0) + value);
+    for (const [key, holding] of start ? getHardwareRequiredByPlan(start.plan, catalog).roles : [])
+      for (const amount of hardwareResourceNames) add(`${key}/${amount}`, holding[amount]);
+    for (const host of start?.plan.cost?.hosts ?? []) add(`hosts/${host.region}`, host.hosts.plan);
+    for (const purchase of purchases.filter((item) => item.month <= month)) {
+      for (const {region, role, added} of purchase.lines)
+        for (const amount of hardwareResourceNames) add(`${region}/${role}/${amount}`, added[amount]);
+      for (const {region, added} of purchase.hosts) add(`hosts/${region}`, added);
+    }
+    return installed;
+  }
+
+  test("provides the hardware that every month requires and contains no empty purchase", () => {
+    const growth = fc.record({
+      clustersPercent: fc.integer({min: -30, max: 120}),
+      horizon: fc.integer({min: 1, max: 24}),
+      purchaseMonths: fc.integer({min: 1, max: 12})
+    });
+    const fleet = fc.record({clusters: fc.integer({min: 1, max: 700}), density: fc.integer({min: 1, max: 30})});
+    fc.assert(
+      fc.property(fleet, growth, fc.boolean(), ({clusters, density}, input, cloud) => {
+        const {clustersPercent} = input;
+        const base = {clusters, hosts: "new"} as const;
+        if (clustersPercent <= 0)
+          expect(forecastGrowth({...base, ...input}, onprem, NOVEMBER).purchases).toHaveLength(1);
+        const scenario = {...base, machines: clusters * density, ...(cloud && {priceBook: "aws" as const})};
+        const forecast = forecastGrowth({...scenario, ...input}, cloud ? aws : onprem, NOVEMBER);
+        for (const {fleet, plan} of cloud && clustersPercent < 0 ? [] : forecast.months) {
+          const installed = installedAt(fleet.month, forecast);
+          for (const {region, hosts} of plan.cost?.hosts ?? [])
+            expect(installed.get(`hosts/${region}`)).toBeGreaterThanOrEqual(hosts.plan);
+          for (const [key, holding] of getHardwareRequiredByPlan(plan, catalog).roles)
+            for (const amount of cloud ? (["nodes", "vcpu", "memoryGiB"] as const) : (["objectTB"] as const))
+              expect(installed.get(`${key}/${amount}`) ?? 0).toBeGreaterThanOrEqual(holding[amount]);
+        }
+        for (const {lines, hosts, machines, added} of forecast.purchases) {
+          for (const amount of hardwareResourceNames)
+            expect(added[amount]).toBe(
+              [...(cloud ? machines : lines)].reduce((sum, item) => sum + item.added[amount], 0)
+            );
+          expect(lines.length + hosts.length).toBeGreaterThan(0);
+          for (const line of lines)
+            for (const amount of hardwareResourceNames) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
+        }
+      }),
+      {numRuns: tries(40)}
+    );
+  });
+
+  const twoRegions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
+  const onAws = {
+    clusters: 900,
+    machines: 20_000,
+    regions: twoRegions,
+    layout: "regional",
+    basis: "demand",
+    provider: "aws",
+    priceBook: "aws",
+    commitment: "1yr",
+    // Only 10,000 of the 20,000 benchmarked Machines are usable.
+    headroomPercent: 50
+  } as const;
+
+  test("lists the cloud instances to add and replace, with new commitment costs", () => {
+    // This measurement makes the control plane outgrow its instances before the fleet is split.
+    const measured = {apiServerMemoryGB: 1.02};
+    const forecast = forecastGrowth(
+      {...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured},
+      aws,
+      NOVEMBER
+    );
+    const [larger, more, many] = forecast.purchases;
+    // With a 1-year term, m6a.xlarge costs $0.106735/hour in us-east-1 and $0.118965 in eu-west-1. r6i.xlarge costs
+    // $0.155594 and $0.174117.
+    const year = {m6a: 8_760 * (0.106735 + 0.118965), r6i: 8_760 * (0.155594 + 0.174117)};
+    expect(larger && describePurchase(larger, catalog)).toBe("4 × m6a.2xlarge to replace 4 × r6i.xlarge");
+    const ordered = larger?.machines.map(({region, item, before, after}) => [region, item, before.nodes, after.nodes]);
+    expect(ordered).toEqual([
+      ["us-east-1", "m6a.2xlarge", 0, 2],
+      ["eu-west-1", "m6a.2xlarge", 0, 2],
+      ["us-east-1", "r6i.xlarge", 2, 0],
+      ["eu-west-1", "r6i.xlarge", 2, 0]
+    ]);
+    // Each new instance has its own commitment, so none is listed separately.
+    expect(larger && describeNewCommitments(larger, catalog)).toBe("");
+    // The larger size costs slightly less per vCPU.
+    expect(Math.abs((larger?.upfront ?? 0) / (4 * year.m6a) - 1)).toBeLessThan(0.001);
+    // The commitments for the four r6i.xlarge are still active and cover 16 of the 24 vCPU.
+    expect(more && describePurchase(more, catalog)).toBe("6 × r6i.xlarge to replace 6 × m6a.xlarge");
+    expect(more && describeNewCommitments(more, catalog)).toBe("commitments for 8 vCPU of r6i");
+    expect(more?.upfront).toBeCloseTo(year.r6i, 0);
+    // The m6a.2xlarge commitments also apply to m6a.xlarge and cover 32 of the 80 vCPU. The initial ones have expired.
+    expect(many && describePurchase(many, catalog)).toBe(
+      "20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge"
+    );
+    expect(many && describeNewCommitments(many, catalog)).toBe("commitments for 48 vCPU of m6a");
+    expect(many?.upfront).toBeCloseTo(6 * year.m6a, 0);
+    expect(formatForecastReport(forecast, aws)).toContain("6 × r6i.xlarge to replace 6 × m6a.xlarge");
+    const rows = csvParse(formatPurchasesCsv(forecast, aws, "").slice(1)).filter(({purchase}) => purchase === "2");
+    expect(
+      rows.map(({kind, region, item, nodes_added, terms_vcpu}) => [kind, region, item, nodes_added, terms_vcpu])
+    ).toEqual([
+      ["machines", "us-east-1", "r6i.xlarge", "3", ""],
+      ["machines", "eu-west-1", "r6i.xlarge", "3", ""],
+      ["machines", "us-east-1", "m6a.xlarge", "-3", ""],
+      ["machines", "eu-west-1", "m6a.xlarge", "-3", ""],
+      ["terms", "us-east-1", "r6i", "", "4"],
+      ["terms", "eu-west-1", "r6i", "", "4"]
+    ]);
+  });
+});

@@ -1,0 +1,103 @@
+import {describe, expect, test} from "vitest";
+import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/actions.js";
+import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/protocol.js";
+import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
+import {simulateScenario} from "../../../../src/lib/analyses/queries/simulation.js";
+import {parseSimulationUrlQuery} from "../../../../src/lib/analyses/risk/link.js";
+import {simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
+import {
+  computeRankCorrelations,
+  computeTornadoBars,
+  planAtParameterExtremes
+} from "../../../../src/lib/analyses/risk/sensitivity.js";
+import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog, priceBook} from "../../../support/library.js";
+import {onprem as priced} from "../../../support/priced.js";
+
+const fewDraws = "u.draws=200";
+const setting: PlannerQueryInputs = {input: {clusters: 300}, uncertainty: fewDraws, book: {id: "onprem"}};
+const createService = () => createPlannerQueryService({catalog: async () => catalog, book: priceBook});
+
+describe("the Web Worker's query service", () => {
+  test("gives the same risk results whether a parameter is set to a constant in the URL or in its data table", async () => {
+    const fixed = {...setting, uncertainty: `${fewDraws}&u.constant/object-size=5`};
+    const rows = catalog.constants.map((row) =>
+      row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
+    );
+    const {limits} = simulateScenario(fixed, priced).run.risk;
+    const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
+    expect(utilisations(limits)).toEqual(
+      utilisations(simulateScenario(setting, {...priced, constants: rows}).run.risk.limits)
+    );
+    expect(utilisations(limits)).not.toEqual(utilisations(simulateScenario(setting, priced).run.risk.limits));
+    const {correlations} = await createService().answer(fixed, {type: "outcome", outcome: "limit/etcd-db"});
+    expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
+  });
+
+  test("centers the sensitivity chart on the user's most likely values", async () => {
+    const input = {...setting.input, policyCap: 500};
+    const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
+    const {plan: planned, base} = await createService().answer(marked, {
+      type: "outcome",
+      outcome: "limit/clusters-per-management-cluster"
+    });
+    expect([planned, base]).toEqual([0.6, 0.8]);
+  });
+
+  test("returns the planned value and sensitivity analysis of an output such as monthly cost", async () => {
+    const {risk, plans, sample} = simulatePlanRisk(
+      {clusters: 300},
+      priced,
+      parseSimulationUrlQuery(fewDraws).uncertainty
+    );
+    const answer = await createService().answer(setting, {type: "outcome", outcome: "month"});
+    expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
+    expect(answer.bars).toEqual(
+      computeTornadoBars("month", planAtParameterExtremes({clusters: 300}, priced, risk.parameters))
+    );
+    expect(answer.correlations).toEqual(computeRankCorrelations("month", plans, sample));
+    const limit = await createService().answer(setting, {type: "outcome", outcome: "limit/objects-per-namespace"});
+    expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
+  });
+
+  test("runs 500 simulations for a large plan unless a count is requested", () => {
+    const countDraws = (managementClusters: number, uncertainty: string) => {
+      const input = {clusters: 900, machines: 9_000, layout: "multi", managementClusters} as const;
+      return simulateScenario({input, uncertainty}, catalog).run.risk.draws;
+    };
+    expect(countDraws(9, "")).toBe(500);
+    expect(countDraws(9, fewDraws)).toBe(200);
+    expect(countDraws(8, "u.draws=600")).toBe(600);
+  });
+
+  test("answers overview and forecast queries with structured-cloneable data", async () => {
+    const input = {clusters: 300, to: 600, by: "2028-12-01"};
+    const today = "2026-12-23";
+    const answer = await createService().answer({...setting, input}, {type: "overview", today});
+    const forecast = await createService().answer({...setting, input}, {type: "forecast", today});
+    const {scenario} = plan(input, priced);
+    const {capacity, actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
+    const {enough, months, shortages} = forecast;
+    expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
+    expect(Object.keys(answer.tierPrices)).toContain("etcd");
+    expect(structuredClone(forecast)).toEqual(forecast);
+    expect(structuredClone(answer)).toEqual(answer);
+  });
+
+  test("answers a layouts query with structured-cloneable data", async () => {
+    const answer = await createService().answer(setting, {type: "layouts", today: "2026-12-23"});
+    expect(answer.columns.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
+    expect(structuredClone(answer)).toEqual(answer);
+  });
+
+  test("gives the same layout comparison when another worker forecasts the alternatives", async () => {
+    const today = "2026-12-23";
+    const regional = {...setting, input: {clusters: 300, regions: createEqualRegions(3), horizon: 6}};
+    const alternatives = structuredClone(await createService().answer(regional, {type: "alternatives", today}));
+    const combined = await createService().answer(regional, {type: "layouts", today, alternatives});
+
+    expect(combined.columns.length).toBeGreaterThan(1);
+    expect(combined).toEqual(await createService().answer(regional, {type: "layouts", today}));
+  });
+});

@@ -1,0 +1,162 @@
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {scenarioFileSchema} from "../../../../src/data/scenario-schema.js";
+import {
+  addSavedScenario,
+  formatScenarioFile,
+  MAX_SAVED_SCENARIOS,
+  parseSavedScenarios,
+  parseScenarioFile,
+  serializeSavedScenarios
+} from "../../../../src/lib/inputs/scenario/file.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog} from "../../../support/library.js";
+import {scenario} from "../../../support/scenarios.js";
+
+const tryParse = (content: unknown) => () =>
+  parseScenarioFile(typeof content === "string" ? content : JSON.stringify(content));
+
+describe("scenario files", () => {
+  test("reads a scenario from a scenario file or a saved plan", () => {
+    expect(parseScenarioFile('{"schema": "headroom.scenario/2", "regions": [{"name": "us"}]}')).toEqual({
+      input: {regions: [{name: "us", share: 1}]}
+    });
+    const planned = plan({clusters: 300}, catalog);
+    expect(parseScenarioFile(JSON.stringify(planned))).toEqual({input: planned.scenario});
+  });
+
+  test("keeps a saved plan's machine count only if it was set explicitly", () => {
+    const read = (value: object) => parseScenarioFile(JSON.stringify(value), catalog).input.machines;
+    expect(read(plan({clusters: 300}, catalog))).toBeUndefined();
+    expect(read(plan({clusters: 300, machines: 5_000}, catalog))).toBe(5_000);
+    expect(
+      read(
+        plan(
+          {classes: [{name: "a", clusters: 2, controlPlaneMachines: 3, workers: 17, machineDeployments: 1}]},
+          catalog
+        )
+      )
+    ).toBe(40);
+    expect(read({clusters: 300, machines: 6_000}), "set by hand").toBe(6_000);
+  });
+
+  test("fills omitted fields with the defaults of the file's version", () => {
+    const read = (content: object) => parseScenarioFile(JSON.stringify(content), catalog);
+    const first = {basis: "larger", platform: "cluster-api", headroomPercent: 0, hosts: "new"};
+    expect(read({clusters: 300}), "written by hand").toEqual({input: {clusters: 300}});
+    expect(read({schema: "headroom.scenario/1", clusters: 300}).input).toMatchObject({clusters: 300, ...first});
+    expect(read({schema: "headroom.scenario/1", basis: "guide"}).input).toMatchObject({...first, basis: "guide"});
+    expect(read({schema: "headroom.scenario/2", version: 2, clusters: 300}).input.platform).toBe("cluster-api");
+    expect(read({schema: "headroom.scenario/2", clusters: 300})).toMatchObject({
+      input: {clusters: 300},
+      readings: [{input: {platform: "cluster-api"}}]
+    });
+  });
+
+  test("rejects a file from a future version", () => {
+    expect(() => parseScenarioFile(JSON.stringify({version: 99}), catalog)).toThrow(
+      "version must be a whole number from 1 to"
+    );
+  });
+
+  test("accepts the same value notations as command-line flags", () => {
+    const written = {
+      clusters: "1,500",
+      rttMs: "2.5 ms",
+      provider: "AWS",
+      capiVersion: "1.10",
+      regions: "us-east;eu-west"
+    };
+    const regions = ["us-east", "eu-west"].map((name) => ({name, share: 0.5}));
+    expect(parseScenarioFile(JSON.stringify(written))).toEqual({
+      input: {clusters: 1500, rttMs: 2.5, provider: "aws", capiVersion: "v1.10", regions}
+    });
+  });
+
+  test("prevents prototype pollution", () => {
+    expect(tryParse('{"constructor": {"prototype": {"polluted": 1}}}')).toThrow();
+    expect(({} as Record<string, unknown>).polluted).toBeUndefined();
+  });
+
+  test("round-trips any scenario as JSON that matches the schema", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
+        const text = formatScenarioFile(input);
+        expect(parseScenarioFile(text)).toEqual({input});
+        expect(scenarioFileSchema.safeParse(JSON.parse(text)).error).toBeUndefined();
+      })
+    );
+  });
+
+  test("extracts a scenario from log output and trims region names", () => {
+    const text = 'saved:\n{"clusters": 5, "regions": [{"name": " eu ", "share": 1}]}\nbye\n';
+    expect(parseScenarioFile(text).input.regions).toEqual([{name: "eu", share: 1}]);
+  });
+});
+
+const noneSaved = parseSavedScenarios("");
+const names = (text: string) => parseSavedScenarios(text).scenarios.map(({name}) => name);
+
+describe("saved scenarios", () => {
+  test("round-trip through storage", () => {
+    const saved = addSavedScenario(addSavedScenario(noneSaved, {name: "Q3", query: "?clusters=300"}), {
+      name: "now",
+      query: ""
+    });
+    expect(parseSavedScenarios(serializeSavedScenarios(saved))).toEqual(saved);
+    expect(names(serializeSavedScenarios(saved))).toEqual(["Q3", "now"]);
+  });
+
+  test("parse arbitrary text without throwing", () => {
+    fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
+    fc.assert(fc.property(fc.json(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
+  });
+
+  test("report malformed data or an unsupported schema version", () => {
+    for (const text of [
+      "{",
+      "null",
+      "[]",
+      '{"schema":"headroom.saved/2","scenarios":[]}',
+      '{"schema":"headroom.saved/1"}'
+    ])
+      expect(parseSavedScenarios(text)).toMatchObject({
+        scenarios: [],
+        problem: expect.stringContaining("headroom.saved/1")
+      });
+  });
+
+  test("get a numbered name instead of overwriting, up to a limit of 50", () => {
+    const q3 = {name: "Q3", query: "?clusters=300"};
+    let saved = addSavedScenario(noneSaved, q3);
+    expect(addSavedScenario(saved, q3)).toBe(saved);
+    saved = addSavedScenario(saved, {...q3, query: "?clusters=400"});
+    expect(saved.scenarios.map(({name}) => name)).toEqual(["Q3", "Q3 (2)"]);
+    for (let n = 2; n < MAX_SAVED_SCENARIOS; n++) saved = addSavedScenario(saved, {name: `n${n}`, query: ""});
+    expect(() => addSavedScenario(saved, {name: "more", query: ""})).toThrow("the limit of 50 saved scenarios");
+  });
+
+  test("are rejected if the link exceeds 20,000 characters", () => {
+    expect(() => addSavedScenario(noneSaved, {name: "long", query: "x".repeat(20_001)})).toThrow(
+      "exceeds 20000 characters"
+    );
+  });
+});
+
+describe("JSON nesting limit", () => {
+  test("rejects a scenario file that is nested more than 100 levels deep", () => {
+    for (const [open, close] of [
+      ["[", "]"],
+      ['{"a":', "}"]
+    ] as const)
+      expect(tryParse(`{"regions": ${open.repeat(6_000)}1${close.repeat(6_000)}}`)).toThrow(
+        /^exceeds the maximum JSON nesting depth of 100$/
+      );
+  });
+
+  test("ignores brackets inside strings", () => {
+    const regions = ["a", "b", "c"].map((name) => ({name: name + "[".repeat(39)}));
+    expect(parseScenarioFile(JSON.stringify({regions})).input.regions).toHaveLength(3);
+  });
+});

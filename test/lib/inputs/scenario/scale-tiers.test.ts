@@ -1,0 +1,90 @@
+import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {
+  applyScenarioPreset,
+  initialExampleScenario,
+  omitSettingsInheritedFromExample,
+  scaleTierPresets
+} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {describeInfeasibilityOrExceededLimit} from "../../../../src/lib/model/plan/summary.js";
+import {catalog} from "../../../support/library.js";
+
+const getPreset = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};
+const regionsNamed = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+
+describe("scale tier presets", () => {
+  // The ranges are from the guide's "Scale Tiers Overview".
+  test.each([
+    {id: "small", clusters: [1, 20], machines: [0, 499]},
+    {id: "medium", clusters: [21, 100], machines: [500, 2_500]},
+    {id: "large", clusters: [101, 500], machines: [2_501, 10_000]},
+    {id: "xl", clusters: [501, 2_000], machines: [10_001, 50_000]},
+    {id: "extreme", clusters: [2_001, Number.POSITIVE_INFINITY], machines: [50_001, Number.POSITIVE_INFINITY]}
+  ] as const)("$id has cluster and machine counts within the NKP scaling guide's range for that scale tier", (tier) => {
+    for (const key of ["clusters", "machines"] as const) {
+      expect(getPreset(tier.id)[key]).toBeGreaterThanOrEqual(tier[key][0]);
+      expect(getPreset(tier.id)[key]).toBeLessThanOrEqual(tier[key][1]);
+    }
+  });
+
+  test.each(scaleTierPresets)("$id is within all capacity limits", ({input}) => {
+    expect(describeInfeasibilityOrExceededLimit(plan(input, catalog), catalog)).toBe("");
+  });
+
+  test("the site's default scenario is the XL preset", () => {
+    expect(initialExampleScenario).toBe(getPreset("xl"));
+  });
+});
+
+describe("applying a scale tier preset", () => {
+  test("keeps the provider and the currency", () => {
+    const userSettings = {provider: "aws", currency: {EUR: 0.92}} as const;
+    expect(applyScenarioPreset({...userSettings, clusters: 90}, getPreset("large"))).toEqual({
+      ...userSettings,
+      ...getPreset("large")
+    });
+  });
+
+  test("replaces all settings of the previous preset", () => {
+    expect(applyScenarioPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
+  });
+
+  test("clears the user's layout, management cluster count and growth target", () => {
+    const applied = applyScenarioPreset({managementClusters: 2, layout: "regional", to: 200}, getPreset("xl"));
+    expect(applied).toEqual(getPreset("xl"));
+  });
+
+  test("keeps the user's regions if the preset has several regions", () => {
+    const regions = regionsNamed("dc1", "dc2");
+    expect(applyScenarioPreset({regions}, getPreset("xl")).regions).toEqual(regions);
+  });
+
+  test("replaces the user's only region if the preset has several regions", () => {
+    expect(applyScenarioPreset({regions: regionsNamed("dc1")}, getPreset("xl")).regions).toHaveLength(3);
+  });
+
+  test("keeps only the user's first region if the preset has one region", () => {
+    expect(applyScenarioPreset({regions: regionsNamed("dc1", "dc2")}, getPreset("small")).regions).toEqual(
+      regionsNamed("dc1")
+    );
+  });
+});
+
+describe("removing the default example's settings from a scenario", () => {
+  test("leaves an empty scenario if the user changed nothing", () => {
+    expect(omitSettingsInheritedFromExample(initialExampleScenario)).toEqual({});
+  });
+
+  test("keeps the user's settings and regions", () => {
+    const userSettings = {provider: "aws", etcdNodes: "shared", regions: regionsNamed("dc1", "dc2")} as const;
+    expect(omitSettingsInheritedFromExample({...initialExampleScenario, ...userSettings})).toEqual(userSettings);
+  });
+
+  test("keeps both the cluster and machine counts if the user changed either", () => {
+    expect(omitSettingsInheritedFromExample({...initialExampleScenario, clusters: 350})).toEqual({
+      clusters: 350,
+      machines: 45_000
+    });
+  });
+});

@@ -1,0 +1,113 @@
+import {pairs} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {compare} from "../../../../src/data/evidence/compare.js";
+import {requireDefined} from "../../../../src/data/evidence/measured.js";
+import {type ScenarioInput, scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
+import {parseFieldText} from "../../../../src/lib/inputs/scenario/parse.js";
+import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog, reference} from "../../../support/library.js";
+import {catalogs} from "../../../support/priced.js";
+
+const planMetrics = (input: ScenarioInput) =>
+  plan({clusters: 300, machines: 7_500, centraliseMetrics: true, ...input}, catalog);
+const totalOf = (wanted: string, {bill}: Plan) =>
+  requireDefined(
+    bill.find(({role}) => role === wanted),
+    wanted
+  ).total;
+
+describe("Thanos sizing", () => {
+  const comparisons = compare(catalog, reference);
+
+  test("is within 30% of the benchmark results that were not used for calibration", () => {
+    const heldOut = new Set(reference.thanosLoad.flatMap(({id, use}) => (use === "held-out" ? `thanos-${id}` : [])));
+    const rows = comparisons.filter(({id}) => heldOut.has(id));
+    expect(new Set(rows.map(({what}) => what)).size).toBe(14);
+    expect(rows.filter(({checks, errorPercent}) => checks !== "checked" || Math.abs(errorPercent) > 30)).toEqual([]);
+  });
+
+  test.each(["large-store", "large-store-peak", "dense-blocks", "scratch"])(
+    "includes the value reported for %s in a range whose high is at most 8× its low",
+    (name) => {
+      const {within, low, high} = requireDefined(
+        comparisons.find(({id}) => id === `report-thanos-${name}`),
+        name
+      );
+      expect(within).toBe(true);
+      expect(high / low).toBeLessThanOrEqual(8);
+    }
+  );
+
+  test.each([
+    ["thanos-store", {objectRetentionDays: 3_650}],
+    ["thanos-query", {concurrentQueries: 40}]
+  ])("more than triples the memory of %s with the setting %o", (role, change) => {
+    expect(totalOf(role, planMetrics(change)).memoryGiB.plan).toBeGreaterThan(
+      3 * totalOf(role, planMetrics({})).memoryGiB.plan
+    );
+  });
+
+  test.each([20, 300, 1_800, 10_000])(
+    "keeps the high-to-low ratio of store gateway memory within 8 for %i clusters",
+    (clusters) => {
+      const {low, high} = totalOf("thanos-store", planMetrics({clusters, machines: 25 * clusters})).memoryGiB;
+      expect(high / low).toBeLessThanOrEqual(8);
+    }
+  );
+
+  test("gives a querier the CPU to answer its queries in 30 s", () => {
+    // Two queries of 500,000 series take 2 × 500,000 × (30 µs + 720 × 62 ns) = 75 s, or 2.5 cores. Pods get 75%.
+    const {bill} = planMetrics({seriesPerCluster: 200_000, concurrentQueries: 2});
+    expect(bill.find(({role}) => role === "thanos-query")?.vcpu.plan).toBe(4);
+  });
+
+  test("has scratch disk for two of the 707 GB blocks in Thanos issue 4833", () => {
+    const planned = planMetrics({clusters: 6, machines: 36, seriesPerCluster: 575_000, scrapeSeconds: 15});
+    expect(totalOf("thanos-compactor", planned).storageGB.plan).toBeGreaterThan(2 * 707);
+  });
+
+  test("never shrinks as the fleet grows, and keeps low ≤ likely ≤ high", () => {
+    const sizes = Array.from({length: 45}, (_, step) => Math.ceil(1.22 ** step));
+    const plans = sizes.map((clusters) => planMetrics({clusters, machines: 25 * clusters}));
+    for (const role of ["thanos-query", "thanos-store", "thanos-compactor"])
+      for (const resource of ["vcpu", "memoryGiB", "storageGB"] as const) {
+        const ranges = plans.map((planned) => totalOf(role, planned)[resource]);
+        expect(pairs(ranges).filter(([before, after]) => after.plan < before.plan)).toEqual([]);
+        expect(ranges.filter((range) => range.low > range.plan || range.plan > range.high)).toEqual([]);
+      }
+  });
+
+  test.each([30, 15, 5])(
+    "finds a Hetzner price for every BOM line of a large fleet scraped every %i s",
+    (scrapeSeconds) => {
+      const fleet = {clusters: 11_619, machines: 92_952, provider: "hetzner", centraliseMetrics: true} as const;
+      expect(plan({...fleet, scrapeSeconds}, catalogs.hetzner).cost?.unpriced).toEqual([]);
+    }
+  );
+});
+
+describe("retention of raw metrics", () => {
+  test("saves 59% of object storage when cut from a year to 30 days", () => {
+    // Blocks outlive their retention by 15 days. At 30 s, downsampling adds 4.5 / 10 + 4.5 / 120 of the raw size.
+    const saved = (365 - 30) / (380 * 1.4875);
+    const before = planMetrics({});
+    const after = planMetrics({rawRetentionDays: 30});
+    const findNote = ({notices}: Plan) => notices.find(({code}) => code === "metrics-savings")?.message;
+    expect(1 - after.totals.objectTB.plan / before.totals.objectTB.plan).toBeCloseTo(saved, 9);
+    expect(findNote(before)).toContain("(59%)");
+    expect(findNote(after)).not.toContain("%");
+  });
+
+  test.each([
+    ["30d", 30],
+    ["2w", 14],
+    ["13 months", 396],
+    ["1y", 365]
+  ])("reads %s as %i days", (text, value) => {
+    expect(parseFieldText(scenarioFields.rawRetentionDays, text)).toEqual({value});
+  });
+
+  test.each(["30m", "1d", "11 years"])("rejects the invalid or out-of-range duration %s", (text) => {
+    expect(parseFieldText(scenarioFields.rawRetentionDays, text)).toHaveProperty("problem");
+  });
+});

@@ -1,0 +1,144 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {readDataFile} from "../../../../src/data/read-data.js";
+import {lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
+import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
+import type {PriceBook} from "../../../../src/lib/inputs/catalog/price-books.js";
+import {loadPriceBook} from "../../../../src/lib/inputs/catalog/price-tables.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import type {CostLineItem} from "../../../../src/lib/model/cost/cost.js";
+import {priceDataTransfer} from "../../../../src/lib/model/cost/traffic.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog} from "../../../support/library.js";
+
+const [_onprem, aws, _gcp, _azure] = await Promise.all([
+  loadPriceBook("onprem", readDataFile),
+  loadPriceBook("aws", readDataFile),
+  loadPriceBook("gcp", readDataFile),
+  loadPriceBook("azure", readDataFile)
+]);
+
+const SECONDS_PER_MONTH = 730 * 3_600;
+const GIB = 1_024 ** 3;
+
+const regions = [
+  {name: "east", share: 0.5, priceRegion: "us-east-1"},
+  {name: "dublin", share: 0.5, priceRegion: "eu-west-1"}
+];
+
+/** Enables the optional features that send traffic between regions. */
+const central = {fleetController: true, centraliseMetrics: true} as const;
+
+/** An XL fleet on two continents, with at least one management cluster in each region. */
+const xl: ScenarioInput = {clusters: 1_800, machines: 36_000, regions, layout: "regional", ...central};
+
+function transfer(input: ScenarioInput, book: PriceBook) {
+  const planned = plan(input, catalog);
+  return evaluateAsNumbers(() => priceDataTransfer(planned, {book, scenario: planned.scenario, catalog}));
+}
+
+function findLine(lines: readonly CostLineItem[], id: string): CostLineItem {
+  const found = lines.find((candidate) => candidate.id === id);
+  if (!found) throw new Error(`${id} is not among ${lines.map((line) => line.id).join(", ")}`);
+  return found;
+}
+
+const likely = (id: string, book: PriceBook) =>
+  book.traffic.find((row) => row.id === `traffic/${id}`)?.likely ?? Number.NaN;
+
+describe("data transfer cost", () => {
+  test("derives each traffic volume from the management clusters' estimated load", () => {
+    const {lines} = transfer(xl, aws);
+    const {demand, bill, management} = plan(xl, catalog);
+    const dublinClusters = demand.managementClusters.filter(({region}) => region === "dublin");
+    const sum = (value: (cluster: (typeof dublinClusters)[number]) => number) =>
+      dublinClusters.reduce((all, cluster) => all + value(cluster), 0);
+    const gib = (id: string) => findLine(lines, id).quantity.plan;
+    // Each of the two replicas uploads its own blocks.
+    expect(gib("region2/upload")).toBeCloseTo(
+      (2 * (sum(({series}) => series.likely) / 30) * SECONDS_PER_MONTH * 1.5) / GIB,
+      6
+    );
+    const stored = sum(({prometheusDiskGB}) => prometheusDiskGB.likely);
+    expect(gib("region2/queries")).toBeCloseTo((likely("queried-share", aws) * stored * 1e9) / GIB, 6);
+    const clusters = management.regions[1]?.managementClusters ?? 0;
+    const hourly = likely("controller-mb-per-cluster-hour", aws);
+    expect(gib("region2/controller")).toBeCloseTo((clusters * hourly * 1e6 * 730) / GIB, 6);
+    expect(gib("region2/sync")).toBeCloseTo((clusters * likely("sync-gb-per-management-cluster", aws) * 1e9) / GIB, 6);
+    const members = bill.flatMap(({hostsEtcd, region, nodes}) =>
+      hostsEtcd && region === "dublin" ? [nodes.plan] : []
+    );
+    expect(new Set(members)).toEqual(new Set([3]));
+    const written = sum(({steadyWritesPerSecond}) => steadyWritesPerSecond.likely) * SECONDS_PER_MONTH;
+    // Each write goes to two followers, and both sender and receiver pay.
+    expect(gib("region2/etcd")).toBeCloseTo((written * likely("kb-per-write", aws) * 1_000 * 2 * 2) / GIB, 6);
+  });
+
+  test("charges each flow at the rate of the sending region", () => {
+    const asia = [
+      {name: "east", share: 0.5, priceRegion: "us-east-1"},
+      {name: "tokyo", share: 0.5, priceRegion: "ap-northeast-1"}
+    ];
+    const {lines} = transfer({...xl, regions: asia}, aws);
+    expect(findLine(lines, "region2/upload").unitPrice.plan).toBe(0.09);
+    expect(findLine(lines, "region2/sync").unitPrice.plan).toBe(0.02);
+    for (const {unitPrice, quantity, month} of lines)
+      for (const bound of lowPlanHighKeys) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
+  });
+
+  test("includes traffic to workload clusters managed from another region", () => {
+    const input: ScenarioInput = {clusters: 200, machines: 4_000, layout: "regional", regions, managementClusters: 1};
+    const {lines} = transfer(input, aws);
+    expect(lines.map(({id}) => id)).toEqual(["region1/etcd", "region1/scrapes", "region2/managed"]);
+    const hourly = likely("controller-mb-per-cluster-hour", aws);
+    expect(findLine(lines, "region2/managed").quantity.plan).toBeCloseTo((100 * hourly * 1e6 * 730) / GIB, 6);
+  });
+
+  test("splits a traffic volume across price tiers", () => {
+    const price = aws.services.find(({id}) => id === "aws/eu-west-1/transfer/continent");
+    if (!price) throw new Error("no price to split");
+    const tiers = [
+      {...price, id: `${price.id}/0`, upTo: 100},
+      {...price, id: `${price.id}/100`, usd: 0.01, above: 100}
+    ];
+    const book = {...aws, services: [...aws.services.filter(({id}) => id !== price.id), ...tiers]};
+    const totalGiB = findLine(transfer(xl, aws).lines, "region2/upload").quantity.plan;
+    const {lines} = transfer(xl, book);
+    expect(findLine(lines, "region2/upload").quantity.plan).toBe(100);
+    expect(findLine(lines, "region2/upload/above-100").quantity.plan).toBeCloseTo(totalGiB - 100, 9);
+    expect(findLine(lines, "region2/upload/above-100").unitPrice.plan).toBe(0.01);
+  });
+});
+
+describe("traffic between regions that share a price region", () => {
+  const between = (...names: string[]): ScenarioInput => ({
+    ...xl,
+    layout: "multi",
+    regions: names.map((name) => ({name, share: 0.5}))
+  });
+
+  // These are the list prices within the default region's continent. OCI includes the first 10 TB.
+  test.each([
+    ["aws", 0.02, 0],
+    ["azure", 0.02, 0],
+    ["gcp", 0.02, 0],
+    ["oci", 0.0085, 10_240],
+    ["hetzner", 0, 0]
+  ] as const)("pays the cross-region rate on %s", async (id, usdPerGiB, freeGiB) => {
+    const {lines} = transfer(between("region-1", "region-2"), await loadPriceBook(id, readDataFile));
+    const writes = lines.filter((line) => line.id.startsWith("region2/remote-write"));
+    const gib = sum(writes, ({quantity}) => quantity.plan);
+
+    expect(new Set(writes.map(({item}) => item))).toEqual(new Set(["transfer/region"]));
+    expect(sum(writes, ({month}) => month.plan)).toBeCloseTo((gib - freeGiB) * usdPerGiB, 1);
+    expect(findLine(lines, "region1/etcd").item).toBe("transfer/zone");
+  });
+
+  test.each([
+    ["us-east-1", "us-east-2", "transfer/region"],
+    ["us-east-1", "dr-site", "transfer/region"],
+    ["us-east-1a", "us-east-1b", "transfer/zone"]
+  ])("between %s and %s is %s", (first, second, item) => {
+    expect(findLine(transfer(between(first, second), aws).lines, "region2/remote-write").item).toBe(item);
+  });
+});

@@ -1,0 +1,87 @@
+import {describe, expect, test} from "vitest";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
+import {computeBlastRadiusPerFailureDomain} from "../../../../src/lib/analyses/failure/losses.js";
+import {describeWorstRegionFailure} from "../../../../src/lib/analyses/layout/compare.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/layout/layouts.js";
+import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {formatPlanHeadline, isInfeasible} from "../../../../src/lib/model/plan/headline.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {formatPlanComparisonSummary} from "../../../../src/lib/outputs/compare.js";
+import {catalog} from "../../../support/library.js";
+import {onprem as priced} from "../../../support/priced.js";
+
+const regions = [
+  {name: "us-east", share: 0.6},
+  {name: "eu-west", share: 0.3},
+  {name: "swiss", share: 0.1}
+];
+const withResidency: ScenarioInput = {clusters: 300, machines: 6_000, regions, residency: ["swiss"], basis: "demand"};
+const single: ScenarioInput = {...withResidency, layout: "single"};
+const reason =
+  "cannot be built as specified: the clusters in swiss must be managed from their own region, not from us-east. Choose a layout with a management cluster in each region.";
+
+describe("data residency", () => {
+  test("adds regional management clusters when a secondary region requires residency", () => {
+    for (const basis of ["demand", "guide", "larger"] as const) {
+      const planned = plan({...withResidency, basis}, catalog);
+      const {management, notices} = planned;
+      expect(
+        management.regions.map(({managementClusters}) => managementClusters),
+        basis
+      ).toEqual([1, 0, 1]);
+      expect(isInfeasible(planned), basis).toBe(false);
+      expect(notices.map(({code}) => code)).toContain("several-as-kept");
+    }
+    expect(plan({...withResidency, residency: ["us-east"]}, catalog).management.clusters).toBe(1);
+  });
+
+  test("opens every summary with a warning when the plan violates residency", () => {
+    const planned = plan(single, priced);
+    const answers = [
+      formatPlanHeadline(planned, priced),
+      describeWorstRegionFailure(
+        planned,
+        evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(planned, priced)),
+        priced
+      )
+    ];
+    for (const summary of answers) expect(summary.startsWith(`This plan ${reason} `), summary).toBe(true);
+  });
+
+  test("rules out exactly the layouts that violate residency", () => {
+    const options = planAllLayouts(single, catalog);
+    expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
+    expect(options.map(({plan}) => explainWhyLayoutIsRuledOut(plan) !== "")).toEqual([true, true, true, false, false]);
+  });
+
+  test("never ranks an infeasible plan as cheapest or recommends it", () => {
+    const buildOption = (letter: string, input: ScenarioInput) => ({
+      letter,
+      name: letter.toUpperCase(),
+      plan: plan(input, priced),
+      catalog: priced
+    });
+    const a = buildOption("a", single);
+    const b = buildOption("b", {...withResidency, layout: "regional"});
+    expect(a.plan.cost?.month.plan).toBeLessThan(b.plan.cost?.month.plan ?? 0);
+    expect(formatPlanComparisonSummary([a, b], priced)).toMatch(
+      /^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /
+    );
+    const {options, fleet} = buildDecisionMemo([a, b], priced, new Date("2026-12-21"));
+    expect(summarizeSelectedPlan(options.toReversed(), fleet, priced)).toMatch(
+      /^Option B is selected: 3 management clusters in 3 regions/
+    );
+    expect(summarizeSelectedPlan(options, fleet, priced)).toMatch(
+      /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
+    );
+    const multi = buildOption("b", {...withResidency, layout: "multi", managementClusters: 2});
+    expect(formatPlanComparisonSummary([a, multi], priced)).toMatch(
+      /^None of these plans can be built as specified\. A cannot /
+    );
+    const neither = buildDecisionMemo([a, multi], priced, new Date("2026-12-21"));
+    expect(summarizeSelectedPlan(neither.options, fleet, priced)).toMatch(
+      /^A cannot .* No other option can be built\./
+    );
+  });
+});

@@ -1,0 +1,369 @@
+import {isDeepStrictEqual} from "node:util";
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {type LowPlanHigh, lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import type {PlanBomLine} from "../../../../src/lib/model/base/bill.js";
+import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {listInfeasibilityReasons} from "../../../../src/lib/model/plan/violation-notices.js";
+import {logUniform} from "../../../support/distributions.js";
+import {catalog} from "../../../support/library.js";
+import {scenario} from "../../../support/scenarios.js";
+import {tries} from "../../../support/tries.js";
+
+const buildPlan = (input: ScenarioInput) => plan(input, catalog);
+const planByGuide = (input: ScenarioInput) => buildPlan({basis: "guide", ...input});
+const inRegions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+const totalRanges = ({totals}: Plan) =>
+  Object.fromEntries(Object.entries(totals).map(([key, {low, plan, high}]) => [key, [low, plan, high]]));
+const sumRoles = (planned: Plan, roles: readonly string[], value: (line: Plan["bill"][number]) => number) =>
+  planned.bill.filter(({role}) => roles.includes(role)).reduce((sum, line) => sum + value(line), 0);
+const clusterRoles = ["control-plane", "etcd", "observability", "controllers", "platform"];
+
+describe("plan() sized by the NKP scaling guide", () => {
+  test("returns the scaling guide's smallest configuration for one cluster", () => {
+    const {nodes, vcpu, memoryGiB, storageGB} = planByGuide({clusters: 1, machines: 3}).totals;
+    expect([nodes.plan, vcpu.plan, memoryGiB.plan, storageGB.plan]).toEqual([5, 20, 80, 600]);
+  });
+
+  test("has low and high estimates that match totals recomputed from the scaling guide", () => {
+    const small = totalRanges(buildPlan({clusters: 20, machines: 499, basis: "guide"}));
+    const medium = totalRanges(buildPlan({clusters: 100, machines: 2_500, basis: "guide"}));
+    const large = totalRanges(buildPlan({clusters: 500, machines: 10_000, basis: "guide"}));
+    expect(small).toMatchObject({
+      nodes: [5, 6, 6],
+      vcpu: [20, 42, 42],
+      memoryGiB: [80, 168, 168],
+      storageGB: [600, 1_050, 1_050]
+    });
+    expect(medium).toMatchObject({
+      nodes: [8, 13, 13],
+      vcpu: [76, 176, 176],
+      memoryGiB: [224, 656, 656],
+      storageGB: [1_800, 3_950, 3_950]
+    });
+    expect(large).toMatchObject({
+      nodes: [19, 24, 24],
+      vcpu: [264, 448, 448],
+      memoryGiB: [928, 1_792, 1_792],
+      storageGB: [5_300, 11_200, 11_200]
+    });
+    const region = buildPlan({clusters: 600, machines: 15_000, basis: "guide"});
+    expect(region.management).toMatchObject({layout: "multi", clusters: 1});
+    expect(totalRanges(region)).toMatchObject({
+      nodes: [18, 22, 22],
+      vcpu: [352, 584, 584],
+      memoryGiB: [1_408, 2_336, 2_336],
+      storageGB: [7_250, 15_250, 15_250]
+    });
+  });
+
+  test("sizes a three-region XL fleet as three management clusters plus shared global services", () => {
+    const planned = planByGuide({clusters: 1_800, machines: 45_000, regions: inRegions("us-west", "us-east", "eu")});
+    expect(planned.management).toMatchObject({layout: "regional", clusters: 3});
+    expect(lowPlanHighKeys.map((bound) => sumRoles(planned, clusterRoles, (line) => line.total.vcpu[bound]))).toEqual([
+      1_056, 1_752, 1_752
+    ]);
+    expect(
+      lowPlanHighKeys.map((bound) =>
+        sumRoles(planned, ["fleet-control-plane", "fleet-workers"], (line) => line.total.vcpu[bound])
+      )
+    ).toEqual([48, 69, 72]);
+    expect(
+      lowPlanHighKeys.map((bound) =>
+        sumRoles(
+          planned,
+          ["prometheus", "thanos-sidecar", "thanos-query", "thanos-store"],
+          (line) => line.total.vcpu[bound]
+        )
+      )
+    ).toEqual([42, 42, 42]);
+    expect(planned.totals.objectTB).toEqual({low: 50, plan: 94, high: 100});
+  });
+
+  test("adds NKP edition overhead only to management cluster vCPU and memory", () => {
+    const base = planByGuide({clusters: 100, machines: 2_500});
+    const pro = planByGuide({clusters: 100, machines: 2_500, edition: "pro"});
+    expect(pro.bill.map(({vcpu}) => [vcpu.low, vcpu.plan, vcpu.high])).toEqual([
+      [10, 15, 16],
+      [14, 20, 21],
+      [10, 15, 16]
+    ]);
+    expect(pro.bill.map(({storageGB}) => storageGB)).toEqual(base.bill.map(({storageGB}) => storageGB));
+    expect(pro.totals.nodes).toEqual(base.totals.nodes);
+    expect(planByGuide({clusters: 100, machines: 2_500, edition: "starter"}).totals).toEqual(base.totals);
+    const fleet = (edition: "none" | "ultimate") =>
+      planByGuide({clusters: 1_800, edition}).bill.filter(({role}) => !clusterRoles.includes(role));
+    expect(fleet("ultimate")).toEqual(fleet("none"));
+  });
+
+  test("selects the scaling guide's layout for the fleet size and regions", () => {
+    const layout = (input: ScenarioInput) => {
+      const {layout, clusters, shards} = planByGuide(input).management;
+      return [layout, clusters, shards];
+    };
+    expect(layout({clusters: 300})).toEqual(["single", 1, 1]);
+    expect(layout({clusters: 300, regions: inRegions("a", "b")})).toEqual(["single", 1, 1]);
+    expect(layout({clusters: 300, regions: inRegions("a", "b"), layout: "regional"})).toEqual(["regional", 2, 1]);
+    expect(layout({clusters: 300, managementClusters: 3})).toEqual(["multi", 3, 1]);
+    expect(layout({clusters: 1_200})).toEqual(["multi", 2, 1]);
+    expect(layout({clusters: 1_200, regions: inRegions("a", "b", "c")})).toEqual(["regional", 3, 1]);
+    expect(layout({clusters: 2_001})).toEqual(["hierarchical", 5, 1]);
+    expect(layout({clusters: 15_000, layout: "single"})).toEqual(["single", 1, 1]);
+    expect(layout({clusters: 500, layout: "sharded"})).toEqual(["sharded", 1, 4]);
+    expect(layout({clusters: 2, managementClusters: 5})).toEqual(["multi", 2, 1]);
+  });
+});
+
+describe("plan() for any scenario", () => {
+  test("has low <= planned <= high estimates, exact totals and odd etcd member counts", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        const planned = buildPlan(input);
+        const {management, bill, totals, scenario: used} = planned;
+        expect(listInfeasibilityReasons(planned)).toEqual(planned.notices.flatMap(({obstacle}) => obstacle ?? []));
+        expect(
+          ranges(planned).filter(({low, plan, high}) => !(0 <= low && low <= plan && plan <= high && high < Infinity))
+        ).toEqual([]);
+        for (const bound of lowPlanHighKeys) {
+          expect(bill.filter((line) => !addsUp(line, bound))).toEqual([]);
+          const add = (getValue: (line: PlanBomLine) => number) => bill.reduce((sum, line) => sum + getValue(line), 0);
+          expect(totals.vcpu[bound]).toBe(add(({total}) => total.vcpu[bound]));
+          expect(totals.nodes[bound]).toBe(
+            add(({nodes, instances, instanceRange, objectTB}) =>
+              objectTB ? 0 : (instanceRange?.[bound] ?? instances ?? nodes[bound])
+            )
+          );
+          expect(totals.memoryGiB[bound]).toBe(add(({total}) => total.memoryGiB[bound]));
+          expect(totals.storageGB[bound]).toBe(add(({total}) => total.storageGB[bound]));
+          expect(totals.objectTB[bound]).toBe(add(({objectTB}) => objectTB?.[bound] ?? 0));
+        }
+        const add = (getValue: (region: (typeof management.regions)[number]) => number) =>
+          management.regions.reduce((sum, region) => sum + getValue(region), 0);
+        expect(add(({managementClusters}) => managementClusters)).toBe(management.clusters);
+        expect(add(({workloadClusters}) => workloadClusters)).toBe(used.clusters);
+        expect(add(({machines}) => machines)).toBe(used.machines);
+        expect(management.clusters).toBeLessThanOrEqual(used.clusters);
+        expect(new Set(bill.map(({id}) => id)).size).toBe(bill.length);
+        const billed = new Set(bill.flatMap(({managementCluster}) => managementCluster ?? []));
+        expect(billed.delete("canary")).toBe(management.canary !== undefined);
+        expect(billed.size).toBe(management.clusters);
+      }),
+      {numRuns: tries(400, 50)}
+    );
+  });
+});
+
+/** Checks that each total is the count times the unit size, and that etcd has an odd number of nodes. */
+function addsUp(
+  {nodes, instances = 0, instanceRange, vcpu, memoryGiB, storageGB, total, hostsEtcd}: PlanBomLine,
+  bound: "low" | "plan" | "high"
+): boolean {
+  const count = Math.max(nodes[bound], instanceRange?.[bound] ?? instances);
+  return (
+    total.vcpu[bound] === count * vcpu[bound] &&
+    total.memoryGiB[bound] === count * memoryGiB[bound] &&
+    total.storageGB[bound] === count * storageGB[bound] &&
+    (!hostsEtcd || nodes[bound] % 2 === 1)
+  );
+}
+
+function ranges({bill, totals}: Plan): LowPlanHigh[] {
+  const lines = bill.flatMap(({nodes, vcpu, memoryGiB, storageGB, objectTB, total}) => [
+    nodes,
+    vcpu,
+    memoryGiB,
+    storageGB,
+    ...(objectTB ? [objectTB] : []),
+    ...Object.values(total)
+  ]);
+  return [...lines, ...Object.values(totals)];
+}
+
+/** For this fleet, the ratio of high to likely Prometheus series falls with each added cluster. */
+const prometheusOnSeveral: ScenarioInput = {
+  clusters: 21,
+  machines: 21,
+  centraliseMetrics: true,
+  seriesPerCluster: 140_656,
+  seriesChurn: 5.5,
+  managementClusters: 1
+};
+
+/** For this fleet, the ratio of high to likely series falls with each added machine. */
+const thanosOnSeveral: ScenarioInput = {
+  clusters: 600,
+  machines: 15_000,
+  centraliseMetrics: true,
+  seriesPerCluster: 7_606,
+  managementClusters: 111
+};
+
+/** With more machines, the controllers of this fleet move to dedicated nodes. */
+const controllersNearThreshold: ScenarioInput = {
+  clusters: 156,
+  machines: 34788,
+  controlPlaneMachines: 3,
+  applicationsPerCluster: 20,
+  headroomPercent: 50,
+  hostedFigures: {nodeVolumes: 10},
+  quota: {"azure/family-vcpu": 350, "aws/vcpu": 5000},
+  machineDeployments: 30,
+  crsPayloadKB: 1000,
+  provider: "vsphere",
+  shards: "auto",
+  syncPeriodMin: 1,
+  scrapeSeconds: 60,
+  prometheusRetentionDays: 1,
+  centraliseMetrics: true,
+  seriesPerCluster: 0,
+  seriesChurn: 5.5,
+  upgradeWindowHours: 72,
+  reactionMinutes: 120,
+  policyCap: 1855,
+  ipAddresses: "none",
+  provisioningWindowHours: 24,
+  priceBook: "hetzner",
+  commitment: "1yr",
+  architecture: "any",
+  managedControlPlane: true,
+  regions: [
+    {name: "-?-", share: 0.176864},
+    {name: "aY./=YZ", share: 0.007648},
+    {name: "aY", share: 0.118547},
+    {name: "ß_#é", share: 0.260038},
+    {name: "é.%/Y.1#Y", share: 0.077438},
+    {name: "/", share: 0.283939},
+    {name: "Y0 &ß10#", share: 0.052581},
+    {name: "é0&cb =é9?a", share: 0.022945}
+  ],
+  layout: "regional",
+  managementClusters: "auto",
+  edition: "starter",
+  basis: "demand",
+  rttMs: 496
+};
+
+/** With one more cluster, the first fleet moves Prometheus to dedicated nodes and the second gains two workers. */
+const beforeSteps: ScenarioInput[] = [
+  {
+    clusters: 12,
+    machines: 12,
+    platform: "rancher",
+    headroomPercent: 50,
+    centraliseMetrics: true,
+    seriesPerCluster: 140_656
+  },
+  {clusters: 59, machines: 59, platform: "flux"}
+];
+
+let comparedPlans = 0;
+
+/**
+ * Checks that adding `clusters` and `machines` to a fleet does not reduce its hardware. There are three exceptions:
+ *
+ * - Storage may fall by up to 1% at a scale tier boundary.
+ * - From XL to Extreme, the automatic layout replaces one Prometheus per management cluster with one observability unit
+ *   per hub, which is smaller from 12 management clusters on. Such plans are compared only with calculated sizing,
+ *   which has the same roles in both scale tiers.
+ * - Dedicated nodes fit a tier's high estimate better than the workers that they replace, so the low and high estimates
+ *   are compared only between plans with the same BOM lines.
+ */
+function expectNoLessHardware({classes: _, ...input}: ScenarioInput, clusters: number, machines: number): void {
+  const before = buildPlan(input);
+  const after = buildPlan(growFleet(before, input, clusters, machines));
+  if (!isDeepStrictEqual(countManagementClusters(before), countManagementClusters(after))) return;
+  if ((before.management.environments?.length ?? 1) > 1 && losesMachines(before, after)) return;
+  const isOneLayer = hasFederation(before) === hasFederation(after) || before.management.clusters < 12;
+  if (!isOneLayer && before.scenario.basis !== "demand") return;
+
+  comparedPlans++;
+  if (before.scenario.basis === "larger" && joinLineIds(before) !== joinLineIds(after)) {
+    // The guide's next table has different roles, and the larger value is taken per role. The guide's total is
+    // therefore the only lower bound.
+    expect(after.totals.vcpu.plan).toBeGreaterThanOrEqual(after.bases.guide.vcpu.plan);
+    expect(after.totals.memoryGiB.plan).toBeGreaterThanOrEqual(after.bases.guide.memoryGiB.plan);
+    return;
+  }
+
+  for (const bound of joinLineIds(before) === joinLineIds(after) ? lowPlanHighKeys : (["plan"] as const)) {
+    const {vcpu, memoryGiB, storageGB} = after.totals;
+    expect(vcpu[bound], `vcpu.${bound}`).toBeGreaterThanOrEqual(before.totals.vcpu[bound]);
+    expect(memoryGiB[bound], `memoryGiB.${bound}`).toBeGreaterThanOrEqual(before.totals.memoryGiB[bound]);
+    expect(storageGB[bound], `storageGB.${bound}`).toBeGreaterThanOrEqual(before.totals.storageGB[bound] * 0.99);
+  }
+}
+
+describe("plan() as the fleet grows", () => {
+  test("never needs less vCPU, memory or storage for more clusters or machines", () => {
+    comparedPlans = 0;
+    fc.assert(fc.property(scenario, logUniform(3_000), logUniform(60_000), expectNoLessHardware), {
+      numRuns: tries(300),
+      examples: [
+        [prometheusOnSeveral, 1, 1],
+        [thanosOnSeveral, 1, 8_975],
+        [controllersNearThreshold, 1, 1_231],
+        ...beforeSteps.map((input): [ScenarioInput, number, number] => [input, 1, 1])
+      ]
+    });
+    expect(comparedPlans).toBeGreaterThan(0);
+  });
+});
+
+describe("plan() edge cases as the fleet grows", () => {
+  test("adding a Prometheus node does not reduce the disk size per node", () => {
+    const input: ScenarioInput = {
+      clusters: 2_000,
+      machines: 318_000,
+      machineDeployments: 43,
+      provider: "vsphere",
+      centraliseMetrics: true,
+      seriesChurn: 5.5,
+      regions: inRegions("a"),
+      managementClusters: 6,
+      rttMs: 0.5
+    };
+
+    const before = buildPlan(input);
+    const after = buildPlan(growFleet(before, input, 20, 520));
+
+    // Each node has the disk of a full node, so the 45th node does not change it.
+    const prometheusOf = ({bill}: Plan) => bill.find(({id}) => id === "mc1-observability");
+    expect(prometheusOf(before)).toMatchObject({nodes: {plan: 44}, storageGB: {plan: 224}});
+    expect(prometheusOf(after)).toMatchObject({nodes: {plan: 45}, storageGB: {plan: 224}});
+    for (const bound of lowPlanHighKeys) {
+      expect(after.totals.storageGB[bound]).toBeGreaterThanOrEqual(before.totals.storageGB[bound]);
+    }
+  });
+});
+
+/**
+ * Counts the management clusters of each environment. Setting the total does not fix these counts, and a management
+ * cluster that moves to another environment changes the load and rounding of all others.
+ */
+function countManagementClusters({management}: Plan): number[] {
+  return management.environments?.map(({ids}) => ids.length) ?? [management.clusters];
+}
+
+/** Returns the scenario with added clusters and machines and the same number of management clusters. */
+function growFleet({management, scenario: used}: Plan, input: ScenarioInput, clusters: number, machines: number) {
+  const more = Math.min(50_000, used.clusters + clusters);
+  return {
+    ...input,
+    clusters: more,
+    machines: Math.max(more, Math.min(2_000_000, used.machines + machines)),
+    managementClusters: management.clusters
+  };
+}
+
+/**
+ * Checks whether a management cluster loses machines. Machines are split by cluster count, so this happens in an
+ * environment that gets none of the new clusters.
+ */
+const losesMachines = (before: Plan, after: Plan) =>
+  before.demand.managementClusters.some(
+    ({machines}, index) => machines > (after.demand.managementClusters[index]?.machines ?? 0)
+  );
+
+const joinLineIds = ({bill}: Plan) => bill.map(({id}) => id).join();
+const hasFederation = ({bill}: Plan) => bill.some(({role}) => role === "federation-controller");

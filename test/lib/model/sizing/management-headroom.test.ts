@@ -1,0 +1,34 @@
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {extremeScenario} from "../../../formula/extreme-scenario.js";
+import {catalog, priceBook} from "../../../support/library.js";
+import {tries} from "../../../support/tries.js";
+
+describe("management cluster capacity", () => {
+  test("is a valid cluster count even with extreme inputs", async () => {
+    const anyFleet = extremeScenario(await priceBook("onprem"));
+    fc.assert(
+      fc.property(anyFleet, (input) => {
+        const {clusters, next} = plan(input, catalog).capacity;
+        expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= scenarioFields.clusters.max).toBe(true);
+        expect(next === null || next.managementClusters >= 1).toBe(true);
+      }),
+      {numRuns: tries(60)}
+    );
+  });
+
+  test("equals the current cluster count when policy allows one cluster per management cluster", () => {
+    const {capacity, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
+    expect([management.clusters, capacity.clusters, capacity.next?.limit]).toEqual([
+      60,
+      60,
+      "clusters-per-management-cluster"
+    ]);
+  });
+
+  test("is zero when there are too few IP addresses for one cluster", () => {
+    expect(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog).capacity.clusters).toBe(0);
+  });
+});

@@ -1,0 +1,158 @@
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
+import {platformIds, providers} from "../../../../src/lib/inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {createSizingContext} from "../../../../src/lib/model/base/context.js";
+import {getMaxNodeSize} from "../../../../src/lib/model/nodes/node-groups.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog, pricedCatalog} from "../../../support/library.js";
+import {clouds, onprem} from "../../../support/price-books.js";
+
+const aws = await pricedCatalog("aws");
+const planWorkers = (input: ScenarioInput) => {
+  const {bill, provisioned} = plan({priceBook: "aws", layout: "single", platform: "cluster-api", ...input}, aws);
+  return {
+    line: bill.find(({role}) => role === "platform"),
+    bought: provisioned?.lines.find(({role}) => role === "platform")
+  };
+};
+
+describe("node group sizing", () => {
+  test("moves Prometheus to dedicated nodes instead of enlarging the workers", () => {
+    const listRoles = (input: ScenarioInput) =>
+      plan({platform: "argo-cd", ...input}, catalog).bill.map(({role}) => role);
+    expect(listRoles({clusters: 300})).toEqual(["control-plane", "platform"]);
+    expect(listRoles({clusters: 300, centraliseMetrics: true})).toContain("observability");
+    for (const seriesPerCluster of [1_000, 30_000, 300_000, 1_000_000]) {
+      const planned = plan({clusters: 300, platform: "argo-cd", centraliseMetrics: true, seriesPerCluster}, catalog);
+      const workers = planned.bill.find(({role}) => role === "platform");
+      expect([workers?.vcpu.plan, workers?.memoryGiB.plan, planned.management.clusters]).toEqual([8, 32, 1]);
+    }
+  });
+
+  test("provisions five nodes for five etcd members on every provider and platform", () => {
+    const places = [
+      ...providers.map((provider) => ({provider, platform: "flux"}) as const),
+      ...platformIds.map((platform) => ({provider: "vsphere", platform}) as const)
+    ];
+    for (const place of places)
+      for (const clusters of [1, 10, 59, 60, 900]) {
+        const {bill, management} = plan({...place, clusters, etcdMembers: 5}, catalog);
+        const members = bill.filter(({hostsEtcd}) => hostsEtcd).map(({nodes}) => nodes.plan);
+        expect(members, `${JSON.stringify(place)}, ${clusters}`).toEqual(members.map(() => 5));
+        expect(members.length).toBeGreaterThanOrEqual(management.clusters);
+      }
+  });
+
+  test("never needs less vCPU for more clusters with five etcd members", () => {
+    const vcpu = [1, 10, 30, 59, 60].map(
+      (clusters) => plan({provider: "vsphere", clusters, etcdMembers: 5}, catalog).totals.vcpu.plan
+    );
+    expect(vcpu).toEqual([...vcpu].sort((a, b) => a - b));
+  });
+
+  test("runs each BOM tier on its own nodes or alongside other components, as configured", () => {
+    const tiers = {etcdNodes: "own", observabilityNodes: "own", controllerNodes: "own"} as const;
+    const listRoles = (input: ScenarioInput) => plan({clusters: 60, ...input}, catalog).bill.map(({role}) => role);
+    expect(listRoles(tiers)).toEqual(["control-plane", "etcd", "observability", "controllers", "platform"]);
+    expect(listRoles({...tiers, platform: "cluster-api"})).toEqual([
+      "control-plane",
+      "etcd",
+      "observability",
+      "controllers"
+    ]);
+    expect(listRoles({centraliseMetrics: true, observabilityNodes: "shared"}).slice(0, 2)).toEqual([
+      "control-plane",
+      "platform"
+    ]);
+  });
+
+  test("scales a platform by adding 8 vCPU, 32 GiB workers at any fleet size", () => {
+    let previous = [0, 0];
+    for (let clusters = 10; clusters <= 20_000; clusters = Math.ceil(clusters * 1.2)) {
+      const {line} = planWorkers({clusters, machines: clusters * 10, platform: "argo-cd", provider: "aws"});
+      if (!line) throw new Error("no workers");
+      expect([line.vcpu.plan, line.memoryGiB.plan]).toEqual([8, 32]);
+      const total = [line.total.vcpu.plan, line.total.memoryGiB.plan];
+      for (const [index, size] of total.entries()) expect(size).toBeGreaterThanOrEqual(previous[index] ?? 0);
+      previous = total;
+    }
+  });
+
+  test("never reduces total worker capacity as the fleet grows", () => {
+    let previous = [0, 0];
+    for (let clusters = 10; clusters <= 40_000; clusters = Math.ceil(clusters * 1.3)) {
+      const {bill} = plan({clusters, machines: clusters * 10, layout: "single", platform: "cluster-api"}, catalog);
+      const workers = bill.filter(({role}) => role !== "control-plane");
+      const sizes = (["vcpu", "memoryGiB"] as const).map((size) =>
+        workers.reduce((sum, {total}) => sum + total[size].plan, 0)
+      );
+      for (const [index, size] of sizes.entries()) expect(size).toBeGreaterThanOrEqual(previous[index] ?? 0);
+      previous = sizes;
+    }
+    expect(previous[0]).toBeGreaterThan(3 * 8);
+  });
+});
+
+describe("maximum node size", () => {
+  test("equals the largest instance type in each cloud's price book", () => {
+    for (const {id, shapes} of clouds) {
+      expect(shapes.length).toBeGreaterThan(10);
+      const maxVcpu = Math.max(...shapes.map(({vcpu}) => vcpu));
+      const memoryGiB = Math.max(...shapes.filter(({vcpu}) => vcpu === maxVcpu).map((shape) => shape.memoryGiB));
+      const context = evaluateAsNumbers(() => createSizingContext(completeScenario({priceBook: id}, catalog), catalog));
+      expect([id, getMaxNodeSize(context)]).toEqual([id, {vcpu: maxVcpu, memoryGiB}]);
+    }
+  });
+
+  test("equals a host's capacity minus its overhead on premises", () => {
+    const likely = (name: string) => onprem.host.find(({id}) => id === `onprem/${name}`)?.likely ?? Number.NaN;
+    const context = evaluateAsNumbers(() =>
+      createSizingContext(completeScenario({priceBook: "onprem"}, catalog), catalog)
+    );
+    expect(getMaxNodeSize(context)).toEqual({
+      vcpu: likely("cores") - likely("cvm-cores") - likely("host-reserve-cores"),
+      memoryGiB: likely("memory-gib") - likely("cvm-memory-gib") - likely("host-reserve-memory-gib")
+    });
+  });
+});
+
+describe("platform worker sizing", () => {
+  test("fits all pods with the configured headroom, plus one spare worker", () => {
+    for (const headroomPercent of [0, 20, 40]) {
+      const shared = {observabilityNodes: "shared", controllerNodes: "shared"} as const;
+      const {bill, platform} = plan({clusters: 500, layout: "single", headroomPercent, ...shared}, catalog);
+      const parts = platform?.parts ?? [];
+      const needed = (key: "vcpu" | "memoryGiB", size: number) => {
+        const onEach =
+          sum(parts, (part) => (part.group === "node" ? part[key].plan : 0)) / sum(bill, (line) => line.nodes.plan);
+        const pods = sum(parts, (part) => (part.role === "platform" ? part[key].plan : 0));
+        return pods / ((size - onEach) * (1 - headroomPercent / 100));
+      };
+      const nodes = {plan: Math.ceil(Math.max(needed("vcpu", 8), needed("memoryGiB", 32))) + 1};
+      expect(bill.find(({role}) => role === "platform")).toMatchObject({nodes, vcpu: {plan: 8}, memoryGiB: {plan: 32}});
+    }
+  });
+
+  test("includes a component that runs in only one environment, whichever environment is listed first", () => {
+    const kind = {workers: 1, machineDeployments: 1};
+    const classes = [
+      {...kind, name: "own", clusters: 9, controlPlaneMachines: 3},
+      {...kind, name: "hosted", clusters: 1, controlPlaneMachines: 0}
+    ];
+    for (const sizes of [
+      [9, 1],
+      [1, 9]
+    ]) {
+      const environments = sizes.map((clusters) => ({name: `of-${clusters}`, clusters}));
+      const {platform, demand} = plan({classes, environments, hostedControlPlanes: "kamaji"}, catalog);
+      const operators = demand.managementClusters
+        .flatMap((cluster) => cluster.operators)
+        .filter(({id}) => id === "kamaji");
+      expect([demand.managementClusters.length, operators.length]).toEqual([2, 1]);
+      expect(platform?.parts.find(({id}) => id === "kamaji")?.memoryGiB.plan).toBe(operators[0]?.memoryGiB.likely);
+    }
+  });
+});

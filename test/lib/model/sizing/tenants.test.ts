@@ -1,0 +1,105 @@
+import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {catalog} from "../../../support/library.js";
+
+const buildPlan = (input: ScenarioInput) => plan(input, catalog);
+const planDemand = (input: ScenarioInput) => {
+  const [cluster] = buildPlan({clusters: 100, layout: "single", ...input}).demand.managementClusters;
+  if (!cluster) throw new Error("no management cluster");
+  return cluster;
+};
+
+describe("the load model for operators that run alongside Cluster API", () => {
+  test("adds hosted control plane objects to the etcd size", () => {
+    const bare = planDemand({controlPlaneMachines: 0});
+    const pods = planDemand({controlPlaneMachines: 0, hostedControlPlanes: "hypershift"});
+    expect(pods.objects.likely - bare.objects.likely).toBe(100 * 78 * 2);
+    expect(pods.logicalMB.likely - bare.logicalMB.likely).toBeCloseTo((100 * 78 * 2 * 8) / 1_000, 9);
+  });
+
+  test("adds the operators' objects to the etcd size and API server memory", () => {
+    const without = planDemand({});
+    const apps = planDemand({tenants: {"argo-cd": 50}});
+    expect(apps.customResources.likely - without.customResources.likely).toBe(5_000);
+    expect(apps.logicalMB.likely - without.logicalMB.likely).toBeCloseTo((5_000 * 15) / 1_000, 9);
+    // The API server caches 75 MB, decoded in the one served version, and three CRDs.
+    const cacheGB = 2.4e-3 * (75 * 6.2 + 3 * 2.5);
+    expect(apps.apiServerMemoryGB.likely - without.apiServerMemoryGB.likely).toBeCloseTo(cacheGB, 9);
+  });
+
+  test("counts the operators' objects toward the custom resource limit", () => {
+    const used = (input: ScenarioInput) =>
+      buildPlan({clusters: 100, ...input}).limits.find(({id}) => id === "custom-resources")?.demand;
+    expect(used({tenants: {"argo-cd": 50}})).toBe((used({}) ?? 0) + 5_000);
+  });
+
+  test("checks the operators' objects against the limit per resource type, by count or by size", () => {
+    const fullest = (input: ScenarioInput) =>
+      buildPlan({clusters: 100, ...input}).limits.find(({id}) => id === "objects-per-type");
+    expect(fullest({tenants: {"argo-cd": 5}})?.of).toBe(fullest({})?.of);
+    // The 5,000 objects of 15 kB use 75 of 100 MB, but only half of the 10,000 objects allowed.
+    const customOperator = fullest({tenants: {own: 50}, ownTenant: {meanKB: 15}});
+    expect(customOperator).toMatchObject({of: "Custom operator", unit: "MB", demand: 75, utilisation: 0.75});
+    // These are 20,000 of the 50,000 applications tested in one cluster. That test also covers their size.
+    const apps = fullest({tenants: {"argo-cd": 200}});
+    expect(apps).toMatchObject({
+      of: "Argo CD",
+      unit: "objects",
+      demand: 20_000,
+      utilisation: 0.4,
+      source: "cnoe-argo-cd"
+    });
+    // HelmReleases are 45% of the 5,000 Flux objects.
+    expect(fullest({tenants: {flux: 50}})).toMatchObject({of: "Flux HelmRelease", unit: "objects", demand: 2_250});
+  });
+
+  test("warns when custom operators cannot reconcile all objects within one resync", () => {
+    const queue = (ownTenant: ScenarioInput["ownTenant"]) => {
+      const {notices} = buildPlan({clusters: 500, machines: 500, tenants: {own: 6}, ...(ownTenant && {ownTenant})});
+      return notices.find(({code}) => code === "own-queue")?.message;
+    };
+    // The 3,000 objects take 100 minutes at 2 s each. Ten workers finish within the 10-minute resync period.
+    expect(queue({seconds: 2})).toMatch(
+      /^Your custom operators .* need 100 min to reconcile the 3,000 objects .* every 10 min\. Raise their concurrency to 10,/
+    );
+    expect(queue({seconds: 2, workers: 10})).toBeUndefined();
+    expect(queue({})).toBeUndefined();
+  });
+
+  test("scales Argo CD memory with the number of objects per application", () => {
+    const memory = (objectsPerApplication: number) =>
+      plan({clusters: 100, platform: "argo-cd", objectsPerApplication}, catalog).platform?.parts.find(
+        ({id}) => id === "argo-cd"
+      )?.memoryGiB.plan ?? Number.NaN;
+    // The 2,000 applications use 0.002 GiB each at 18 objects, so ten times the objects add 9 × 4 GiB.
+    expect(memory(180) - memory(18)).toBeCloseTo(36, 6);
+  });
+
+  // KEP-95, "Custom Resources, Cluster Wide", allows 80,000 objects of 50 kB, which is 4,000 MB.
+  test.each([
+    {meanKB: 1, isOver: false},
+    {meanKB: 50, isOver: true}
+  ])("checks 100,000 custom resources of $meanKB kB against the 4,000 MB storage limit", ({meanKB, isOver}) => {
+    const {limits} = buildPlan({clusters: 100, layout: "single", tenants: {own: 1_000}, ownTenant: {meanKB}});
+    const storage = limits.find(({id}) => id === "custom-resource-bytes");
+    expect(storage?.capacity).toBe(4_000);
+    expect(storage?.demand).toBeGreaterThan(100 * meanKB);
+    expect(storage?.status === "over").toBe(isOver);
+    expect(limits.find(({id}) => id === "custom-resources")).toMatchObject({
+      status: "ok",
+      by: "the largest count reported"
+    });
+  });
+});
+
+describe("the stated source of a capacity limit", () => {
+  test("never presents an estimated limit as measured or published", () => {
+    const estimates = catalog.limits.filter(({kind}) => kind === "estimate");
+    expect(estimates.map(({id}) => id)).toEqual(
+      expect.arrayContaining(["bytes-per-type", "bytes-per-namespace", "series"])
+    );
+    for (const {by, sentence} of estimates)
+      expect(`${by} ${sentence}`).not.toMatch(/Kubernetes|measured|tested|recommend/);
+  });
+});

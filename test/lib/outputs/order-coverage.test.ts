@@ -1,0 +1,74 @@
+import {sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
+import {getPlanHardwareTotals, plan} from "../../../src/lib/model/plan/plan.js";
+import {buildPurchaseOrderRows, type PurchaseOrderRow} from "../../../src/lib/outputs/order.js";
+import {operations, pricedCatalog} from "../../support/library.js";
+
+const catalog = await pricedCatalog("onprem");
+const RETAILER =
+  "by=2029-01&classes=store:200:3:0:1,dc:30:3:117:1&purchaseMonths=3&mode=milestones&milestones=2029-01:2530:11100";
+
+function buildOrder(query: string) {
+  const {input, problems} = parseScenarioQuery(`?${query}&basis=demand&v=8`, catalog);
+  expect(problems).toEqual([]);
+  const forecast = forecastGrowth(input, catalog, "2026-12-28");
+  return {forecast, rows: buildPurchaseOrderRows(plan(input, catalog), catalog, operations.orders, forecast)};
+}
+
+/** Adds up the first order as its reader would, from the quantities and specifications. */
+function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
+  const total = (growthItem: string, perVm: RegExp) =>
+    sum(rows, ({list, item, specification = "", quantity = 0}) => {
+      if (list !== "order") return 0;
+      return quantity * (item === growthItem ? 1 : Number(perVm.exec(specification)?.[1]?.replace(",", "") ?? 0));
+    });
+  return {
+    vcpu: total("CPU for growth", /(\d+) vCPU/),
+    memoryGiB: total("RAM for growth", /([\d,]+) GiB RAM/),
+    diskGiB: total("Disk for growth", /([\d,]+) GiB disk/)
+  };
+}
+
+describe("the order list on existing hosts", () => {
+  test("orders the 68 vCPU that a growing retailer requires before its second order", () => {
+    expect(sumFirstOrder(buildOrder(RETAILER).rows)).toMatchObject({vcpu: 68, memoryGiB: 272});
+  });
+
+  test.each([
+    RETAILER,
+    "clusters=300",
+    "clusters=900&regions=a,b",
+    "clusters=1500&regions=a,b,c&centraliseMetrics=true"
+  ])("matches the order schedule: %s", (query) => {
+    const {rows, forecast} = buildOrder(query);
+    const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
+    expect(sumFirstOrder(rows)).toEqual({
+      vcpu: reserved?.after.vcpu,
+      memoryGiB: reserved?.after.memoryGiB,
+      diskGiB: reservedDiskGiB
+    });
+
+    const objectTB = sum(rows, ({list, unit, quantity}) => (list === "order" && unit === "TB" ? quantity : 0));
+    expect(objectTB).toBeGreaterThanOrEqual(Number(reserved?.after.objectTB));
+  });
+
+  test("adds nothing for a fleet that does not grow", () => {
+    const {rows} = buildOrder("clusters=300&to=300&by=2029-01");
+    expect(rows.filter(({item}) => item.endsWith("for growth"))).toEqual([]);
+  });
+
+  test("covers the peak during a scale-out", () => {
+    const {forecast} = buildOrder(RETAILER);
+    const {month} = forecast.scaleOuts[0] ?? expect.fail("The fleet never scales out.");
+    const [before = 0, , balanced = 0] = forecast.months
+      .slice(month - 1)
+      .map(({plan}) => getPlanHardwareTotals(plan).vcpu.plan);
+    // The original management cluster keeps its size, next to a new one for half of the fleet.
+    const peak = before + balanced / 2;
+    const reserved = forecast.purchases.findLast((purchase) => purchase.month <= month)?.reserved?.after;
+    expect(peak).toBeGreaterThan(balanced);
+    expect(reserved?.vcpu).toBeGreaterThanOrEqual(peak);
+  });
+});

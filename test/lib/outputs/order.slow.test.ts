@@ -1,0 +1,307 @@
+import {csvParse, sum} from "d3";
+import fc from "fast-check";
+import {strFromU8, unzipSync} from "fflate";
+import {readSheet} from "read-excel-file/node";
+import {describe, expect, test} from "vitest";
+import {addMonths} from "../../../src/lib/analyses/growth/dates.js";
+import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
+import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {buildDetailedBomColumns} from "../../../src/lib/outputs/detailed-bom.js";
+import {buildPurchaseOrderRows, formatPurchaseOrderCsv} from "../../../src/lib/outputs/order.js";
+import {buildPurchaseOrderWorkbook, buildQuoteRequestWorkbook} from "../../../src/lib/outputs/workbooks.js";
+import {operations} from "../../support/library.js";
+import {catalogs as books} from "../../support/priced.js";
+import {scenario, withServices} from "../../support/scenarios.js";
+import {tries} from "../../support/tries.js";
+
+const TODAY = "2026-12-21";
+// Adding 0 turns -0, which is zero units of a negative price, into 0.
+const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0;
+
+function buildOrderInputs(input: ScenarioInput, horizon = 1) {
+  const catalog = books[resolvePriceBookId(input)];
+  return [
+    plan(input, catalog),
+    catalog,
+    operations.orders,
+    forecastGrowth({...input, horizon}, catalog, TODAY)
+  ] as const;
+}
+
+/** Rounds to cents like a spreadsheet's ROUND: to 15 significant digits first, then halves away from zero. */
+const roundToCents = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
+
+describe("the totals of the exported list of items to order", () => {
+  test("match the plan's cost to the cent for any scenario", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        const order = buildOrderInputs(input);
+        const [{cost}] = order;
+        const rows = buildPurchaseOrderRows(...order);
+        for (const {quantity = 0, ...row} of rows.slice(0, -1))
+          expect(
+            [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => roundToCents(quantity * price))
+          ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
+        for (const key of ["month", "upfront", "eachMonth"] as const) {
+          // The upfront payment includes the servers for growth.
+          const paid = key === "upfront" ? order[3].money?.atStart : cost?.[key].plan;
+          expect(rows.at(-1)?.[key]).toBe(paid);
+          expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(paid));
+        }
+      }),
+      {numRuns: tries(60), examples: [[withServices]]}
+    );
+  });
+});
+
+describe("a Hetzner plan that needs a volume only in its high estimate", () => {
+  const input: ScenarioInput = {
+    classes: [{name: "% %9.1?/", clusters: 201, controlPlaneMachines: 0, workers: 1, machineDeployments: 0}],
+    provider: "hetzner",
+    regions: [{name: "a", share: 1}],
+    managementClusters: 2,
+    edition: "ultimate",
+    basis: "guide",
+    rttMs: 0
+  };
+
+  test("includes the volume's cost only in the high estimate", () => {
+    const volume = plan(input, books.hetzner).cost?.lines.find(({id}) => id === "mc1-observability/capacity");
+
+    // The high bound has 8 nodes × 932 GiB (1,000 GB) × $0.067496/GiB-month.
+    expect(volume?.month).toEqual({low: 0, plan: 0, high: 503.25});
+  });
+
+  test("has no volume on its order list", () => {
+    const rows = buildPurchaseOrderRows(...buildOrderInputs(input));
+
+    expect(rows.map(({item}) => item)).not.toContain("Volume");
+    // The order has 27 × ccx53, 5 × ccx43, 3 × ccx33, 3 × cpx62 and 2 load balancers, at list price.
+    expect(rows.at(-1)?.month).toBeCloseTo(17_012.91 + 1_631.29 + 492.03 + 461.93 + 17.68, 2);
+  });
+});
+
+describe("the purchase order export", () => {
+  test("labels custom costs as user-entered, regardless of their names", () => {
+    const rows = buildPurchaseOrderRows(
+      ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
+    );
+    expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
+      {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
+      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
+    ]);
+  });
+
+  test.each(["metal3", "nutanix", "aws"] as const)(
+    "specifies etcd's sequential IOPS and throughput on %s",
+    (provider) => {
+      const rows = buildPurchaseOrderRows(...buildOrderInputs({clusters: 300, provider}));
+      expect(
+        rows.filter(({specification}) => specification?.includes("500 sequential IOPS and 100 MB/s"))
+      ).toHaveLength(1);
+    }
+  );
+
+  test("lists one Nutanix Prism Central instance for three management clusters with 6,000 VMs", () => {
+    const rows = buildPurchaseOrderRows(...buildOrderInputs({clusters: 300, layout: "multi", managementClusters: 3}));
+    expect(rows.filter(({item}) => item === "Prism Central")).toMatchObject([{quantity: 1, list: "other"}]);
+  });
+
+  const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
+
+  test("lists the servers and network parts to order separately from running costs", () => {
+    const rows = buildPurchaseOrderRows(...buildOrderInputs(metal));
+    const [server, ...others] = rows.filter(({list}) => list === "order");
+    const servers = server?.quantity ?? 0;
+    expect(server?.specification).toMatch(
+      /64-core CPU \(AMD EPYC.*256 GiB.*dual power supplies.*5 years of support included/
+    );
+    expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
+      ["Network card", servers, undefined],
+      ["Switch", 2, undefined],
+      ["Network cable", 2 * servers, undefined],
+      ["Hypervisor", servers, undefined]
+    ]);
+    const otherCosts = rows.filter(({list}) => list === "other");
+    expect(otherCosts.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Rack space"]));
+    expect(otherCosts.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
+  });
+
+  test("lists a custom server with the user's specification, and its support as a separate item", () => {
+    const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
+    const [server, support] = buildPurchaseOrderRows(...buildOrderInputs({...metal, prices}));
+    expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
+    expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
+  });
+
+  test("orders servers three months before they are needed", () => {
+    const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
+    const rows = buildPurchaseOrderRows(...order);
+    expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
+    expect(buildPurchaseOrderRows(...order, "2027-09-15")[0]).toMatchObject({
+      orderBy: "2027-06-15",
+      neededBy: "2027-09-15"
+    });
+    const purchases = rows.filter(({list, item}) => list === "later" && !item.includes("management cluster"));
+    const later = purchases.filter(({orderBy = ""}) => orderBy > TODAY);
+    expect(later.length).toBeGreaterThan(0);
+    for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
+  });
+
+  test("orders cloud instances on the day they are needed", () => {
+    expect(buildPurchaseOrderRows(...buildOrderInputs({clusters: 60, provider: "aws"}))[0]).toMatchObject({
+      orderBy: TODAY,
+      neededBy: TODAY
+    });
+  });
+
+  test("writes totals as formulas with cached results, and user text as plain text", async () => {
+    const order = buildOrderInputs({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
+    const parts = unzipSync(
+      new Uint8Array(
+        await (await buildPurchaseOrderWorkbook("", buildDetailedBomColumns(order[0]), ...order)).arrayBuffer()
+      )
+    );
+    const readPart = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
+    const listFormulas = (xml: string) =>
+      Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
+    // Row 2 has four servers at $14,700. The four network and hypervisor rows have no price yet.
+    expect(listFormulas(readPart("worksheets/sheet1")).filter(([at]) => at?.startsWith("F"))).toEqual([
+      ["F2", "ROUND(C2*E2,2)", "58800"],
+      ["F3", "ROUND(C3*E3,2)", "0"],
+      ["F4", "ROUND(C4*E4,2)", "0"],
+      ["F5", "ROUND(C5*E5,2)", "0"],
+      ["F6", "ROUND(C6*E6,2)", "0"],
+      ["F7", "SUM(F2:F6)", "58800"]
+    ]);
+    expect(readPart("worksheets/sheet1")).toMatch(/r="C2"[^>]*><v>4<.*r="E2"[^>]*><v>14700</);
+    const sheets = Object.keys(parts).flatMap((path) => /^xl\/(worksheets\/sheet\d)\.xml$/.exec(path)?.[1] ?? []);
+    const all = sheets.map(readPart).join("");
+    expect(all.match(/<f>(?!ROUND\(C|SUM\()/g)).toBeNull();
+    for (const name of ["=1+1|2", "=A1"]) expect(readPart("sharedStrings")).toContain(`>${name}<`);
+    const totals = listFormulas(all).filter(([at, formula]) => at?.startsWith("H") && formula?.startsWith("SUM"));
+    expect(sum(totals, ([, , usd]) => inCents(usd))).toBe(inCents(order[0].cost?.eachMonth.plan));
+  });
+
+  test("orders additional hosts upfront if the existing hosts are insufficient", () => {
+    const order = buildOrderInputs({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
+    const rows = buildPurchaseOrderRows(...order);
+    // Three etcd members require three hosts. The cheapest server with 512 GiB in the price book costs $33,300.
+    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
+    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
+  });
+
+  test("lists future purchases that add up to the forecast's future one-time costs", () => {
+    const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
+    const statedCosts = buildPurchaseOrderRows(...order).map(
+      ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
+    );
+    expect(sum(statedCosts, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
+    expect(order[3].money?.later).toBeGreaterThan(0);
+  });
+
+  const outgrowing = {...metal, clusters: 1_800, to: 4_000, by: "2030-01-01"} as const;
+
+  test("adds servers to the first purchase order if growth requires them within the delivery lead time", () => {
+    const order = buildOrderInputs(outgrowing, 36);
+    const [{cost}, , , {money}] = order;
+    const rows = buildPurchaseOrderRows(...order);
+    const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
+    const [today, growthServers] = servers.filter(({upfront}) => upfront);
+    expect(growthServers).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
+    expect(money?.servers).toBe(Number(today?.quantity) + Number(growthServers?.quantity));
+    expect(money?.atStart).toBe(Number(cost?.upfront.plan) + Number(growthServers?.upfront));
+    expect(rows.at(-1)?.upfront).toBe(money?.atStart);
+    expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
+  });
+
+  test("includes quantities but no prices in the request-for-quote workbook", async () => {
+    const parts = unzipSync(
+      new Uint8Array(await (await buildQuoteRequestWorkbook(...buildOrderInputs(metal, 36))).arrayBuffer())
+    );
+    expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
+    const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
+    expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
+    expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
+    expect(sheet).not.toMatch(/14700|58800/);
+    const order = buildOrderInputs(outgrowing, 36);
+    const large = unzipSync(new Uint8Array(await (await buildQuoteRequestWorkbook(...order)).arrayBuffer()));
+    expect(strFromU8(large["xl/worksheets/sheet1.xml"] ?? new Uint8Array())).toMatch(
+      new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
+    );
+    expect(strFromU8(large["xl/sharedStrings.xml"] ?? new Uint8Array())).not.toContain("for growth");
+  });
+});
+
+describe("BOM tiers and disk latency targets in the order list", () => {
+  const LATENCY = "Max. p99 write latency (ms)";
+  const xl = buildOrderInputs(initialExampleScenario, 36);
+  const parse = (order: typeof xl) => csvParse(formatPurchaseOrderCsv(...order).slice(1));
+
+  test("the tier and latency columns come last, so existing columns keep their positions", () => {
+    expect(parse(xl).columns).toEqual([
+      "Item",
+      "Specification",
+      "Quantity",
+      "Unit",
+      "Unit price a month (USD)",
+      "Sum a month (USD)",
+      "Unit price at the start (USD)",
+      "Paid at the start (USD)",
+      "Place",
+      "Needed by",
+      "Order by",
+      "Paid each month (USD)",
+      "List",
+      "Tier",
+      LATENCY
+    ]);
+  });
+
+  test("VMs of the same size are listed separately if their BOM tiers differ", () => {
+    const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
+    const sameSize = parse(xl).filter((row) => row.Place === "us-west" && row.Specification === specification);
+
+    // Two management clusters with three control plane nodes each, and the fleet controller's two workers.
+    expect(sameSize.map(({Tier, Quantity}) => [Tier, Quantity])).toEqual([
+      ["Control plane", "6"],
+      ["Fleet controller", "2"]
+    ]);
+  });
+
+  test("the request-for-quote workbook states etcd's disk latency target", async () => {
+    const [headings = [], ...rows] = await readSheet(
+      Buffer.from(await (await buildQuoteRequestWorkbook(...xl)).arrayBuffer())
+    );
+    const etcd = rows.filter((row) => row.at(-2) === "Dedicated etcd");
+
+    expect(headings.slice(-2)).toEqual(["Tier", LATENCY]);
+    // The etcd FAQ requires a p99 WAL fsync latency below 10 ms. There is one row per region.
+    expect(etcd.map((row) => row.at(-1))).toEqual([10, 10, 10]);
+  });
+
+  test("in a cloud, the latency target is on the volume and not on the instance", () => {
+    const rows = parse(buildOrderInputs({clusters: 300, provider: "aws", etcdNodes: "own"}));
+    const etcd = rows.filter(({Tier}) => Tier === "Dedicated etcd");
+
+    expect(etcd.map((row) => [row.Unit, row[LATENCY]])).toEqual([
+      ["machines", ""],
+      ["disks", "10"]
+    ]);
+  });
+
+  test("every disk size is rounded to a multiple of 10 GiB", () => {
+    const sizes = [...formatPurchaseOrderCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
+
+    expect(sizes.length).toBeGreaterThan(10);
+    expect(sizes.filter((size) => !size?.endsWith("0"))).toEqual([]);
+  });
+
+  test("management clusters that future growth requires are included", () => {
+    const later = parse(xl).filter(({List}) => List === "later");
+    expect(later.map(({Item}) => Item)).toContainEqual(expect.stringContaining("Add 3 management clusters"));
+  });
+});

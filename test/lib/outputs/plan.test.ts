@@ -1,0 +1,35 @@
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {simulateCostPercentiles} from "../../../src/lib/analyses/risk/risk.js";
+import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {buildPlanFile} from "../../../src/lib/outputs/plan.js";
+import {catalog, pricedCatalog} from "../../support/library.js";
+import {schemaProblems} from "../../support/plan-schema.js";
+import {catalogs as books} from "../../support/priced.js";
+import {tries} from "../../support/tries.js";
+import {multiRegionScenario} from "../analyses/layout/fleets.js";
+
+describe("plan JSON file", () => {
+  test("includes the P10, P50 and P90 cost only if they are provided", async () => {
+    const priced = await pricedCatalog("aws");
+    const input = {clusters: 300, priceBook: "aws"} as const;
+    const planned = plan(input, priced);
+    const interval = simulateCostPercentiles(planned, priced);
+    const file = buildPlanFile(planned, priced, interval);
+    expect(schemaProblems(file)).toBeUndefined();
+    expect(file.costInterval).toEqual({p10: interval?.p10, p50: interval?.p50, p90: interval?.p90});
+    expect(buildPlanFile(plan(input, catalog), catalog)).not.toHaveProperty("costInterval");
+  });
+
+  test("is valid against the schema for any fleet", () => {
+    fc.assert(
+      fc.property(multiRegionScenario, (input) => {
+        fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
+        const priced = books[resolvePriceBookId(input)];
+        expect(schemaProblems(buildPlanFile(plan(input, priced), priced))).toBeUndefined();
+      }),
+      {numRuns: tries(20, 3)}
+    );
+  });
+});

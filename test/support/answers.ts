@@ -1,0 +1,110 @@
+// Renders the text that only the pages show, for comparison with a committed baseline.
+
+import {stringify} from "yaml";
+import {compare} from "../../src/data/evidence/compare.js";
+import {shortlistLayoutScenarios} from "../../src/lib/analyses/compare/compare.js";
+import {summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
+import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
+import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
+import {describeFailureTolerance, formatFailureSummary} from "../../src/lib/analyses/failure/messages.js";
+import {describeWorstRegionFailure} from "../../src/lib/analyses/layout/compare.js";
+import {planAllLayouts} from "../../src/lib/analyses/layout/layouts.js";
+import {compareClusterLayoutsOverForecast} from "../../src/lib/analyses/queries/layout-forecast.js";
+import {comparePriceBooks} from "../../src/lib/analyses/whatif/alternatives.js";
+import {
+  listUntestedScaleWarnings,
+  sizeWorkloadCluster,
+  summarizeWorkloadCluster
+} from "../../src/lib/analyses/workload/workload.js";
+import {selectOperationsPageTables} from "../../src/lib/inputs/catalog/load.js";
+import type {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../../src/lib/model/plan/capacity.js";
+import {describePlanCost, formatPlanHeadline} from "../../src/lib/model/plan/headline.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
+import {summarizeCreationAndUpgradeTimes} from "../../src/lib/model/rollout/headline.js";
+import {estimateCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
+import {buildScalingChecklists} from "../../src/lib/operations/checklists/checklists.js";
+import {checkProviderLimits} from "../../src/lib/operations/checklists/provider-checks.js";
+import {buildCostTableRows, defineCostLineItemSheet} from "../../src/lib/outputs/cost.js";
+import {formatSheetCsv} from "../../src/lib/outputs/sheet.js";
+import {catalog, library, operations, reference} from "./library.js";
+import {plainText} from "./plain-text.js";
+import {catalogs} from "./priced.js";
+
+const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
+const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (typeof priceBookIds)[number]}>> = {
+  "60 clusters on own hosts": {clusters: 60, priceBook: "onprem", prices: {"onprem/server-usd": 30_000}},
+  "700 clusters in two regions of AWS": {clusters: 700, provider: "aws", priceBook: "aws", regions, layout: "regional"},
+  "150 hosted control planes": {
+    clusters: 150,
+    machines: 900,
+    controlPlaneMachines: 0,
+    hostedControlPlanes: "hypershift",
+    provider: "azure",
+    priceBook: "azure"
+  }
+};
+
+/** Returns the page text of three sample fleets as YAML, covering what no CLI command prints. */
+export function renderPageAnswers(): string {
+  const fleetAnswers = Object.entries(fleets).map(([name, input]) => [
+    name,
+    renderFleet(input, catalogs[input.priceBook])
+  ]);
+  const measured = summarizePredictionAccuracy(compare(catalog, reference), catalog);
+  return stringify({...Object.fromEntries(fleetAnswers), measured}, (_, value) => roundNumber(value), {lineWidth: 0});
+}
+
+const roundNumber = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
+const toJsonLine = (row: unknown) => JSON.stringify(row, (_, value) => roundNumber(value));
+
+const listStepTexts = (list: ReturnType<typeof buildScalingChecklists>[number] | undefined) =>
+  list?.groups.flatMap(({steps}) => steps.map(({text}) => plainText(text)));
+
+function renderFleet(input: ScenarioInput, priced: typeof catalog) {
+  const planned = plan(input, priced);
+  const failure = analyzeZoneClusterAndRegionOutages(planned, priced);
+  const layouts = planAllLayouts(input, priced);
+  const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
+  const letters = "abcdef";
+  const options = shortlistLayoutScenarios(input, priced).map((each, index) => ({
+    letter: letters[index] ?? "",
+    name: "",
+    plan: plan(each, priced),
+    catalog: priced
+  }));
+  const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"));
+  const [steps, checks] = buildScalingChecklists(planned, operations, priced);
+  const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
+  return {
+    plan: [formatPlanHeadline(planned, priced), describePlanCost(planned, priced)],
+    cost: formatSheetCsv(defineCostLineItemSheet(planned, priced), buildCostTableRows(planned, priced))
+      .replace("\ufeff", "")
+      .trimEnd()
+      .split("\r\n"),
+    memo: {
+      ...decided,
+      options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...summary}) => summary),
+      dataVersion: undefined,
+      recommendation: summarizeSelectedPlan(decided.options, decided.fleet, priced)
+    },
+    failure: [
+      describeFailureTolerance(failure, priced),
+      ...failure.rows.map((row) => formatFailureSummary(row, priced))
+    ],
+    layouts: [
+      describeWorstRegionFailure(planned, present, priced),
+      compareClusterLayoutsOverForecast(input, priced, "2026-11-22").sentence
+    ],
+    rollout: summarizeCreationAndUpgradeTimes(planned, estimateCreationAndUpgradeTimes(planned, priced), priced),
+    steps: listStepTexts(steps),
+    checks: listStepTexts(checks),
+    limits: checkProviderLimits(planned, selectOperationsPageTables(library), priced).map(
+      ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
+    ),
+    books: comparePriceBooks(input, catalogs).map(toJsonLine),
+    next: getPlanOutgrownLabel(findSmallestFleetOverCapacity(planned), planned),
+    workload: summarizeWorkloadCluster(today, listUntestedScaleWarnings(today, {catalog, reference}), catalog)
+  };
+}

@@ -1,0 +1,15 @@
+// Renders the CLI's help text for tests.
+
+import {readHelpTemplate} from "../../src/data/tables.js";
+import {cliCommandNames} from "../../src/lib/cli/flags.js";
+import {formatHelp} from "../../src/lib/cli/help.js";
+
+/** Returns the help of every command and then the overview, without the final line break. */
+export function helpText(): string {
+  const template = readHelpTemplate();
+  const commands = cliCommandNames.map((command) => formatHelp(template, command));
+  return [...commands, formatHelp(template)].join("\n").trimEnd();
+}
+
+/** Returns what `headroom COMMAND --help` prints, or `headroom --help` without a command. */
+export const commandHelp = (command?: string): string => formatHelp(readHelpTemplate(), command).trimEnd();

@@ -1,0 +1,28 @@
+// Reads and formats the published test vectors.
+
+import {readFileSync} from "node:fs";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+
+/** A scenario with its plan, which other implementations can test against. */
+export interface Vector {
+  readonly name: string;
+  readonly scenario: ScenarioInput;
+  /** Ids of the sources that the plan names. */
+  readonly sources: readonly string[];
+  readonly plan: object;
+}
+
+/** The published vectors. */
+export function vectors(): readonly Vector[] {
+  return JSON.parse(readFileSync("schema/vectors.json", "utf8")).vectors;
+}
+
+/** Removes the data version from a plan file. Vectors omit it because it changes with every edit to data/. */
+export function withoutVersion(text: string): string {
+  return text.replace(/^ {2}"dataVersion": "[^"]*",\n/m, "");
+}
+
+/** Formats a vector's plan as a plan file. */
+export function formatVectorPlan({plan}: Vector): string {
+  return `${JSON.stringify(plan, null, 2)}\n`;
+}

@@ -1,0 +1,139 @@
+// Runs the generated remote write pipeline locally, with real Prometheus and nginx processes.
+
+import {execFileSync} from "node:child_process";
+import {cpSync, mkdirSync, writeFileSync} from "node:fs";
+import {join} from "node:path";
+import {parse, parseAllDocuments} from "yaml";
+import {type LabWorkspace, reserveFreePort, startServer} from "../../lab/processes.js";
+import {
+  type ConfigAndAlertGenerationInputs,
+  formatEnvsubstPlaceholder
+} from "../../src/lib/operations/config/context.js";
+import {
+  generatePrometheusManifests,
+  generateRemoteWriteFiles
+} from "../../src/lib/operations/config/monitoring/prometheus.js";
+
+const keyOptions = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
+
+/** Creates a CA and returns a function that issues a certificate directory, laid out like a cert-manager Secret. */
+export function createCertificateAuthority({folder}: LabWorkspace): (name: string) => string {
+  const openssl = (...args: string[]) => execFileSync("openssl", args, {cwd: folder, stdio: "ignore"});
+  openssl("req", "-x509", ...keyOptions, "-days", "2", "-subj", "/CN=thanos", "-keyout", "ca.key", "-out", "ca.crt");
+  return (name) => {
+    mkdirSync(join(folder, name));
+    writeFileSync(join(folder, `${name}.ext`), `subjectAltName=DNS:${name}`);
+    openssl("req", "-new", ...keyOptions, "-subj", `/CN=${name}`, "-keyout", `${name}/tls.key`, "-out", `${name}.csr`);
+    const signed = ["-CA", "ca.crt", "-CAkey", "ca.key", "-CAcreateserial", "-extfile", `${name}.ext`];
+    openssl("x509", "-req", "-in", `${name}.csr`, ...signed, "-out", `${name}/tls.crt`);
+    cpSync(join(folder, "ca.crt"), join(folder, name, "ca.crt"));
+    return join(folder, name);
+  };
+}
+
+/**
+ * Starts a management cluster's Prometheus, its nginx proxy, and the agent of the workload cluster "first", all from
+ * the generated files. Returns the URLs of Prometheus and the proxy (`door`), and the Prometheus data directory.
+ */
+export async function startMetrics(
+  workspace: LabWorkspace,
+  context: ConfigAndAlertGenerationInputs,
+  certificate: (name: string) => string
+): Promise<{url: string; door: string; data: string}> {
+  const {folder} = workspace;
+  const [door, agent] = generateRemoteWriteFiles(context);
+  const web = await reserveFreePort();
+  const tls = await reserveFreePort();
+  const own = await reserveFreePort();
+  const url = `http://127.0.0.1:${web}`;
+  const start = (name: string, port: number, ...args: string[]) =>
+    startServer(
+      workspace,
+      "prometheus",
+      [`--config.file=${name}.yml`, `--web.listen-address=127.0.0.1:${port}`, ...args],
+      `http://127.0.0.1:${port}/-/ready`,
+      {name}
+    );
+
+  const {spec} = parse(generatePrometheusManifests(context)[0]?.text ?? "");
+  const external_labels = {...spec.externalLabels, [spec.replicaExternalLabelName]: "prometheus-management-0"};
+  writeFileSync(join(folder, "server.yml"), JSON.stringify({global: {external_labels}}));
+  // These are the block durations that the Prometheus Operator sets.
+  const blocks = ["min", "max"].map((bound) => `--storage.tsdb.${bound}-block-duration=2h`);
+  const receiver = spec.enableRemoteWriteReceiver ? ["--web.enable-remote-write-receiver"] : [];
+  await start("server", web, "--storage.tsdb.path=data", ...blocks, ...receiver);
+
+  writeFileSync(
+    join(folder, "nginx.conf"),
+    localNginxConfig(door?.text ?? "", {folder, web, tls}, certificate("remote-write"))
+  );
+  await startServer(workspace, "nginx", ["-c", join(folder, "nginx.conf")], async () => true);
+
+  writeFileSync(join(folder, "agent.yml"), localAgentConfig(agent?.text ?? "", {tls, own}, certificate("first")));
+  await start("agent", own, "--enable-feature=agent", "--storage.agent.path=wal");
+  return {url, door: `https://127.0.0.1:${tls}`, data: join(folder, "data")};
+}
+
+interface LocalEndpoints {
+  readonly folder: string;
+  readonly web: number;
+  readonly tls: number;
+}
+
+function localNginxConfig(text: string, {folder, web, tls}: LocalEndpoints, server: string): string {
+  const objects = parseAllDocuments(text).map((document) => document.toJS());
+  const conf: string = objects.find(({kind}) => kind === "ConfigMap").data["nginx.conf"];
+  const here = conf
+    .replace(/resolver .*;/, "access_log off;") // There is no cluster DNS in this test.
+    .replaceAll("/etc/nginx/tls", server)
+    .replace(/set \$replica .*;/, "set $replica 127.0.0.1;")
+    .replace(":9090", `:${web}`)
+    .replace("listen 8443", `listen 127.0.0.1:${tls}`);
+  return `daemon off;\npid ${folder}/nginx.pid;\nerror_log ${folder}/error.log;\n${here}`;
+}
+
+/** Converts the chart values to the configuration that the operator would generate for the first replica. */
+function localAgentConfig(
+  text: string,
+  {tls, own}: {readonly tls: number; readonly own: number},
+  client: string
+): string {
+  const {prometheus} = parse(parseAllDocuments(text)[0]?.toJS().spec.valuesTemplate);
+  const substitute = (value: string) =>
+    value
+      .replace("{{ .Cluster.metadata.name }}", "first")
+      .replace(`${formatEnvsubstPlaceholder("METRICS_ENDPOINT")}:8443`, `127.0.0.1:${tls}`)
+      .replace("/etc/prometheus/secrets/metrics-client", client);
+  const {externalLabels, remoteWrite} = prometheus.prometheusSpec;
+  const [{url, tlsConfig, queueConfig, writeRelabelConfigs = []}] = remoteWrite;
+  const tls_config = {
+    ca_file: substitute(tlsConfig.caFile),
+    cert_file: substitute(tlsConfig.certFile),
+    key_file: substitute(tlsConfig.keyFile),
+    server_name: tlsConfig.serverName
+  };
+  return JSON.stringify({
+    global: {scrape_interval: "1s", external_labels: {cluster: substitute(externalLabels.cluster)}},
+    scrape_configs: [{job_name: "own", static_configs: [{targets: [`127.0.0.1:${own}`]}]}],
+    remote_write: [
+      {
+        url: substitute(url),
+        tls_config,
+        queue_config: {retry_on_http_429: queueConfig.retryOnRateLimit},
+        write_relabel_configs: writeRelabelConfigs.map(({sourceLabels, ...rest}: {sourceLabels: string[]}) => ({
+          ...rest,
+          source_labels: sourceLabels
+        }))
+      }
+    ]
+  });
+}
+
+/** Returns the labels of each result of a Prometheus or Thanos query. */
+export async function queryLabels(url: string, query: string): Promise<Readonly<Record<string, string>>[]> {
+  const answer = await fetch(`${url}/api/v1/query?query=${encodeURIComponent(query)}`).then(
+    (response) => response.json(),
+    () => ({})
+  );
+  return (answer.data?.result ?? []).map(({metric}: {metric: Record<string, string>}) => metric);
+}
