@@ -343,14 +343,14 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 3360.4
-          lastMonth: 5330.4
+          lastMonth: 4899.4
           amortizedMonthly: 3360.4
           ownEachMonth: 0
-          allMonths: 157410
+          allMonths: 155250
           later: 0
-          total: 157410
+          total: 155250
           depreciation: 0
-          tco: 157410
+          tco: 155250
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -361,12 +361,11 @@
           forGrowth: 0
         actions:
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By May 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in May 2027, at 748 workload clusters"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
-          - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
         regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -386,14 +385,14 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 2813.3
-          lastMonth: 5330.4
+          lastMonth: 4899.4
           amortizedMonthly: 2813.3
           ownEachMonth: 0
-          allMonths: 149580
+          allMonths: 148180
           later: 0
-          total: 149580
+          total: 148180
           depreciation: 0
-          tco: 149580
+          tco: 148180
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -404,13 +403,12 @@
           forGrowth: 0
         actions:
           - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,603 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
           - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters. Rebalance the workload clusters, and then downsize the original nodes to free 28 vCPU and 64 GiB RAM. Until then, the management plane requires 132 vCPU and 576 GiB RAM"
-          - "By September 2027: Order 6 × r6i.xlarge. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters"
-          - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
+          - "By September 2027: Order 3 × r6i.xlarge and 5 × m6a.2xlarge. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
@@ -428,14 +426,14 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 3198.3
-          lastMonth: 5070.5
+          lastMonth: 4660.6
           amortizedMonthly: 3198.3
           ownEachMonth: 0
-          allMonths: 149680
+          allMonths: 147630
           later: 0
-          total: 149680
+          total: 147630
           depreciation: 0
-          tco: 149680
+          tco: 147630
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -446,12 +444,11 @@
           forGrowth: 0
         actions:
           - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,666 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. You cannot move to Cluster API v1.16 (expected in April 2027) with the provider version in this plan"
           - "By May 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in May 2027, at 748 workload clusters"
           - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
           - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
-          - "By July 2029: Order 6 × m6a.2xlarge to replace 6 × r6i.xlarge. Control plane CPU runs out in July 2029, at 1,112 workload clusters"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -620,7 +617,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $157,406. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $7,829 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $7,723 lower, but that option must rebuild its management plane after the failure of a region. With option C, a region failure affects 100% of the fleet instead of 50%."
+    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $155,251. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $7,073 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $7,618 lower, but that option must rebuild its management plane after the failure of a region. With option C, a region failure affects 100% of the fleet instead of 50%."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -629,7 +626,7 @@
     - 350 clusters down; other clusters stay managed
   layouts:
     - If us-east-1 fails, 350 workload clusters go down.
-    - This layout has a 3-year TCO of $157,406. The Single layout would cost $149,577, and a region failure would affect 100% of the clusters instead of 50%.
+    - This layout has a 3-year TCO of $155,251. The Centralized layout would cost $147,633, and a region failure would affect 100% of the clusters instead of 50%.
   rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Other constraints, with the total time that each would take: control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
     - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
@@ -834,8 +831,8 @@
           - "By July 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters"
           - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029, at 242 workload clusters"
           - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029, at 246 workload clusters"
-          - "By October 2029: Order 3 × Standard_D8s_v5 and 1 × Standard_D16s_v5 to replace 3 × Standard_D4s_v5. Control plane memory runs out in October 2029, at 250 workload clusters"
-          - "By November 2029: Order 3 × Standard_D8s_v5 and 1 × Standard_D16s_v5 to replace 3 × Standard_D4s_v5. Control plane memory runs out in November 2029, at 251 workload clusters"
+          - "By October 2029: Order 3 × Standard_D8s_v5 and 1 × Standard_D16s_v5 to replace 3 × Standard_D4s_v5. Control plane CPU runs out in October 2029, at 250 workload clusters"
+          - "By November 2029: Order 3 × Standard_D8s_v5 and 1 × Standard_D16s_v5 to replace 3 × Standard_D4s_v5. Control plane CPU runs out in November 2029, at 251 workload clusters"
           - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.

@@ -12,8 +12,10 @@ import {listUncertainModelParameters} from "../analyses/risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../analyses/risk/risk.js";
 import {computeOutcomeSensitivity, planAtParameterExtremes} from "../analyses/risk/sensitivity.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../inputs/scenario/link.js";
+import {completeScenario} from "../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../model/plan/plan.js";
 import {formatBomAsCsv} from "../outputs/bom.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../outputs/compare.js";
@@ -166,7 +168,14 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
 
 async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   const {format, rows, outcome = "month"} = call.command;
-  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
+  const {input: given, catalog} = await loadScenarioAndPricedCatalog(call);
+
+  // The VM limit can only be at risk if instances cannot be added.
+  const {maker} = getProviderMetadata(completeScenario(given, catalog).provider);
+  const needsFixedInstances = maker && outcome === `limit/${maker.limit}` && given.vmManagerScope === undefined;
+  const input: ScenarioInput = needsFixedInstances ? {...given, vmManagerScope: "management-cluster"} : given;
+  if (needsFixedInstances) call.files.log(`--outcome ${outcome} assumes one ${maker.name} per management cluster.`);
+
   const uncertainty = resolveMonteCarloSettings(
     call.command,
     listUncertainModelParameters(plan(input, catalog), catalog, {})
