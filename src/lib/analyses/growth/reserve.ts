@@ -2,8 +2,9 @@
 
 import {greatest} from "d3-array";
 import {formatMessage} from "../../inputs/catalog/messages.js";
+import {isCalculatedMetricsBucket} from "../../model/fleet/carry-over.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
-import type {Plan} from "../../model/plan/plan.js";
+import {type Plan, plan} from "../../model/plan/plan.js";
 import {formatForecastDate} from "./dates.js";
 import type {GrowthForecast} from "./forecast.js";
 
@@ -57,8 +58,16 @@ export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan
   // Among plans of the same size, the latest has the most disk and object storage.
   const covered = forecast.months.slice(0, (forecast.purchases[0]?.lastsTo ?? 0) + 1).reverse();
   const size = ({provisioned}: Plan, key: "vcpu" | "memoryGiB") => provisioned?.totals[key].plan ?? 0;
-  return greatest(
-    covered.map(({plan}) => plan),
+  const largest = greatest(
+    covered.map((month) => month.plan),
     (a, b) => size(a, "vcpu") - size(b, "vcpu") || size(a, "memoryGiB") - size(b, "memoryGiB")
   );
+
+  // The nodes can peak during a scale-out, while the bucket keeps filling.
+  const provisionedTB = covered[0]?.plan.bill.find(isCalculatedMetricsBucket)?.objectTB?.plan;
+  if (!largest?.constraints.bucket || !provisionedTB || largest.design.servers.length) return largest;
+  return plan(largest.scenario, forecast.catalog, {
+    ...largest.constraints,
+    bucket: {...largest.constraints.bucket, provisionedTB}
+  });
 }

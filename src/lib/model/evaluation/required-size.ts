@@ -11,6 +11,7 @@ import {
 } from "../../common/engine/value.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {type CpuAndMemory, mapCpuAndMemory} from "../base/resources.js";
+import {computeHostedControlPlaneResourceTotals} from "../demand/hosted-control-planes.js";
 import {
   getPlatformWithEnabledComponents,
   type PlatformWithEnabledComponents,
@@ -87,7 +88,7 @@ export function computeRequiredNodeSize(pool: NodePool, pools: readonly NodePool
   const hostingNodes = demand.hostingNodes();
   const runsOtherPods = pool.role === "platform" || !hasPool("platform");
   const hosted =
-    hostingNodes && runsOtherPods && !hasPool("hosted-control-planes") ? divide(hostingNodes.total, nodes) : NO_LOAD;
+    hostingNodes && runsOtherPods && !hasPool("hosted-control-planes") ? sizeForHostedControlPlanes(loaded) : NO_LOAD;
   if (pool.role === "platform") return total(sizeWorker(loaded), hosted);
 
   return largest(
@@ -95,6 +96,12 @@ export function computeRequiredNodeSize(pool: NodePool, pools: readonly NodePool
     total(sizeForPodsOnControlPlane(loaded, runsOtherPods), hosted),
     hostingNodes ? computeControlPlaneSizeForWorkers(hostingNodes, context) : NO_LOAD
   );
+}
+
+function sizeForHostedControlPlanes({group: {demand, context}, survivors}: LoadedPool): Size {
+  const totals = computeHostedControlPlaneResourceTotals(demand, context);
+  const requests = mapCpuAndMemory((key) => totals.find(({resource}) => resource === key)?.used ?? 0);
+  return divide(requests, (survivors * likely(context.rule("hosted-node-use"))) / 100);
 }
 
 function sizeForApiServer({group, survivors}: LoadedPool): Size {

@@ -24,6 +24,7 @@ describe("hardware reserved for growth", () => {
       memoryGiB: reserved?.after.memoryGiB,
       diskGiB: reservedDiskGiB
     });
+    expect(plan?.totals.objectTB.plan).toBe(reserved?.after.objectTB);
   });
 
   test("has the same upfront cost as the forecast's first purchase of new servers", () => {
