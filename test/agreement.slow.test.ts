@@ -106,7 +106,7 @@ describe("consistency between outputs", () => {
     expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
   });
 
-  test("includes the nodes for hosted control planes in the node totals of the forecast and the layout comparison", () => {
+  test("includes the Thanos VMs in the node totals of the forecast and the layout comparison", () => {
     const centralised = scenarioPresets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
     const withPods = [...scenarioPresets, ...centralised].filter(({input}) => {
       const planned = plan(input, books.onprem);
@@ -118,7 +118,8 @@ describe("consistency between outputs", () => {
       const present = planAllLayouts(input, books.onprem).filter(({isCurrent}) => isCurrent);
       expect(month.split(/ {2,}/)[5]).toBe(nodeCount);
       expect(present.map((layout) => formatNumber(getPlanHardwareTotals(layout.plan).nodes.plan))).toEqual([nodeCount]);
-      return nodeCount !== formatNumber(planned.totals.nodes.plan);
+      expect(formatNumber(planned.totals.nodes.plan)).toBe(nodeCount);
+      return planned.bill.some(({instances}) => instances !== undefined);
     });
     expect(withPods.length).toBeGreaterThan(0);
   });

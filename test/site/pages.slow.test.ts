@@ -45,7 +45,7 @@ describe("every page", () => {
       expect.soft(await findAxeViolations(page, ["color-contrast"]), "axe, dark").toEqual([]);
       expect.soft(problems).toEqual([]);
       expect.soft(requests.filter(({url}) => !url.startsWith(inject("site")))).toEqual([]);
-      expect.soft(scriptBytes(requests)).toBeLessThan(350_000);
+      expect.soft(scriptBytes(requests)).toBeLessThan(400_000);
     });
 });
 

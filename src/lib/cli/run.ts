@@ -17,6 +17,7 @@ import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../inputs/scenario/link.js";
 import {completeScenario} from "../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../model/plan/plan.js";
+import {toPlanV2} from "../model/plan/released-plan.js";
 import {formatBomAsCsv} from "../outputs/bom.js";
 import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../outputs/compare.js";
 import {formatPlanComparisonReport} from "../outputs/compare-text.js";
@@ -193,7 +194,10 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   );
   const {bars: tornado, correlations} = sensitivity;
 
-  if (format === "json") return {output: formatJsonOutput({...simulation.risk, outcome, tornado, correlations})};
+  if (format === "json")
+    return {
+      output: formatJsonOutput({...simulation.risk, plan: toPlanV2(planned, catalog), outcome, tornado, correlations})
+    };
   if (format === "table")
     return {output: `${formatMonteCarloReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
 

@@ -201,6 +201,7 @@ interface GrowthOutlier {
   readonly note: string;
   /** The usage at the end of the forecast, as a multiple of the current usage. */
   readonly times: number;
+  readonly limit: EvaluatedCapacityLimit;
 }
 
 /**
@@ -236,7 +237,8 @@ function findGrowthOutliers(
       shortage: formatMessage(tables, `faster-lack/${id}`),
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
-      times: 1 + share * months
+      times: 1 + share * months,
+      limit
     };
   });
   return sort(found, ({date}) => date);
@@ -251,10 +253,19 @@ function applyObservedGrowth(
   outliers: readonly GrowthOutlier[]
 ): ResourceHeadroomRow[] {
   const updated = rows.map((row) => {
-    const isMemory = row.id === "machines/control-plane" && row.unit === "GiB";
-    const resource = outliers.find(({id}) => (id === "etcd-size" ? row.id === "etcd-db" : isMemory));
+    const resource = outliers.find(({id}) => row.id === (id === "etcd-size" ? "etcd-db" : "machines/control-plane"));
     if (!resource || (row.runsOut && row.runsOut <= resource.date)) return row;
-    return {...row, later: row.used * resource.times, runsOut: resource.date, note: `${row.note}; ${resource.note}`};
+
+    // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
+    const {unit, demand: used, capacity} = resource.limit;
+    const shown =
+      row.unit === "vCPU" ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity} : row;
+    return {
+      ...shown,
+      later: shown.used * resource.times,
+      runsOut: resource.date,
+      note: `${shown.note}; ${resource.note}`
+    };
   });
   return outliers.length ? sort(updated, ({runsOut}) => runsOut ?? undefined) : updated;
 }

@@ -1,6 +1,6 @@
 // Exports a growth forecast as CSV, JSON or a terminal report.
 
-import {range} from "d3-array";
+import {range, sort} from "d3-array";
 import {buildActionPlan, buildHardwareAndCostForecast} from "../analyses/growth/actions.js";
 import type {OrderDeadline} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -36,6 +36,7 @@ import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
+import {toPlanV2} from "../model/plan/released-plan.js";
 import {monthlyForecastTableColumns} from "./months.js";
 import {toReleasedCapacityForecast, toReleasedPayments} from "./released-forecast.js";
 import {
@@ -80,9 +81,10 @@ export function formatForecastCsv(
   bands?: ForecastPercentileBands,
   displayedColumns = monthlyForecastTableColumns
 ): string {
-  const limits = forecast.limits.map(({id}) => id).sort();
+  const releasedLimits = new Map(forecast.months.map((month) => [month, toPlanV2(month.plan, catalog).limits]));
+  const limits = sort(new Set([...releasedLimits.values()].flat().map(({id}) => id)));
   const utilizationColumn = (id: string) => (month: GrowthForecastMonth) =>
-    month.plan.limits.find((limit) => limit.id === id)?.utilisation;
+    releasedLimits.get(month)?.find((limit) => limit.id === id)?.utilisation;
   const percentileColumns = (name: string, monthlyBands: readonly MonthlyForecastPercentiles[] = []) =>
     (["p10", "p50", "p90"] as const).map((percentile) => [
       `${name}_${percentile}`,
@@ -226,7 +228,7 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
     start: growth.start,
     growth: growth.settings,
     scenario: growth.scenario,
-    months: months.map(toMonthJson),
+    months: months.map((month) => toMonthJson(month, catalog)),
     limits: limits.map(({tight = null, over = null, ...rest}) => ({...rest, tight, over})),
     tiers,
     managementClusters: scaleOuts,
@@ -245,14 +247,17 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
 /**
  * Returns the JSON for one forecast month. `totals` is the required hardware, and `bought` is the provisioned hardware.
  */
-function toMonthJson({fleet: {bounded: _, classes: __, ...fleet}, plan, cost, spent, paid}: GrowthForecastMonth) {
-  const {tier, management, totals, provisioned, limits, binding} = plan;
+function toMonthJson(
+  {fleet: {bounded: _, classes: __, ...fleet}, plan, cost, spent, paid}: GrowthForecastMonth,
+  catalog: Catalog
+) {
+  const {tier, management, totals, bought, limits, binding} = toPlanV2(plan, catalog);
   return {
     ...fleet,
     tier: tier.id,
     managementClusters: management.clusters,
     totals,
-    bought: provisioned?.totals,
+    bought: bought?.totals,
     binding,
     utilisation: Object.fromEntries(limits.map(({id, utilisation}) => [id, utilisation])),
     cost,

@@ -203,7 +203,7 @@ describe("the purchase order export", () => {
     expect(order[3].money?.later).toBeGreaterThan(0);
   });
 
-  const outgrowing = {...metal, clusters: 1_800, to: 4_000, by: "2030-01-01"} as const;
+  const outgrowing = {...metal, clusters: 1_800, to: 12_000, by: "2030-01-01"} as const;
 
   test("adds servers to the first purchase order if growth requires them within the delivery lead time", () => {
     const order = buildOrderInputs(outgrowing, 36);
@@ -263,7 +263,9 @@ describe("BOM tiers and disk latency targets in the order list", () => {
 
   test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
-    const sameSize = parse(xl).filter((row) => row.Place === "us-west" && row.Specification === specification);
+    const sameSize = parse(buildOrderInputs({...initialExampleScenario, managementClusters: 6})).filter(
+      (row) => row.Place === "us-west" && row.Specification === specification
+    );
 
     // Two management clusters with three control plane nodes each, and the fleet controller's two workers.
     expect(sameSize.map(({Tier, Quantity}) => [Tier, Quantity])).toEqual([

@@ -1,4 +1,4 @@
-import {rollup, sum} from "d3-array";
+import {rollup, sort, sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
@@ -14,6 +14,7 @@ import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.j
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {buildPlanFile} from "../../../../src/lib/outputs/plan.js";
+import {toReleasedCapacityForecast} from "../../../../src/lib/outputs/released-forecast.js";
 import {catalogs as books} from "../../../support/priced.js";
 import {scenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";
@@ -32,7 +33,8 @@ describe("the forecast of remaining capacity", () => {
     const fits = (vcpu: number, memoryGiB: number) =>
       forecastRemainingCapacity(forecastFleet({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
     expect([fits(44, 176), fits(43, 176), fits(44, 175)]).toEqual([true, false, false]);
-    expect(headroomRows({free: {vcpu: 64, memoryGiB: 256}}).filter(({id}) => id.startsWith("hosts/"))).toMatchObject([
+    const hostRows = headroomRows({free: {vcpu: 64, memoryGiB: 256}}).filter(({id}) => id.startsWith("hosts/"));
+    expect(sort(hostRows, ({name}) => name)).toMatchObject([
       {name: "Host CPU", used: 44, capacity: 64, later: null},
       {name: "Host memory", used: 176, capacity: 256}
     ]);
@@ -109,11 +111,11 @@ describe("the forecast of remaining capacity", () => {
 
   test("detects that capacity runs out when machines grow but the cluster count does not", () => {
     const forecast = forecastGrowth({clusters: 400, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
-    // Month 11 has 8,000 × 1.3^(11/12) = 10,175 machines, the first count above 10,000. At 25.44 machines per cluster,
-    // the capacity is 393 clusters.
+    // Month 32 has 8,000 × 1.3^(32/12) = 16,104 machines, the first count above 16,000. At 40.26 machines per cluster,
+    // the capacity is 397 clusters.
     expect(forecastRemainingCapacity(forecast).shortages.find(({kind}) => kind === "management")).toMatchObject({
-      month: 11,
-      clusters: 393
+      month: 32,
+      clusters: 397
     });
   });
 
@@ -130,15 +132,19 @@ describe("the forecast of remaining capacity", () => {
     const {room} = buildPlanFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
     expect(room).toEqual({
       freePercent: 20,
-      clusters: 500,
+      clusters: 16_000 / 20,
       next: expect.anything(),
-      ...forecastRemainingCapacity(forecastFleet(input))
+      ...toReleasedCapacityForecast(forecastRemainingCapacity(forecastFleet(input)))
     });
   });
 });
 
 /** Checks whether a plan fits the hardware and management clusters that have been added by the given month. */
-function fitsIn(month: number, planned: Plan, {months, purchases, scaleOuts, growth}: GrowthForecast): boolean {
+function fitsIn(
+  month: number,
+  planned: Plan,
+  {months, purchases, scaleOuts, growth, catalog}: GrowthForecast
+): boolean {
   const start = months[0]?.plan as Plan;
   const done = purchases.filter((item) => item.month <= month);
   const maxCount = (first: number, counts: readonly number[]) => Math.max(first, ...counts);
@@ -167,12 +173,13 @@ function fitsIn(month: number, planned: Plan, {months, purchases, scaleOuts, gro
         }),
         ({region, role}) => `${region}/${role}`
       );
-    const added = done.flatMap((item) => item.lines);
-    return Array.from(sizes(planned)).every(([key, size]) =>
-      (["nodes", "vcpu", "memoryGiB"] as const).every((resource) => {
-        const after = added.flatMap(({region, role, after}) => (`${region}/${role}` === key ? after[resource] : []));
-        return size[resource] <= maxCount(sizes(start).get(key)?.[resource] ?? 0, after);
-      })
+    // Instances can be returned, so only the month's own count. The fleet fits if it can keep them without additions.
+    const running = months[month]?.plan as Plan;
+    const grown = plan(planned.scenario, catalog, {deployed: running.design, placement: running.design.subfleets});
+    return Array.from(sizes(grown)).every(([key, size]) =>
+      (["nodes", "vcpu", "memoryGiB"] as const).every(
+        (resource) => size[resource] <= (sizes(running).get(key)?.[resource] ?? 0)
+      )
     );
   }
   if (hosts === "new")

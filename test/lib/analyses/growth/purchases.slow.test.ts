@@ -38,14 +38,14 @@ describe("forecast payments", () => {
     const hostsIn = (month: number) => months[month]?.plan.cost?.hosts[0]?.hosts.plan ?? Number.NaN;
     // The server in data/prices/onprem.csv costs $33,300 and is amortized over 60 months, at $555/month.
     const bought = hostsIn(0) * 33_300;
-    expect(payments[0]).toMatchObject({from: "2027-01-01", months: 0, bought, total: bought});
+    expect(payments[0]).toMatchObject({from: "2027-01-01", months: 0, purchased: bought, total: bought});
     for (const month of [12, 36, 59]) {
       expect(hostsIn(month)).toBeLessThan(hostsIn(0));
       expect(months[month]?.plan.cost?.hosts[0]?.server).toBe("two-sockets");
       expect(months[month]?.idle).toBeCloseTo((hostsIn(0) - hostsIn(month)) * 555, 2);
     }
     // After 60 months, only the servers in use are replaced.
-    expect(months[60]?.paid).toMatchObject({bought: 0, renewed: hostsIn(60) * 33_300});
+    expect(months[60]?.paid).toMatchObject({purchased: 0, renewed: hostsIn(60) * 33_300});
     expect(months[60]?.cost).toEqual(months[60]?.plan.cost?.month);
   });
 
@@ -237,16 +237,18 @@ describe("purchase schedule", () => {
   });
 
   test("reserves the peak vCPU and the peak memory of the months that a reservation covers", () => {
-    // Every month needs 36 vCPU, as three or six VMs. Memory is 132 GiB for two months and then 144 GiB.
-    const scenario = {clusters: 50, provider: "vsphere", to: 70, by: "2027-12-01", basis: "demand"} as const;
-    const {purchases} = forecastGrowth(scenario, onprem, DECEMBER);
-    expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false, reserved: {after: {vcpu: 36, memoryGiB: 144}}}]);
+    const {purchases, months} = forecastGrowth({clusters: 760, horizon: 12}, onprem, DECEMBER);
+    const listTotals = (key: "vcpu" | "memoryGiB") => months.map(({plan}) => getPlanHardwareTotals(plan)[key].plan);
+    const peak = {vcpu: Math.max(...listTotals("vcpu")), memoryGiB: Math.max(...listTotals("memoryGiB"))};
+    // The peak is during the scale-out at 801 clusters, not in the last month.
+    expect(peak.memoryGiB).toBeGreaterThan(Number(listTotals("memoryGiB").at(-1)));
+    expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false, reserved: {after: peak}}]);
   });
 
   const threeRegions = ["region-1", "region-2", "region-3"].map((name) => ({name, share: 1 / 3}));
   const inThreeRegions = {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true} as const;
 
-  const scenario = {...inThreeRegions, metricsFilter: "all", hosts: "new"} as const;
+  const scenario = {...inThreeRegions, metricsFilter: "all", hosts: "new", managementClusters: 6} as const;
 
   test("orders exactly the BOM's servers for a fleet that does not grow", () => {
     // The order has 78 servers at $14,700 and 25 sets of twelve drives at $751 each.
@@ -255,19 +257,19 @@ describe("purchase schedule", () => {
   });
 
   test("enlarges the first purchase order when a second one could not arrive in time", () => {
-    // More servers are needed after one month, but delivery takes three. The first order therefore covers twelve
-    // months.
+    // More servers are needed after two months, but delivery takes three. The first order therefore covers twelve
+    // months from then.
     const nearlyFull = {...scenario, clusters: 1_860, machines: 46_500};
     const forecast = forecastGrowth({...nearlyFull, purchaseMonths: 12, start: "2027-01-01"}, onprem, DECEMBER);
-    const hosts = forecast.months[12]?.plan.cost?.hosts ?? [];
+    const hosts = forecast.months[13]?.plan.cost?.hosts ?? [];
     const servers = sum(hosts.map((item) => item.hosts.plan));
     const drives = sum(hosts.map((item) => item.drives.plan));
     expect(servers).toBeGreaterThan(78);
-    expect(forecast.purchases[0]).toMatchObject({month: 0, lastsTo: 12, upfront: servers * 14_700 + drives * 12 * 751});
+    expect(forecast.purchases[0]).toMatchObject({month: 0, lastsTo: 13, upfront: servers * 14_700 + drives * 12 * 751});
     expect(forecast.purchases.map(({late}) => late)).not.toContain(true);
     const orders = buildActionPlan(forecast, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
     expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
-    expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
+    expect(orders[0]?.why).toContain("growth to February 2028. Estimated delivery: March 21, 2027");
   });
 
   test("orders the hosts that are missing today first, and hosts for growth later", () => {
@@ -357,7 +359,7 @@ describe("purchase schedule", () => {
       aws,
       NOVEMBER
     );
-    const [larger, more, many] = forecast.purchases;
+    const [larger, more, many, downsized] = forecast.purchases;
     // With a 1-year term, m6a.xlarge costs $0.106735/hour in us-east-1 and $0.118965 in eu-west-1. r6i.xlarge costs
     // $0.155594 and $0.174117.
     const year = {m6a: 8_760 * (0.106735 + 0.118965), r6i: 8_760 * (0.155594 + 0.174117)};
@@ -377,12 +379,10 @@ describe("purchase schedule", () => {
     expect(more && describePurchase(more, catalog)).toBe("6 × r6i.xlarge to replace 6 × m6a.xlarge");
     expect(more && describeNewCommitments(more, catalog)).toBe("commitments for 8 vCPU of r6i");
     expect(more?.upfront).toBeCloseTo(year.r6i, 0);
-    // The m6a.2xlarge commitments also apply to m6a.xlarge and cover 32 of the 80 vCPU. The initial ones have expired.
-    expect(many && describePurchase(many, catalog)).toBe(
-      "20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge"
-    );
-    expect(many && describeNewCommitments(many, catalog)).toBe("commitments for 48 vCPU of m6a");
-    expect(many?.upfront).toBeCloseTo(6 * year.m6a, 0);
+    // Each region adds a management cluster of five nodes, and the original ones keep their instances for that month.
+    expect(many && describePurchase(many, catalog)).toBe("10 × m6a.xlarge");
+    // After downsizing, the m6a.2xlarge commitments cover 32 of the 80 vCPU. The initial ones have expired.
+    expect((Number(many?.upfront) + Number(downsized?.upfront)) / (6 * year.m6a)).toBeCloseTo(1, 3);
     expect(formatForecastReport(forecast, aws)).toContain("6 × r6i.xlarge to replace 6 × m6a.xlarge");
     const rows = csvParse(formatPurchasesCsv(forecast, aws, "").slice(1)).filter(({purchase}) => purchase === "2");
     expect(

@@ -69,7 +69,7 @@ describe("layout comparison for the forecast fleet", () => {
   });
 
   test("omits a layout that exceeds a limit by the target date", () => {
-    const input = {...small, to: 1_000, managementClusters: 4};
+    const input = {...small, to: 1_200, managementClusters: 4};
     const {columns, infeasibleReasons} = compareClusterLayoutsOverForecast(input, onprem, today);
     expect(columns.map(({id}) => id)).not.toContain("single");
     expect(infeasibleReasons).toMatch(/^“Single” cannot be used: /);
