@@ -9,9 +9,9 @@ import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/model/cost/cost.js";
 import {loadCustomPriceBook} from "../src/lib/model/cost/custom-price-book.js";
+import {selectItems} from "../src/lib/model/cost/line-items.js";
 import {describePlanCost} from "../src/lib/model/plan/headline.js";
 import {plan} from "../src/lib/model/plan/plan.js";
-import {listNonHardwareCosts} from "../src/lib/model/plan/roll-up.js";
 import {catalog, pricedCatalogs} from "./support/library.js";
 import {aws, onprem} from "./support/price-books.js";
 
@@ -148,7 +148,7 @@ describe("managed service pricing", () => {
     const {planned, usd} = priced({...input, managedMetrics: true});
     // Of 262,800 million samples, 2,000 cost $0.09, 250,000 cost $0.035 and the rest cost $0.016 per million.
     expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
-    expect(listNonHardwareCosts(planned).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
+    expect(selectItems(planned.lineItems, "expense").find(({id}) => id === "metrics")?.cost.month.plan).toBe(9_102.8);
     expect(describeSelfHostedVsManagedMetricsCost(planned, catalogs.aws)).toContain(
       "or $9,103/month with the AWS managed service"
     );

@@ -5,7 +5,9 @@ import {formatDecimal, formatPriceWithoutSymbol, formatUnitPrice} from "../commo
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
+import type {PlanBomLine} from "../model/base/bill.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
+import {findHardwareItem} from "../model/cost/line-items.js";
 import {findPriceRegionMapping, getCostCategoryLabel, getCostItemLabel} from "../model/cost/pricing.js";
 import {hasAmortizedCost, isOnExistingHosts} from "../model/plan/headline.js";
 import type {Plan} from "../model/plan/plan.js";
@@ -15,6 +17,8 @@ import {formatRegionList} from "./detailed-bom.js";
 export interface CostTableRow {
   /** The cost line, or `undefined` in the total row. */
   readonly line?: CostLineItem;
+  /** The hardware that the cost line pays for, if it belongs to a BOM line. */
+  readonly required?: PlanBomLine | undefined;
   /** The amortized monthly cost. */
   readonly month: number;
   readonly upfront?: number;
@@ -102,13 +106,12 @@ function describeComponent({role, managementCluster, kind}: CostLineItem, count 
 /** Describes what a line item pays for, such as "3 × m6a.2xlarge", "gp3, capacity", a traffic flow or a custom cost. */
 function describeItem(
   {id, kind, item, lineId}: CostLineItem,
-  {cost, provisioned, scenario}: Plan,
+  {cost, lineItems, scenario}: Plan,
   catalog: Catalog
 ): string {
   const name = getCostItemLabel(item).replace("/", ", ");
   if (kind === "own") return cost?.notIncluded.find(({id}) => id === item)?.item ?? item;
-  if (kind === "compute")
-    return `${provisioned?.lines.find((line) => line.lineId === lineId)?.count.plan ?? 0} × ${item}`;
+  if (kind === "compute") return `${findHardwareItem(lineItems, lineId)?.machines?.count.plan ?? 0} × ${item}`;
   if (kind !== "transfer") return name;
 
   // A traffic line's ID consists of the region's position and the flow, such as region3/sync.

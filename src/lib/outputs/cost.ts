@@ -7,22 +7,22 @@ import {
   expandToLowPlanHighColumns
 } from "../common/text/columns.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import {computeMonthlyPaymentsByCostLine} from "../model/cost/cost.js";
+import {listCharges} from "../model/cost/line-items.js";
 import {priceWarningAndNoteCodes} from "../model/cost/notices.js";
 import type {Plan} from "../model/plan/plan.js";
 import {buildCostTableColumns, type CostTableRow, formatAmortizationNote} from "./cost-lines.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** Returns a row for each cost line item, followed by the total. Returns no rows if the price book is not loaded. */
-export function buildCostTableRows({cost, scenario}: Plan, catalog: Catalog): CostTableRow[] {
+export function buildCostTableRows({cost, lineItems}: Plan, catalog: Catalog): CostTableRow[] {
   if (!cost || !catalog.prices) return [];
 
-  const monthlyPayments = computeMonthlyPaymentsByCostLine(cost, {book: catalog.prices, scenario, catalog});
-  const lines = cost.lines.map((line) => ({
+  const lines = listCharges(lineItems).map(({line, hardware, eachMonth}) => ({
     line,
+    required: hardware?.required,
     month: line.month.plan,
     upfront: line.upfront?.plan ?? 0,
-    eachMonth: monthlyPayments.get(line.id) ?? 0
+    eachMonth: eachMonth?.plan ?? 0
   }));
   return [...lines, {month: cost.month.plan, upfront: cost.upfront.plan, eachMonth: cost.eachMonth.plan}];
 }
@@ -61,9 +61,7 @@ function machineReadableColumns(
   {sources}: Pick<Catalog, "sources">,
   permalink: string
 ): ColumnDefinitions<CostTableRow> {
-  const {bill, cost, scenario, notices, dataVersion} = plan;
-  const billLinesById = new Map(bill.map((line) => [line.id, line]));
-  const findBillLine = ({line}: CostTableRow) => billLinesById.get(line?.lineId ?? "");
+  const {cost, scenario, notices, dataVersion} = plan;
   const warnings = notices.filter(({level, code}) => level === "warning" || priceWarningAndNoteCodes.includes(code));
 
   return {
@@ -72,13 +70,13 @@ function machineReadableColumns(
     region: ({line}) => line?.region,
     management_cluster: ({line}) => line?.managementCluster,
     role: ({line}) => line?.role,
-    component: (row) => findBillLine(row)?.component,
-    ...expandToLowPlanHighColumns({nodes: (row: CostTableRow) => findBillLine(row)?.nodes}),
-    instances: (row) => findBillLine(row)?.instances,
+    component: (row) => row.required?.component,
+    ...expandToLowPlanHighColumns({nodes: (row: CostTableRow) => row.required?.nodes}),
+    instances: (row) => row.required?.instances,
     ...expandToLowPlanHighColumns({
-      vcpu_per_unit: (row: CostTableRow) => findBillLine(row)?.vcpu,
-      memory_gib_per_unit: (row: CostTableRow) => findBillLine(row)?.memoryGiB,
-      storage_gb_per_unit: (row: CostTableRow) => findBillLine(row)?.storageGB
+      vcpu_per_unit: (row: CostTableRow) => row.required?.vcpu,
+      memory_gib_per_unit: (row: CostTableRow) => row.required?.memoryGiB,
+      storage_gb_per_unit: (row: CostTableRow) => row.required?.storageGB
     }),
     kind: ({line}) => line?.kind,
     item: ({line}) => line?.item,

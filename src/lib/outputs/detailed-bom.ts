@@ -3,6 +3,7 @@
 import {type ColumnDefinitions, defineColumn} from "../common/text/columns.js";
 import {formatList} from "../common/text/format.js";
 import type {PlanBomLine} from "../model/base/bill.js";
+import type {HardwareItem} from "../model/cost/line-items.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import type {Plan} from "../model/plan/plan.js";
 import {type BomSubtotal, describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
@@ -10,7 +11,7 @@ import {type BomSubtotal, describePurchasedMachinesAndDisks} from "../model/plan
 /** A row of the detailed BOM: one BOM line, a group of identical lines, or a cost without hardware, such as traffic. */
 export interface DetailedBomRow {
   readonly line: Pick<PlanBomLine, "id" | "component"> & Partial<PlanBomLine>;
-  readonly lines: readonly PlanBomLine[];
+  readonly items: readonly HardwareItem[];
   readonly regions: readonly string[];
   readonly sum: Partial<BomSubtotal>;
 }
@@ -50,13 +51,13 @@ export function buildDetailedBomColumns(plan: Plan): ColumnDefinitions<DetailedB
   return {
     line: ({line}) => line.id,
     component: defineColumn({title: "Component"}, ({line}) => line.component),
-    region: defineColumn({title: "Region"}, ({lines, regions}) =>
-      lines.length ? formatRegionList(regions, plan) : regions[0]
+    region: defineColumn({title: "Region"}, ({items, regions}) =>
+      items.length ? formatRegionList(regions, plan) : regions[0]
     ),
-    buy: defineColumn({title: "Specification"}, ({lines}) => describePurchasedMachinesAndDisks(plan, lines).machines),
+    buy: defineColumn({title: "Specification"}, ({items}) => describePurchasedMachinesAndDisks(plan, items).machines),
     disk_of_each: defineColumn(
       {title: "Disk per VM"},
-      ({lines}) => describePurchasedMachinesAndDisks(plan, lines).disks
+      ({items}) => describePurchasedMachinesAndDisks(plan, items).disks
     ),
     nodes: defineColumn({title: "Total nodes", path: totalPath("nodes")}, ({sum}) => sum.nodes),
     instances: ({line}) => line.instances,

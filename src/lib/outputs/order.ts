@@ -27,13 +27,13 @@ import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {
   type CostLineItem,
-  computeMonthlyPaymentsByCostLine,
   getCostLineTermMonths,
   lacksLicenseCosts,
   listOmittedCostNames,
   sumObjectStorageOnHostsTB
 } from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
+import {type ItemCharge, listCharges} from "../model/cost/line-items.js";
 import {
   type CostCategory,
   findPriceRegionMapping,
@@ -181,15 +181,13 @@ export function buildPurchaseOrderRows(
   neededBy?: string
 ): PurchaseOrderRow[] {
   const {prices} = catalog;
-  const {cost, provisioned, scenario} = plan;
+  const {cost, lineItems, scenario} = plan;
   if (!cost || !prices) return [];
 
   const row = (list: PurchaseOrderRow["list"], id: string, params: MessageParams = {}): PurchaseOrderRow => ({
     list,
     ...renderItemText(texts, id, params)
   });
-  const machines = new Map(provisioned?.lines.map((line) => [line.lineId, line]));
-  const monthlyPayments = computeMonthlyPaymentsByCostLine(cost, {book: prices, scenario, catalog});
   const addedForGrowth = forecast.months.slice(0, 1).flatMap(listHardwareBoughtForGrowth);
   const serversByRegion = rollups(
     forecast.months[0]?.newAssets.filter(({family}) => family === "hosts") ?? [],
@@ -198,24 +196,25 @@ export function buildPurchaseOrderRows(
   );
   const dates = computeOrderDates(forecast.growth, serversByRegion.length > 0, neededBy);
 
-  // Turn the cost lines into orderable items, and merge the identical ones.
-  const costLines = cost.lines.filter(
-    ({kind, quantity, unitPrice}) => quantity.plan > 0 && (kind !== "support" || unitPrice.plan > 0)
+  // Turn the charges into orderable items, and merge the identical ones.
+  const billed = listCharges(lineItems).filter(
+    ({line: {kind, quantity, unitPrice}}) => quantity.plan > 0 && (kind !== "support" || unitPrice.plan > 0)
   );
-  const items = Array.from(group(costLines, getItemKey).values(), (lines): OrderableItem => {
-    const [line] = lines as [CostLineItem, ...CostLineItem[]];
-    const machine = machines.get(line.lineId ?? "");
+  const items = Array.from(group(billed, getItemKey).values(), (charges): OrderableItem => {
+    const [charge] = charges as [ItemCharge, ...ItemCharge[]];
+    const {line} = charge;
+    const lines = charges.map(({line}) => line);
     return {
-      ...describeItem(line, machine, plan, prices, texts),
+      ...describeItem(charge, plan, prices, texts),
       tier: line.role ? getBomTierNameForRole(line.role) : undefined,
-      latencyMs: findLatencyTargetMs(line, machine, plan),
+      latencyMs: findLatencyTargetMs(charge, plan),
       quantityAdjustment: sum(addedForGrowth, ({region, family, units}) =>
         region === line.region && family === getServerFamily(line) ? units : 0
       ),
       unroundedMonth: sum(lines, ({unitPrice, quantity}) => unitPrice.plan * quantity.plan),
       month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
       upfront: exactCostSumFormula.apply(...lines.map(({upfront}) => upfront?.plan ?? 0)),
-      eachMonth: exactCostSumFormula.apply(...lines.map(({id}) => monthlyPayments.get(id) ?? 0)),
+      eachMonth: exactCostSumFormula.apply(...charges.map(({eachMonth}) => eachMonth?.plan ?? 0)),
       place: line.kind === "own" ? "" : formatLocation(line.region, plan),
       ...(nonOrderableCostKinds.includes(line.kind) ? {list: "other"} : {list: "order", ...dates})
     };
@@ -365,7 +364,7 @@ function computeOrderDates(
  * Returns a grouping key that combines a disk's capacity, IOPS and throughput charges into one order item. Other cost
  * lines stay separate, so each is its own key.
  */
-function getItemKey(line: CostLineItem): CostLineItem | string {
+function getItemKey({line}: ItemCharge): CostLineItem | string {
   return line.kind === "block" ? `${line.lineId}/${isSystemDisk(line) ? "system" : "data"}` : line;
 }
 
@@ -433,15 +432,11 @@ function formatLocation(region: string, {cost, scenario}: Plan): string {
 }
 
 /** Returns the name, specification, unit and order quantity of the item that a cost line pays for. */
-function describeItem(
-  line: CostLineItem,
-  machine: VmsProvisionedForBomLine | undefined,
-  plan: Plan,
-  prices: PriceBook,
-  texts: OrderTexts
-) {
-  const {kind, item, unit, quantity, lineId} = line;
-  const objects = kind === "hosts" ? plan.bill.find(({id}) => id === lineId)?.objectTB?.plan : undefined;
+function describeItem(charge: ItemCharge, plan: Plan, prices: PriceBook, texts: OrderTexts) {
+  const {line, hardware} = charge;
+  const {kind, item, unit, quantity} = line;
+  const machine = hardware?.machines;
+  const objects = kind === "hosts" ? hardware?.required.objectTB?.plan : undefined;
   const id = objects ? "line/objects" : (texts.find((row) => row.id === item)?.id ?? `line/${kind}`);
 
   const params = {
@@ -450,15 +445,11 @@ function describeItem(
     [prices.id]: true,
     tier: plan.scenario.controlPlaneTier.toUpperCase(),
     term: getCostLineTermMonths(line, plan.scenario, prices),
-    own: plan.cost?.notIncluded.find((excluded) => excluded.id === item)?.item ?? item,
+    own: charge.item.kind === "expense" ? charge.item.name : item,
     label: prices.host.find((input) => input.id === line.priceId)?.label,
     ...(machine && buildMachineParams(line, machine, prices)),
-    ...(providesDataDisk(line, machine) &&
-      getEtcdDiskTargets(
-        plan.bill.filter(({id}) => id === lineId),
-        plan
-      )),
-    ...(kind === "server" && buildServerParams(line, plan, prices))
+    ...(hardware && providesDataDisk(charge) && getEtcdDiskTargets([hardware.required], plan)),
+    ...(kind === "server" && buildServerParams(charge, plan, prices))
   };
 
   const isByMachine = kind === "block" || kind === "hosts";
@@ -470,21 +461,17 @@ function describeItem(
  * Returns the p99 write latency target in ms of an item that provides a data disk: a volume, a VM or a server. Returns
  * `undefined` for other items, or if there is no target.
  */
-function findLatencyTargetMs(
-  line: CostLineItem,
-  machine: VmsProvisionedForBomLine | undefined,
-  plan: Plan
-): number | undefined {
-  if (line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
+function findLatencyTargetMs(charge: ItemCharge, plan: Plan): number | undefined {
+  if (charge.line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
 
-  return (providesDataDisk(line, machine) && plan.bill.find(({id}) => id === line.lineId)?.latencyMs) || undefined;
+  return (providesDataDisk(charge) && charge.hardware?.required.latencyMs) || undefined;
 }
 
-function providesDataDisk(line: CostLineItem, machine: VmsProvisionedForBomLine | undefined): boolean {
+function providesDataDisk({line, hardware}: ItemCharge): boolean {
   return (
     line.kind === "hosts" ||
     (line.kind === "block" && !isSystemDisk(line)) ||
-    (line.kind === "compute" && machine?.disk?.item === "local")
+    (line.kind === "compute" && hardware?.machines?.disk?.item === "local")
   );
 }
 
@@ -509,11 +496,11 @@ function buildMachineParams(
 
 /** Returns the message parameters that describe a server: its size, power draw, object storage and disk targets. */
 function buildServerParams(
-  {id, priceId, quantity, region}: CostLineItem,
+  {line: {id, priceId, quantity, region}, item}: ItemCharge,
   plan: Plan,
   {host: inputs}: PriceBook
 ): MessageParams {
-  const sibling = (kind: CostCategory) => plan.cost?.lines.find((line) => line.id === id.replace(/server$/, kind));
+  const sibling = (kind: CostCategory) => item.charges.find(({line}) => line.id === id.replace(/server$/, kind))?.line;
   const kilowatts = sibling("space")?.quantity.plan ?? 0;
   const input = (name: string) => inputs.find((row) => row.id === priceId.replace("server-usd", name));
   const [cores, memory, disk, support] = ["cores", "memory-gib", "disk-tb", "support-rate"].map(input);

@@ -48,6 +48,7 @@ import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../model/cost/existing-hosts.js";
+import {selectItems} from "../model/cost/line-items.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import {listManagementDesignAlternatives, type ManagementDesignAlternative} from "../model/plan/design-options.js";
 import {
@@ -340,8 +341,8 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   const rows = components.map(([name, componentLines]) => {
     const {upfront, monthly} = sumBomLines(componentLines);
     const ids = new Set(componentLines.map(({id}) => id));
-    const required = plan.bill.filter(({id}) => ids.has(id));
-    const {machines, disks} = describePurchasedMachinesAndDisks(plan, required);
+    const items = selectItems(plan.lineItems, "hardware").filter(({id}) => ids.has(id));
+    const {machines, disks} = describePurchasedMachinesAndDisks(plan, items);
     return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];
   });
 

@@ -23,12 +23,13 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Scenario} from "../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
+import {selectItems} from "../model/cost/line-items.js";
 import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
 import {estimateSeriesPerWorkloadCluster} from "../model/demand/demand.js";
 import {findMaxSupportedWorkloadClusters, type MaxSupportedWorkloadClusters} from "../model/plan/capacity.js";
 import type {Plan} from "../model/plan/plan.js";
 import {type PlanV2, toPlanV2} from "../model/plan/released-plan.js";
-import {listNonHardwareCosts, listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
+import {listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
 import {buildDetailedBomColumns, type DetailedBomRow} from "./detailed-bom.js";
 import {type ReleasedCapacityForecast, toReleasedCapacityForecast} from "./released-forecast.js";
 
@@ -124,10 +125,9 @@ export function formatDetailedBomCsv(
 ): string {
   const {cost, scenario, notices, dataVersion} = plan;
   const warnings = notices.filter(({level, code}) => level === "warning" || code === "extrapolated");
-  const machines = new Map(plan.provisioned?.lines.map((line) => [line.lineId, line]));
   const loads = plan.platform && splitBomUsageIntoCapiAndPlatform(plan);
 
-  const findPurchase = ({line}: DetailedBomRow) => machines.get(line.id);
+  const findPurchase = ({items}: DetailedBomRow) => items[0]?.machines;
   const findSource = ({line}: DetailedBomRow) => sources.find(({id}) => id === line.source);
   const loadColumn = (consumer: "clusterApi" | "platform", resource: "vcpu" | "memoryGiB") => (row: DetailedBomRow) => {
     const amount = loads?.get(row.line.id)?.[consumer][resource];
@@ -181,11 +181,11 @@ export function formatDetailedBomCsv(
     ...displayedColumns
   };
 
-  const extras = listNonHardwareCosts(plan).map(({id, name: component, month, atStart}) => ({
+  const extras = selectItems(plan.lineItems, "expense").map(({id, name: component, cost: sum}) => ({
     line: {id, component},
-    lines: [],
+    items: [],
     regions: [GLOBAL_REGION],
-    sum: {month, eachMonth: month, atStart: atStart ?? undefined}
+    sum
   }));
   return renderCsv(columns, [...listUnmergedBomRows(plan), ...extras]);
 }

@@ -15,9 +15,9 @@ import {
 import type {PlanBomLine} from "../../model/base/bill.js";
 import {roundPreservingTotal} from "../../model/cost/cost.js";
 import {computeDiskPerVmGiB} from "../../model/cost/disk-size.js";
+import {type HardwareItem, selectItems} from "../../model/cost/line-items.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
-import {listNonHardwareCosts} from "../../model/plan/roll-up.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets, listPrerequisites} from "./prerequisites.js";
 import {listVmManagersForBomLine} from "./vm-managers.js";
 
@@ -96,29 +96,21 @@ export const PREPURCHASED_HARDWARE_BOM_LINE_ID = "added-purchase";
 /** Builds a plan's BOM: its hardware lines, followed by non-hardware costs such as data transfer and licenses. */
 export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
   const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
-  const bought = new Map(plan.provisioned?.lines.map((line) => [line.lineId, line]));
-  const costs = new Map(plan.cost?.byLine.map((line) => [line.id, line]));
   const prerequisites = listPrerequisites(plan);
   const listPrerequisiteNames = ({role, managementCluster}: PlanBomLine) =>
     prerequisites.flatMap(({name, managementClusters}) =>
       role === "control-plane" && managementClusters.includes(managementCluster ?? "") ? name : []
     );
 
-  const hardware = plan.bill.map((line): BomLine => {
-    const cost = costs.get(line.id);
-    const usd = {
-      upfront: cost?.atStart.plan ?? 0,
-      monthly: cost?.eachMonth.plan ?? 0,
-      amortized: cost?.month.plan ?? 0
-    };
-    return {
-      ...describeLine(line, bought.get(line.id), plan),
-      ...usd,
-      prerequisites: [...listVmManagersForBomLine(line.id, plan), ...listPrerequisiteNames(line)]
-    };
-  });
-  const others = listNonHardwareCosts(plan).map(({id, name, month, atStart}) =>
-    createCostOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})
+  const hardware = selectItems(plan.lineItems, "hardware").map(
+    (item): BomLine => ({
+      ...describeLine(item, plan),
+      ...toBomCosts(item.cost),
+      prerequisites: [...listVmManagersForBomLine(item.id, plan), ...listPrerequisiteNames(item.required)]
+    })
+  );
+  const others = selectItems(plan.lineItems, "expense").map(({id, name, cost}) =>
+    createCostOnlyLine(id, name, toBomCosts(cost))
   );
   if (addedPurchase)
     others.push(
@@ -150,11 +142,11 @@ export function getBomTierName(tier: BomTierId): string {
   return getBomTier(tier).name;
 }
 
-function describeLine(
-  line: PlanBomLine,
-  bought: VmsProvisionedForBomLine | undefined,
-  plan: Plan
-): Omit<BomLine, BomCostColumnKey> {
+function toBomCosts(cost: HardwareItem["cost"]): BomCosts {
+  return {upfront: cost?.atStart?.plan ?? 0, monthly: cost?.eachMonth.plan ?? 0, amortized: cost?.month.plan ?? 0};
+}
+
+function describeLine({required: line, machines}: HardwareItem, plan: Plan): Omit<BomLine, BomCostColumnKey> {
   const hasTargets = !isProvidedByManagedService(line, plan);
   return {
     id: line.id,
@@ -163,16 +155,16 @@ function describeLine(
     tier: getBomTierContainingRole(line.role).id,
     role: line.role,
     component: line.component,
-    item: describeOrderedItem(line, bought, plan),
-    quantity: bought?.count.plan ?? 0,
-    vcpu: bought?.vcpu.plan ?? 0,
-    memoryGiB: bought?.memoryGiB.plan ?? 0,
-    diskGiB: bought ? computeDiskPerVmGiB(bought) : 0,
+    item: describeOrderedItem(line, machines, plan),
+    quantity: machines?.count.plan ?? 0,
+    vcpu: machines?.vcpu.plan ?? 0,
+    memoryGiB: machines?.memoryGiB.plan ?? 0,
+    diskGiB: machines ? computeDiskPerVmGiB(machines) : 0,
     objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
     iops: (hasTargets && line.iops) || undefined,
     latencyMs: (hasTargets && line.latencyMs) || undefined,
     ...getEtcdDiskTargets([line], plan),
-    runsOn: bought?.hosts ? describeServers(bought.region, plan) : ""
+    runsOn: machines?.hosts ? describeServers(machines.region, plan) : ""
   };
 }
 
@@ -194,8 +186,8 @@ const onPremItemNames: Readonly<Record<string, string>> = {
   pod: "Pod"
 };
 
-function describeOrderedItem(line: PlanBomLine, bought: VmsProvisionedForBomLine | undefined, plan: Plan): string {
-  if (bought) return onPremItemNames[bought.item] ?? bought.item;
+function describeOrderedItem(line: PlanBomLine, machines: VmsProvisionedForBomLine | undefined, plan: Plan): string {
+  if (machines) return onPremItemNames[machines.item] ?? machines.item;
   if (line.objectTB) return "Object storage";
   return isProvidedByManagedService(line, plan) ? "Managed service" : "Not priced";
 }

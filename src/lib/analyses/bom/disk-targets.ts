@@ -7,6 +7,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
 import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
+import {findHardwareItem} from "../../model/cost/line-items.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {type BomTierId, buildBom} from "./bom.js";
 import {getBomLineName} from "./groups.js";
@@ -23,11 +24,13 @@ export interface DiskRequirement {
 
 /** Lists the disks to order, with one entry per component and disk specification. Stateless components are left out. */
 export function listDiskRequirements(plan: Plan): DiskRequirement[] {
-  const required = new Map(plan.bill.map((line) => [line.id, line]));
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskRequirement[] => {
-    const line = required.get(bomLine.id);
-    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, bomLine.id));
-    if (!line || !sizeGiB || !line.storageGB.high) return [];
+    const item = findHardwareItem(plan.lineItems, bomLine.id);
+    if (!item) return [];
+
+    const {required: line} = item;
+    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, item.id));
+    if (!sizeGiB || !line.storageGB.high) return [];
     return [{line, name: getBomLineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
   });
 
@@ -43,8 +46,8 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
  * Returns the unrounded size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
  * BOM line has neither.
  */
-export function getRequiredDiskGiB({provisioned}: Plan, lineId: string): number {
-  const vm = provisioned?.lines.find((line) => line.lineId === lineId);
+export function getRequiredDiskGiB({lineItems}: Plan, lineId: string): number {
+  const vm = findHardwareItem(lineItems, lineId)?.machines;
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }
 

@@ -22,6 +22,7 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {countNodesAndInstances, type TraceableBomLine} from "../../model/base/bill.js";
 import {formatLimitUsage, toNumericLimitUsage} from "../../model/base/limits.js";
+import {selectItems, type TraceableHardwareItem} from "../../model/cost/line-items.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../../model/cost/purchase-summary.js";
 import {isProvidedByManagedService, type TraceablePlan} from "../../model/plan/plan.js";
 import {getZonesPerRegion} from "./losses.js";
@@ -86,32 +87,34 @@ export function computeFailoverHardwareShortfall(
   lostRegion: string | undefined
 ): HardwareShortfall {
   // Workload VMs stay with their Prism Central or vCenter unless their region is lost.
-  const isAffected = ({role}: TraceableBomLine) => role !== "vm-manager" || lostRegion !== undefined;
-  const required = after.bill.filter(isAffected);
-  const surviving = before.bill.filter((line) => isAffected(line) && !isGone(line));
+  const isAffected = ({required}: TraceableHardwareItem) => required.role !== "vm-manager" || lostRegion !== undefined;
+  const required = selectItems(after.lineItems, "hardware").filter(isAffected);
+  const surviving = selectItems(before.lineItems, "hardware").filter(
+    (item) => isAffected(item) && !isGone(item.required)
+  );
   const isPriced = before.cost !== undefined && after.cost !== undefined;
   const fitsOnRemainingServers = areRemainingServersEnough(before, after, lostRegion);
 
   const byRole = Array.from(
-    group(required, ({role}) => role),
+    group(required, (item) => item.required.role),
     ([role, needed]): NodeRoleHardwareShortfall => {
-      const remaining = surviving.filter((line) => line.role === role);
+      const remaining = surviving.filter((item) => item.required.role === role);
       const shortfall = (amount: Amount, unit: string) => {
         if (amount === "month" && fitsOnRemainingServers)
           return createValueCitingScenarioField("priceBook", "Fits on the remaining servers", unit, 0);
         return figure(`Shortfall: ${role}`, unit)`
-        max(0, {required}${sumValuesBy(`Required: ${role}`, unit, needed, (line) => getLineAmount(amount, line, after))}
-        − {remaining}${sumValuesBy(`Remaining: ${role}`, unit, remaining, (line) => getLineAmount(amount, line, before))})`;
+        max(0, {required}${sumValuesBy(`Required: ${role}`, unit, needed, (item) => getItemAmount(amount, item, after))}
+        − {remaining}${sumValuesBy(`Remaining: ${role}`, unit, remaining, (item) => getItemAmount(amount, item, before))})`;
       };
       return {role, ...mapAmounts(isPriced, shortfall)};
     }
   );
 
   const lacking = new Set(byRole.filter((role) => hasHardwareShortfall(role)).map(({role}) => role));
-  const changes = (lines: readonly TraceableBomLine[], plan: TraceablePlan, sign: number) =>
-    lines.flatMap((line) =>
-      lacking.has(line.role)
-        ? toInstanceChanges(line, plan, sign * toNumberBranchingOnSamples(getLineAmount("nodes", line, plan)))
+  const changes = (items: readonly TraceableHardwareItem[], plan: TraceablePlan, sign: number) =>
+    items.flatMap((item) =>
+      lacking.has(item.required.role)
+        ? toInstanceChanges(item, sign * toNumberBranchingOnSamples(getItemAmount("nodes", item, plan)))
         : []
     );
   return sumHardwareShortfalls(byRole, [...changes(required, after, 1), ...changes(surviving, before, -1)], isPriced);
@@ -145,23 +148,25 @@ function areRemainingServersEnough(
  */
 export function computeZoneFailureShortfall(region: string, plan: TraceablePlan, catalog: Catalog): HardwareShortfall {
   const machines: InstanceCountChange[] = [];
-  const inRegion = plan.bill.filter((line) => runsInRegion(line, region, plan.scenario));
-  const lacking = inRegion.flatMap((line): NodeRoleHardwareShortfall[] => {
-    const nodes = getLineAmount("nodes", line, plan);
-    const lost = figure(`Nodes lost beyond N+1: ${line.role}`, "nodes")`
+  const inRegion = selectItems(plan.lineItems, "hardware").filter((item) =>
+    runsInRegion(item.required, region, plan.scenario)
+  );
+  const lacking = inRegion.flatMap((item): NodeRoleHardwareShortfall[] => {
+    const nodes = getItemAmount("nodes", item, plan);
+    const lost = figure(`Nodes lost beyond N+1: ${item.required.role}`, "nodes")`
       max(0, ceil({nodes}${nodes} / {zones}${getZonesPerRegion(catalog)}) − 1)`;
     if (toNumberBranchingOnSamples(lost) === 0) return [];
 
-    machines.push(...toInstanceChanges(line, plan, toNumberBranchingOnSamples(lost)));
+    machines.push(...toInstanceChanges(item, toNumberBranchingOnSamples(lost)));
     const shortfall = (amount: Amount, unit: string) => {
       if (amount === "nodes") return lost;
-      const perNode = figure("Per node", unit, fractionOfTotalFormula, getLineAmount(amount, line, plan), nodes);
-      const missing = `Shortfall: ${line.role}`;
+      const perNode = figure("Per node", unit, fractionOfTotalFormula, getItemAmount(amount, item, plan), nodes);
+      const missing = `Shortfall: ${item.required.role}`;
       return amount === "month"
         ? figure(missing, unit, priceTimesQuantityFormula, perNode, lost)
         : figure(missing, unit, productFormula, lost, perNode);
     };
-    return [{role: line.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
+    return [{role: item.required.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
   });
   return sumHardwareShortfalls(lacking, machines, plan.cost !== undefined);
 }
@@ -170,19 +175,17 @@ export function computeZoneFailureShortfall(region: string, plan: TraceablePlan,
  * Returns one total of a BOM line: its nodes, vCPU, memory (GiB) or cost (USD per month). Hardware is counted as
  * provisioned, or as required if the plan has no prices. A cloud-managed control plane has no hardware.
  */
-function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePlan): ModelValue {
+function getItemAmount(amount: Amount, item: TraceableHardwareItem, plan: TraceablePlan): ModelValue {
+  const {required: line} = item;
   const unit = units[amount];
   if (amount === "month")
-    return (
-      plan.cost?.byLine.find(({id}) => id === line.id)?.month.plan ??
-      createValueCitingScenarioField("prices", `No price for ${line.id}`, unit, 0)
-    );
+    return item.cost?.month.plan ?? createValueCitingScenarioField("prices", `No price for ${line.id}`, unit, 0);
   if (isProvidedByManagedService(line, plan))
     return createValueCitingScenarioField("managedControlPlane", "Managed by the cloud provider", unit, 0);
-  const bought = plan.provisioned?.lines.find(({lineId}) => lineId === line.id);
-  if (amount === "nodes") return (bought?.count ?? countNodesAndInstances(line)).plan;
-  return bought
-    ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, bought.count.plan, bought[amount].plan)
+  const {machines} = item;
+  if (amount === "nodes") return (machines?.count ?? countNodesAndInstances(line)).plan;
+  return machines
+    ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, machines.count.plan, machines[amount].plan)
     : line.total[amount].plan;
 }
 
@@ -190,9 +193,8 @@ function getLineAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePl
  * Returns a one-item list that records adding `added` cloud instances of a BOM line's instance type. The list is empty
  * if the line has no instance type: on premises, on a managed service, or without prices.
  */
-function toInstanceChanges(line: TraceableBomLine, plan: TraceablePlan, added: number): InstanceCountChange[] {
-  const machines = plan.provisioned?.lines.find(({lineId}) => lineId === line.id);
-  return !machines || machines.hosts || isProvidedByManagedService(line, plan) ? [] : [{item: machines.item, added}];
+function toInstanceChanges({machines}: TraceableHardwareItem, added: number): InstanceCountChange[] {
+  return !machines || machines.hosts ? [] : [{item: machines.item, added}];
 }
 
 /** A hard or soft limit that is exceeded after failover. */

@@ -20,6 +20,7 @@ import {
 } from "../../model/cost/cost.js";
 import {computeTotalDiskGiB} from "../../model/cost/disk-size.js";
 import {checkExistingHostCapacityByRegion, hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
+import {selectItems} from "../../model/cost/line-items.js";
 import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import {isOnExistingHosts} from "../../model/plan/headline.js";
@@ -295,17 +296,19 @@ export const zeroHardwareResourceQuantities = buildHardwareResourceQuantities(()
 export const getHardwareRequiredByPlan = memoize(computeRequiredInventory);
 
 function computeRequiredInventory(plan: Plan, catalog: Catalog): HardwareInventory {
-  const {bill, cost} = plan;
+  const {cost} = plan;
+  const items = selectItems(plan.lineItems, "hardware").filter(
+    ({required}) => !isProvidedByManagedService(required, plan)
+  );
   const isReserved = cost !== undefined && isOnExistingHosts(cost);
   const isOnNewServers = cost?.priceBook === "onprem" && !isReserved;
-  const instances = new Map(isOnNewServers ? [] : plan.provisioned?.lines.map((line) => [line.lineId, line]));
   const roles = new Map<string, NodePoolResourceTotals>();
 
-  for (const line of bill.filter((billLine) => !isProvidedByManagedService(billLine, plan))) {
-    const {region, role} = line;
+  for (const item of items) {
+    const {region, role} = item.required;
     const key = `${region}/${role}`;
     const before = roles.get(key) ?? zeroHardwareResourceQuantities;
-    const added = getLineResources(line, instances.get(line.id));
+    const added = getLineResources(item.required, isOnNewServers ? undefined : item.machines);
     roles.set(key, {
       region,
       role,
@@ -326,7 +329,7 @@ function computeRequiredInventory(plan: Plan, catalog: Catalog): HardwareInvento
     hosts: cost?.priceBook === "onprem" ? new Map(counts) : undefined,
     serverModel: cost?.hosts[0]?.server,
     drives: new Map(cost?.hosts.map(({region, drives}) => [region, drives.plan])),
-    diskGiB: isReserved ? computeTotalDiskGiB(plan.provisioned?.lines ?? []) : 0,
+    diskGiB: isReserved ? computeTotalDiskGiB(items.flatMap(({machines}) => machines ?? [])) : 0,
     isReserved,
     countedResources: selectCountedResources(plan, isReserved)
   };

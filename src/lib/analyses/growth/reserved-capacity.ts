@@ -4,6 +4,7 @@ import {max, sum} from "d3-array";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {computeTotalDiskGiB} from "../../model/cost/disk-size.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
+import {selectItems} from "../../model/cost/line-items.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import type {Plan} from "../../model/plan/plan.js";
 import type {GrowthForecast} from "./forecast.js";
@@ -47,12 +48,13 @@ function reservesHostCapacity({purchases: [first], growth: {scenario}}: GrowthFo
   return Boolean(first?.reserved) && !hasExistingHostInventory(scenario) && !listExistingNodeGroups(scenario).length;
 }
 
-function sumRequiredInRegion(resource: HostResource, name: string, {bill, provisioned, scenario}: Plan): number {
-  const isInRegion = ({region}: {readonly region: string}) =>
-    (region === GLOBAL_REGION ? scenario.regions[0]?.name : region) === name;
-  if (resource === "objectTB") return sum(bill.filter(isInRegion), ({objectTB}) => objectTB?.plan);
+function sumRequiredInRegion(resource: HostResource, name: string, {lineItems, scenario}: Plan): number {
+  const items = selectItems(lineItems, "hardware").filter(
+    ({required: {region}}) => (region === GLOBAL_REGION ? scenario.regions[0]?.name : region) === name
+  );
+  if (resource === "objectTB") return sum(items, ({required}) => required.objectTB?.plan);
 
-  const lines = provisioned?.lines.filter(isInRegion) ?? [];
+  const lines = items.flatMap(({machines}) => machines ?? []);
   if (resource === "diskGiB") return computeTotalDiskGiB(lines);
   return sum(lines, (line) => line.count.plan * line[resource].plan);
 }

@@ -28,7 +28,6 @@ import {upsizeControlPlaneForAddedWorkers} from "../nodes/hosted-node-load.js";
 import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 import type {ManagementClusterPlacement} from "../placement/placement.js";
 import {getSizingMethodImplementation} from "./basis.js";
-import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
 
 /**
  * A management cluster, sized for the workload clusters that it manages. Its functions compute their results on first
@@ -49,7 +48,6 @@ export interface SizedManagementCluster {
   readonly clusterDemand: ClusterDemand;
   /** Returns the BOM lines under the sizing method that the scenario selects. */
   readonly rows: () => readonly BomLineHardware[];
-  readonly rowsWithDisks: () => readonly (BomLineHardware & DiskWriteRequirements)[];
   readonly targets: () => readonly TraceablePerformanceTarget[];
 }
 
@@ -72,7 +70,6 @@ function sizeOneCluster(
   const targets = lazy(() =>
     basis.targets(selectPerformanceTargets(table.tier, fleetShare.clusters, context), load, context)
   );
-  const rowsWithDisks = lazy(() => addDiskWrites(rows(), {sharedDemand: demand, targets, context}));
 
   const clusterDemand: ClusterDemand = {
     layout,
@@ -80,19 +77,11 @@ function sizeOneCluster(
     context,
     counts: lazy(() => countManagedMachines(fleetShare, context)),
     load: demand,
+    targets,
     prescribedPools: () => (getSizingMethodTraits(context.scenario).usesScaleTiers ? rows() : undefined),
     hostingNodes
   };
-  return {fleetShare, context, table, demand, sharedDemand: demand, clusterDemand, rows, rowsWithDisks, targets};
-}
-
-/** Adds the IOPS, throughput and latency that each of a management cluster's node pools requires of its disks. */
-export function addDiskWrites(
-  rows: readonly BomLineHardware[],
-  {sharedDemand, targets, context}: Pick<SizedManagementCluster, "sharedDemand" | "targets" | "context">
-): (BomLineHardware & DiskWriteRequirements)[] {
-  const disks = createDiskWriteEstimator(rows, sharedDemand(), targets, context);
-  return rows.map((row) => Object.assign({}, row, disks(row)));
+  return {fleetShare, context, table, demand, sharedDemand: demand, clusterDemand, rows, targets};
 }
 
 /**

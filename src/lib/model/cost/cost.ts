@@ -214,7 +214,10 @@ const costWithoutDepreciation = formula("{amortized monthly cost} × (1 − {dep
  * Splits cost lines into upfront payments (`atStart`) and monthly payments (`eachMonth`). In both lists, the amount is
  * in each line's `month` property, despite its name.
  */
-function splitPayments(lines: readonly TraceableCostLine[], pricing: PricingContext) {
+export function splitPayments(
+  lines: readonly TraceableCostLine[],
+  pricing: PricingContext
+): Record<keyof LinePayments, TraceableCostLine[]> {
   const depreciationShare = lines.some(({kind}) => kind === "hosts") ? computeDepreciationShareOfHostCost(pricing) : 0;
   const monthly = ({kind, month}: TraceableCostLine) =>
     kind === "hosts" ? figure("Monthly (OpEx)", "USD/month", costWithoutDepreciation, month, depreciationShare) : month;
@@ -222,20 +225,6 @@ function splitPayments(lines: readonly TraceableCostLine[], pricing: PricingCont
     atStart: lines.filter(({upfront}) => upfront).map((line) => ({...line, month: line.upfront ?? line.month})),
     eachMonth: lines.filter(({upfront}) => !upfront).map((line) => ({...line, month: monthly(line)}))
   };
-}
-
-/** Returns the recurring payment in USD per month for each cost line ID. Lines that are paid upfront are omitted. */
-export function computeMonthlyPaymentsByCostLine(
-  {lines}: Pick<PlanCostBreakdown, "lines">,
-  pricing: PricingContext
-): ReadonlyMap<string, number> {
-  return new Map(
-    evaluateAsNumbers(() =>
-      splitPayments(lines, pricing).eachMonth.map(
-        ({id, month}) => [id, toNumberBranchingOnSamples(month.plan)] as const
-      )
-    )
-  );
 }
 
 /**

@@ -3,8 +3,13 @@
 
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
-import type {TraceableManagementClusterDemand} from "../demand/demand.js";
-import type {ManagementClusterPlacement, RegionManagementAssignment} from "../placement/placement.js";
+import type {FleetDemand, TraceableManagementClusterDemand} from "../demand/demand.js";
+import type {TraceablePerformanceTarget} from "../demand/targets.js";
+import type {
+  ManagementClusterPlacement,
+  RegionManagementAssignment,
+  SizedManagementClusterPlacement
+} from "../placement/placement.js";
 
 /** The demand on one management cluster. Management clusters with equal shares of the fleet have the same object. */
 export interface ClusterDemand extends Pick<ManagementClusterPlacement, "layout" | "shards"> {
@@ -12,6 +17,8 @@ export interface ClusterDemand extends Pick<ManagementClusterPlacement, "layout"
   readonly counts: () => ManagedMachineCountsByRole;
   /** Returns the objects, writes, series, CPU and memory. Its ID may be that of an identical management cluster. */
   readonly load: () => TraceableManagementClusterDemand;
+  /** Returns the performance targets, such as etcd's IOPS and fsync latency. */
+  readonly targets: () => readonly TraceablePerformanceTarget[];
   /** Returns the node pools that the NKP scaling guide prescribes, or `undefined` under calculated sizing. */
   readonly prescribedPools: () => readonly BomLineHardware[] | undefined;
   /** Returns the nodes that the hosted control planes fill, or `undefined` if there are none. */
@@ -31,4 +38,18 @@ export interface Demand {
   readonly subfleets: readonly SubfleetDemand[];
   /** Returns the count and size of the pods or nodes that each global service requires. */
   readonly globalTier: () => readonly TraceableBomLine[];
+}
+
+/** The load on the whole management plane and on each management cluster. */
+export interface FleetLoads {
+  readonly fleet: FleetDemand;
+  readonly managementClusters: readonly TraceableManagementClusterDemand[];
+  readonly canary?: TraceableManagementClusterDemand;
+}
+
+/** The demand of a whole fleet, with what pricing also needs for traffic, bucket requests and the canary's disks. */
+export interface PricingDemand extends Demand {
+  readonly management: SizedManagementClusterPlacement;
+  readonly canary: ClusterDemand | undefined;
+  readonly loads: () => FleetLoads;
 }

@@ -14,7 +14,7 @@ import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {type BomLineHardware, createBomLineHardware, type TraceableBomLine} from "../base/bill.js";
 import {mapNodeGroupSizeFields, nodeGroupSizeFieldLabels} from "../base/guide.js";
 import {type CpuOrMemoryKey, mapCpuAndMemory} from "../base/resources.js";
-import {addDiskWrites, type SizedManagementCluster} from "../cluster/size-cluster.js";
+import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import type {ClusterDemand} from "../design/demand.js";
 import {
   type BucketContents,
@@ -41,25 +41,15 @@ export function carryOverClusters(
   );
   // Management clusters with the same load and the same deployed pools share one result.
   const carry = memoize(
-    (
-      pools: readonly NodePool[],
-      demand: ClusterDemand,
-      automatic: SizedManagementCluster["rows"],
-      targets: SizedManagementCluster["targets"]
-    ) => {
-      const rows = lazy(() =>
+    (pools: readonly NodePool[], demand: ClusterDemand, automatic: SizedManagementCluster["rows"]) =>
+      lazy(() =>
         downsizes && isSmaller(automatic(), pools) ? automatic() : carryOverPools(pools, automatic(), demand)
-      );
-      return {
-        rows,
-        rowsWithDisks: lazy(() => addDiskWrites(rows(), {sharedDemand: demand.load, targets, context: demand.context}))
-      };
-    }
+      )
   );
 
   const sized = subfleet.sized.map((cluster, index) => {
     const pools = counterparts[index]?.pools;
-    return pools ? {...cluster, ...carry(pools, cluster.clusterDemand, cluster.rows, cluster.targets)} : cluster;
+    return pools ? {...cluster, rows: carry(pools, cluster.clusterDemand, cluster.rows)} : cluster;
   });
   return {...subfleet, sized};
 }

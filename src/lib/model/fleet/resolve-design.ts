@@ -10,9 +10,9 @@ import {createSizingContext, type SizingContext} from "../base/context.js";
 import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {estimateEtcdDiskWrites} from "../cluster/disk-writes.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
-import {aggregateFleetDemand, type FleetDemand} from "../demand/demand.js";
+import {aggregateFleetDemand} from "../demand/demand.js";
 import {selectPerformanceTargets} from "../demand/targets.js";
-import type {Demand} from "../design/demand.js";
+import type {Demand, PricingDemand} from "../design/demand.js";
 import type {Design, DesignConstraints, TraceableDesign} from "../design/design.js";
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
 import {carryOverBucket} from "./carry-over.js";
@@ -28,8 +28,7 @@ export interface DesignWithDemand {
 export interface ResolvedDesign extends DesignWithDemand {
   /** The intermediate results of sizing, which explain the design. */
   readonly managed: AllSizedManagementClusters;
-  /** Returns the load of all management clusters combined. */
-  readonly fleetLoad: () => FleetDemand;
+  readonly demand: PricingDemand;
 }
 
 /**
@@ -58,11 +57,23 @@ export function resolveDesign(
       .globalTierLines({management, parts, demand: fleetLoad}, context)
       .map((line) => withEtcdTargets(carryOverBucket(line, constraints.bucket), management.clusters, context))
   ]);
-  return {...separateDesignFromDemand(subfleets, context, globalTier, canary), managed, fleetLoad};
+  const loads = lazy(() =>
+    defineLazyProperties(
+      {},
+      {
+        fleet: fleetLoad,
+        managementClusters: () => sized.map((cluster) => cluster.demand()),
+        ...(canary && {canary: canary.demand})
+      }
+    )
+  );
+
+  const {design, demand} = separateDesignFromDemand(subfleets, context, globalTier, canary);
+  return {design, demand: Object.assign(demand, {management, canary: canary?.clusterDemand, loads}), managed};
 }
 
 /** Divides any fleet among the management clusters of a design, and estimates the load on each. */
-export function estimateDemand(scenario: Scenario, design: TraceableDesign, catalog: Catalog): Demand {
+export function estimateDemand(scenario: Scenario, design: TraceableDesign, catalog: Catalog): PricingDemand {
   return resolveDesign(scenario, catalog, {placement: design.subfleets}).demand;
 }
 

@@ -17,7 +17,7 @@ import {type LimitSeverity, scalingGuideTierIds} from "../../inputs/catalog/voca
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {hasVmManager} from "../../inputs/scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import {type BomLineHardware, countNodesAndInstances, type TraceableBomLine} from "../base/bill.js";
+import {countNodesAndInstances, type TraceableBomLine} from "../base/bill.js";
 import type {SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type FleetScaleTierClassification} from "../base/guide.js";
 import {
@@ -25,19 +25,16 @@ import {
   countManagementClustersByLimitSeverity,
   type RequiredManagementClusterCount
 } from "../base/limits.js";
-import {
-  buildDiskPerformanceTargets,
-  type DiskWriteRequirements,
-  noDiskWriteRequirements
-} from "../cluster/disk-writes.js";
+import {buildDiskPerformanceTargets} from "../cluster/disk-writes.js";
 import {estimateNodeUsageWithOneNodeDown, type NodeUsageWithOneNodeDown} from "../cluster/node-loads.js";
 import {buildPlatformResourceBreakdown, type PlatformResourceBreakdown} from "../cluster/platform-breakdown.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
-import type {FleetDemand, TraceableManagementClusterDemand} from "../demand/demand.js";
 import type {TraceablePerformanceTarget} from "../demand/targets.js";
+import type {FleetLoads} from "../design/demand.js";
 import {evaluate, type TraceableEvaluation} from "../evaluation/evaluate.js";
 import type {Violations} from "../evaluation/violations.js";
 import type {SizedManagementClusterPlacement} from "../placement/placement.js";
+import {buildBill, buildBillWithoutDiskWrites} from "./design-bill.js";
 import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
 import {type ResolvedDesign, resolveDesign} from "./resolve-design.js";
 import type {AllSizedManagementClusters} from "./subfleets.js";
@@ -62,11 +59,7 @@ export interface TraceableUnpricedPlan {
    * uses.
    */
   readonly bases: Readonly<Record<SizingBasis, BomHardwareTotals>>;
-  readonly demand: {
-    readonly fleet: FleetDemand;
-    readonly managementClusters: readonly TraceableManagementClusterDemand[];
-    readonly canary?: TraceableManagementClusterDemand;
-  };
+  readonly demand: FleetLoads;
   /**
    * The capacity limits, highest utilization first. Each is reported for the management cluster that is closest to it.
    * In JSON, the VM limit of a regional Prism Central or vCenter follows at the end.
@@ -108,21 +101,25 @@ export interface UnpricedPlanWithSizingDetails {
 /** Designs and evaluates a fleet without prices, quotas or messages. */
 export function sizeFleet(scenario: Scenario, catalog: Catalog): TraceableUnpricedPlan {
   const resolved = resolveDesign(scenario, catalog);
-  return summarizeDesign(resolved, evaluate(resolved.design, resolved.demand)).figures;
+  const {design, demand} = resolved;
+  const bill = lazy(() => buildBill(design, demand));
+  return summarizeDesign(resolved, evaluate(design, demand), bill).figures;
 }
 
 /** Returns the figures of an evaluated design. Each is computed on first access. */
 export function summarizeDesign(
   resolved: ResolvedDesign,
-  evaluation: TraceableEvaluation
+  evaluation: TraceableEvaluation,
+  bill: () => readonly TraceableBomLine[]
 ): UnpricedPlanWithSizingDetails {
   const {managed} = resolved;
   const {management, sized, context} = managed;
   const {scenario, catalog} = context;
 
-  const bill = lazy(() => buildBill(resolved, (cluster) => cluster.rowsWithDisks()));
   const getBillForBasis = (basis: SizingBasis) =>
-    basis === scenario.basis ? bill : lazy(() => buildBillWithoutDiskWrites({...scenario, basis}, catalog));
+    basis === scenario.basis
+      ? bill
+      : lazy(() => buildBillWithoutDiskWrites(resolveDesign({...scenario, basis}, catalog).design));
   const bills = {guide: getBillForBasis("guide"), demand: getBillForBasis("demand")};
   const limits = () => evaluation.limits;
 
@@ -141,7 +138,7 @@ export function summarizeDesign(
     ...(hasVmManager(scenario) && {vmManagers: () => sizeVmManagers(managed)}),
     totals: () => sumBill(bill()),
     bases: () => defineLazyProperties({}, {guide: () => sumBill(bills.guide()), demand: () => sumBill(bills.demand())}),
-    demand: () => collectDemand(resolved),
+    demand: resolved.demand.loads,
     limits,
     nodeLoads: () => {
       const largest = findLargestManagementCluster(sized);
@@ -161,42 +158,6 @@ export function summarizeDesign(
     violations: evaluation.violations,
     context
   };
-}
-
-function collectDemand({managed: {sized, canary}, fleetLoad}: ResolvedDesign): TraceableUnpricedPlan["demand"] {
-  const managementClusters = lazy(() => sized.map((cluster) => cluster.demand()));
-  return defineLazyProperties(
-    {},
-    {
-      fleet: fleetLoad,
-      managementClusters,
-      ...(canary && {canary: canary.demand})
-    }
-  );
-}
-
-function buildBill(
-  {managed: {sized, canary}, design}: ResolvedDesign,
-  getRows: (cluster: SizedManagementCluster) => readonly (BomLineHardware & DiskWriteRequirements)[]
-): TraceableBomLine[] {
-  const clusterLines: TraceableBomLine[] = [];
-  for (const cluster of sized.concat(canary ?? [])) {
-    const {id, region} = cluster.fleetShare;
-    for (const row of getRows(cluster))
-      clusterLines.push(Object.assign({id: `${id}-${row.role}`, region, managementCluster: id}, row));
-  }
-
-  return [...clusterLines, ...design.globalTier];
-}
-
-/**
- * Builds a scenario's BOM without IOPS or latency requirements. Omitting them lets sizing from the NKP scaling guide
- * skip the demand estimate.
- */
-function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): TraceableBomLine[] {
-  return buildBill(resolveDesign(scenario, catalog), (cluster) =>
-    cluster.rows().map((row) => ({...row, ...noDiskWriteRequirements}))
-  );
 }
 
 /** Returns the largest management cluster, comparing scale tier first, then workload clusters, then machines. */

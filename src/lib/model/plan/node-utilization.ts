@@ -9,6 +9,7 @@ import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {isReplaceableByManagedControlPlane, type Notice} from "../base/bill.js";
 import {createNotice} from "../base/notices.js";
 import type {CpuOrMemoryKey} from "../base/resources.js";
+import {findHardwareItem} from "../cost/line-items.js";
 import type {TraceablePlan} from "./values.js";
 
 /** The usage of CPU or memory on each node of one node pool, with one node down. */
@@ -33,21 +34,22 @@ const resources = [
   {key: "memoryGiB", name: "memory", unit: "GiB"}
 ] as const;
 
-type PlanWithNodes = Pick<TraceablePlan, "nodeLoads" | "bill" | "provisioned" | "scenario">;
+type PlanWithNodes = Pick<TraceablePlan, "nodeLoads" | "lineItems" | "provisioned" | "scenario">;
 
 /** Lists the CPU and memory usage of each node pool that the largest management cluster runs itself. */
 export function listNodeUtilization(plan: PlanWithNodes, catalog: Catalog): NodeUtilization[] {
-  const {nodeLoads, bill, provisioned, scenario} = plan;
+  const {nodeLoads, lineItems, provisioned, scenario} = plan;
   const server = findBareMetalServerSize(plan, catalog);
   const isManaged = scenario.managedControlPlane && scenario.priceBook !== "onprem";
 
   return nodeLoads.flatMap((load) => {
     if (isManaged && isReplaceableByManagedControlPlane(load)) return [];
-    const purchasedIndex = provisioned?.lines.findIndex(({lineId}) => lineId === load.id) ?? -1;
-    const node = provisioned?.lines[purchasedIndex] ?? bill.find(({id}) => id === load.id);
-    if (!node) return [];
+    const item = findHardwareItem(lineItems, load.id);
+    if (!item) return [];
 
-    const nodePath = purchasedIndex < 0 ? `bill.${load.id}` : `bought.lines.${purchasedIndex}`;
+    const {machines, required} = item;
+    const node = machines ?? required;
+    const nodePath = machines ? `bought.lines.${provisioned?.lines.indexOf(machines)}` : `bill.${load.id}`;
     return resources.map(({key, name, unit}) => ({
       lineId: load.id,
       key,
@@ -70,7 +72,8 @@ export function buildNodeOverflowNotices(plan: PlanWithNodes, catalog: Catalog):
   const worst = greatest(overflowing, ({usedHigh, nodeSize}) => usedHigh / nodeSize);
   if (!worst) return [];
 
-  const hasSeveralNodes = plan.bill.some(({id, nodes}) => id === worst.lineId && toNumberFromOneSample(nodes.plan) > 1);
+  const pool = findHardwareItem(plan.lineItems, worst.lineId)?.required;
+  const hasSeveralNodes = toNumberFromOneSample(pool?.nodes.plan ?? 0) > 1;
   const params = {
     pool: worst.pool,
     spare: hasSeveralNodes && "one",

@@ -11,18 +11,17 @@ import {isReplaceableByManagedControlPlane, type Notice, type TraceableBomLine} 
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type NodeGroupSizeField} from "../base/guide.js";
 import {createNotice} from "../base/notices.js";
-import {computeCost} from "../cost/cost.js";
 import {buildPriceWarningsAndNotes} from "../cost/notices.js";
-import {createPricingContext, type PricingContext} from "../cost/pricing.js";
+import {price} from "../cost/price.js";
+import {createPricingContext} from "../cost/pricing.js";
 import {provisionDesign} from "../cost/provision.js";
-import {summarizeProvisionedHardware} from "../cost/purchase-summary.js";
 import type {ManagementClusterDemand} from "../demand/demand.js";
 import type {DesignConstraints} from "../design/design.js";
 import {evaluate} from "../evaluation/evaluate.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
 import {resolveDesign} from "../fleet/resolve-design.js";
-import {findLargestManagementCluster, summarizeDesign, type TraceableUnpricedPlan} from "../fleet/size-fleet.js";
+import {findLargestManagementCluster, summarizeDesign} from "../fleet/size-fleet.js";
 import {buildNodeOverflowNotices} from "./node-utilization.js";
 import {buildPlanNotices, sortWarningsFirst} from "./notices.js";
 import type {Plan, TraceablePlan} from "./values.js";
@@ -52,10 +51,14 @@ export function buildTraceablePlan(
 
   const resolved = resolveDesign(scenario, catalog, constraints);
   const evaluation = evaluate(resolved.design, resolved.demand);
-  const sizing = summarizeDesign(resolved, evaluation);
-  const pricing = createPricingContext(scenario, catalog, constraints);
-  const figures = pricing ? addCost(sizing.figures, pricing) : sizing.figures;
+  const {bill, ...priced} = price(
+    resolved.design,
+    resolved.demand,
+    createPricingContext(scenario, catalog, constraints)
+  );
 
+  const sizing = summarizeDesign(resolved, evaluation, bill);
+  const {figures} = sizing;
   const quotaReport = lazy(() =>
     checkProviderQuotas(
       {scenario, regions: figures.management.regions, managementUsage: sumManagementResourcesByRegion(figures)},
@@ -63,6 +66,7 @@ export function buildTraceablePlan(
     )
   );
   const planned: TraceablePlan = defineLazyProperties(Object.assign(figures, {constraints, evaluation}), {
+    ...priced,
     design: () => provisionDesign(resolved.design, planned.provisioned, planned.cost?.hosts),
     scaleOutLimitId: () => findLimitForcingMoreManagementClusters(sizing)?.id,
     selectedClusterId: () => findLargestManagementCluster(sizing.sized)?.fleetShare.id ?? "",
@@ -74,14 +78,6 @@ export function buildTraceablePlan(
     warnings: () => addPricedNotices(buildPlanNotices(planned, sizing, true), planned, catalog).filter(isWarning)
   });
   return planned;
-}
-
-function addCost(figures: TraceableUnpricedPlan, pricing: PricingContext): TraceableUnpricedPlan {
-  const cost = lazy(() => computeCost(figures, pricing));
-  return defineLazyProperties(figures, {
-    cost,
-    provisioned: () => summarizeProvisionedHardware(figures, cost(), pricing)
-  });
 }
 
 /** Adds the notices that depend on what the plan buys, and puts the warnings first. */

@@ -1,21 +1,19 @@
-// Sums and groups BOM lines for tables and exports, and describes what is purchased for them.
+// Sums and groups line items for tables and exports, and describes what is purchased for them.
 
-import {groups, sum as sumBy} from "d3-array";
+import {groups, sort, sum as sumBy} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
 import {memoize} from "../../common/engine/memoize.js";
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
-import {escapeDottedPathSegment, formatNumber, upperFirst} from "../../common/text/format.js";
+import {formatNumber} from "../../common/text/format.js";
 import {type BomComponentRole, getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {type BomTier, getBomTierContainingRole, listBomTierRoles} from "../../inputs/tiers/registry.js";
 import {formatBomLineFilterQuery, getBomLineHardwareSpecKey, type PlanBomLine} from "../base/bill.js";
 import type {CpuAndMemory} from "../base/resources.js";
-import type {PlanCostBreakdown} from "../cost/cost.js";
 import {isObjectStorageColocatedWithVms} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
-import {getCostCategoryLabel} from "../cost/pricing.js";
+import {type HardwareItem, selectItems} from "../cost/line-items.js";
 import {
-  type ProvisionedDisk,
   type ProvisionedHardware,
   sumProvisionedHardware,
   type VmsProvisionedForBomLine
@@ -46,49 +44,45 @@ export interface BomSubtotal {
 
 /** Sums the lines of one BOM tier. The totals are zero if that tier is disabled. */
 export function sumBomForTier(plan: Plan, tier: BomTier): BomSubtotal {
-  const lines = plan.bill.filter(({role}) => getBomTierContainingRole(role) === tier);
-  return sumLines(tier.name, formatBomLineFilterQuery({role: listBomTierRoles(tier)}), lines, plan);
+  const items = selectItems(plan.lineItems, "hardware").filter(
+    ({required}) => getBomTierContainingRole(required.role) === tier
+  );
+  return sumItems(tier.name, formatBomLineFilterQuery({role: listBomTierRoles(tier)}), items, plan);
 }
 
 /** Sums the BOM lines of one role. Returns `undefined` if the plan has none. */
 export function sumBomForComponentRole(plan: Plan, role: BomComponentRole): BomSubtotal | undefined {
-  const lines = plan.bill.filter((line) => line.role === role);
-  return lines.length
-    ? sumLines(getBomRoleDisplayName(role), formatBomLineFilterQuery({role}), lines, plan)
+  const items = selectItems(plan.lineItems, "hardware").filter(({required}) => required.role === role);
+  return items.length
+    ? sumItems(getBomRoleDisplayName(role), formatBomLineFilterQuery({role}), items, plan)
     : undefined;
 }
 
-function sumLines(
-  name: string,
-  selector: string,
-  lines: readonly PlanBomLine[],
-  {provisioned, cost}: Plan
-): BomSubtotal {
+function sumItems(name: string, selector: string, items: readonly HardwareItem[], {cost}: Plan): BomSubtotal {
   const sum = (getRange: (line: PlanBomLine) => LowPlanHigh | undefined) =>
-    buildLowPlanHigh((bound) => lines.reduce((total, line) => total + (getRange(line)?.[bound] ?? 0), 0));
+    buildLowPlanHigh((bound) => items.reduce((total, {required}) => total + (getRange(required)?.[bound] ?? 0), 0));
   return {
     name,
     condition: selector,
-    lines: lines.length,
+    lines: items.length,
     nodes: sum(({nodes}) => nodes),
     vcpu: sum(({total}) => total.vcpu),
     memoryGiB: sum(({total}) => total.memoryGiB),
     storageGB: sum(({total}) => total.storageGB),
     objectTB: sum(({objectTB}) => objectTB),
-    provisioned: provisioned && evaluateAsNumbers(() => sumProvisionedHardware(filterPurchases(provisioned, lines))),
-    ...sumCosts(lines, cost)
+    provisioned: cost && evaluateAsNumbers(() => sumProvisionedHardware(listMachines(items))),
+    ...sumCosts(items)
   };
 }
 
 /**
  * Sums the cost of BOM lines to the cent. The sums are `undefined` if no line is billed, as with cloud-managed etcd.
  */
-function sumCosts(lines: readonly PlanBomLine[], cost: PlanCostBreakdown | undefined) {
-  const ids = new Set(lines.map(({id}) => id));
-  const paid = cost?.byLine.filter(({id}) => ids.has(id)) ?? [];
+function sumCosts(items: readonly HardwareItem[]) {
+  const paid = items.flatMap(({cost}) => cost ?? []);
   const usd = (key: "month" | "atStart" | "eachMonth") =>
     paid.length
-      ? buildLowPlanHigh((bound) => exactCostSumFormula.apply(...paid.map((line) => line[key][bound])))
+      ? buildLowPlanHigh((bound) => exactCostSumFormula.apply(...paid.map((cost) => cost[key]?.[bound] ?? 0)))
       : undefined;
   return {month: usd("month"), atStart: usd("atStart"), eachMonth: usd("eachMonth")};
 }
@@ -139,44 +133,30 @@ export function splitBomUsageIntoCapiAndPlatform({
 export interface IdenticalBomLineGroup {
   /** The first of the identical BOM lines, which is displayed for all of them. */
   readonly line: PlanBomLine;
-  readonly lines: readonly PlanBomLine[];
+  readonly items: readonly HardwareItem[];
   readonly count: number;
   readonly regions: string[];
   readonly sum: BomSubtotal;
 }
 
-function groupLines(lines: readonly PlanBomLine[], plan: Plan): IdenticalBomLineGroup {
-  const line = lines[0] as PlanBomLine;
-  const sum = sumLines(
-    line.component,
-    formatBomLineFilterQuery(lines.length === 1 ? {id: line.id} : {like: line.id}),
-    lines,
-    plan
-  );
-  return {line, lines, count: lines.length, regions: [...new Set(lines.map(({region}) => region))], sum};
+function mergeItems(items: readonly HardwareItem[], plan: Plan): IdenticalBomLineGroup {
+  const {required: line} = items[0] as HardwareItem;
+  const selector = formatBomLineFilterQuery(items.length === 1 ? {id: line.id} : {like: line.id});
+  const regions = [...new Set(items.map(({required}) => required.region))];
+  return {line, items, count: items.length, regions, sum: sumItems(line.component, selector, items, plan)};
 }
 
 /** Converts each BOM line to its own table row, without merging identical lines. */
 export const listUnmergedBomRows = (plan: Plan): IdenticalBomLineGroup[] =>
-  plan.bill.map((line) => groupLines([line], plan));
+  selectItems(plan.lineItems, "hardware").map((item) => mergeItems([item], plan));
 
 /** Groups the BOM lines that have the same role and size, such as the control planes of several management clusters. */
 export const groupIdenticalBomLines = (plan: Plan): IdenticalBomLineGroup[] =>
-  groups(plan.bill, getBomLineHardwareSpecKey).map(([, lines]) => groupLines(lines, plan));
+  groups(selectItems(plan.lineItems, "hardware"), ({required}) => getBomLineHardwareSpecKey(required)).map(
+    ([, items]) => mergeItems(items, plan)
+  );
 
-const diskVerdictLabels: Readonly<Record<ModelValuesAsNumbers<ProvisionedDisk>["targets"], string>> = {
-  met: "meets targets",
-  missed: "misses targets",
-  unknown: "measure write latency"
-};
-
-function filterPurchases(
-  {lines: purchases}: ProvisionedHardware,
-  lines: readonly PlanBomLine[]
-): readonly VmsProvisionedForBomLine[] {
-  const lineIds = new Set(lines.map(({id}) => id));
-  return purchases.filter(({lineId}) => lineIds.has(lineId));
-}
+const listMachines = (items: readonly HardwareItem[]) => items.flatMap(({machines}) => machines ?? []);
 
 /** The machines and disks purchased for some BOM lines, formatted as text. */
 export interface PurchasedMachineAndDiskLabels {
@@ -184,25 +164,27 @@ export interface PurchasedMachineAndDiskLabels {
   readonly machines: string;
   /** The disks, such as "80 GiB gp3, 3,000 IOPS". */
   readonly disks: string;
-  /** Whether the disks meet their IOPS and latency targets, such as "meets targets". */
-  readonly targets: string;
 }
 
-/** Describes the machines and disks purchased for some BOM lines, and whether the disks meet their targets. */
+/** Describes the machines and disks purchased for some BOM lines. */
 export function describePurchasedMachinesAndDisks(
-  {provisioned, cost}: Pick<Plan, "provisioned" | "cost">,
-  lines: readonly PlanBomLine[]
+  {cost, scenario}: Pick<Plan, "cost" | "scenario">,
+  items: readonly HardwareItem[]
 ): PurchasedMachineAndDiskLabels {
-  const linesById = new Map(lines.map((line) => [line.id, line]));
-  const purchases = provisioned ? filterPurchases(provisioned, lines) : [];
-  const verdicts = purchases.flatMap(({lineId, disk}) => {
-    const line = linesById.get(lineId);
-    return disk && (line?.iops || line?.latencyMs) ? [diskVerdictLabels[disk.targets]] : [];
-  });
+  // On premises, machines are listed by site, and the global tier runs in the first region.
+  const getSiteIndex = ({hosts, region}: VmsProvisionedForBomLine) =>
+    hosts
+      ? Math.max(
+          0,
+          scenario.regions.findIndex(({name}) => name === region)
+        )
+      : 0;
+  const purchases = sort(listMachines(items), getSiteIndex);
 
-  const isOnHosts = cost !== undefined && isObjectStorageColocatedWithVms(cost) && lines.some(({objectTB}) => objectTB);
+  const isOnHosts =
+    cost !== undefined && isObjectStorageColocatedWithVms(cost) && items.some(({required}) => required.objectTB);
   const disks = [formatDisks(purchases), isOnHosts ? "on host disks" : ""].filter(Boolean).join("; ");
-  return {machines: formatMachines(purchases), disks, targets: [...new Set(verdicts)].join("; ")};
+  return {machines: formatMachines(purchases), disks};
 }
 
 function formatMachines(bought: readonly VmsProvisionedForBomLine[]): string {
@@ -225,36 +207,4 @@ function formatDisks(bought: readonly VmsProvisionedForBomLine[]): string {
     ];
   });
   return [...new Set(disks)].join("; ");
-}
-
-/** A cost item that belongs to no BOM line, such as data transfer or a license. Amounts are in USD. */
-export interface NonHardwareCost {
-  readonly id: string;
-  readonly name: string;
-  readonly month: LowPlanHigh;
-  /** The upfront payment, if the item has one. */
-  readonly atStart?: LowPlanHigh | null;
-  /** The dotted path to the monthly cost in the plan, for `explain()`. */
-  readonly path: string;
-}
-
-/**
- * Lists a plan's non-hardware costs: data transfer, and user-entered items such as licenses. These costs and the cost
- * of the BOM lines add up to the plan's total.
- */
-export function listNonHardwareCosts({cost}: Pick<Plan, "cost">): NonHardwareCost[] {
-  if (!cost) return [];
-  const getItemName = (itemId: string) => cost.notIncluded.find(({id}) => id === itemId)?.item ?? itemId;
-  return [
-    ...cost.byRole.flatMap(({id, month}) =>
-      id === "transfer" || id === "metrics"
-        ? {id, name: upperFirst(getCostCategoryLabel(id)), month, path: `cost.byRole.${id}.month`}
-        : []
-    ),
-    ...cost.lines.flatMap(({id, kind, item, month, upfront: atStart}) =>
-      kind === "own"
-        ? [{id, name: getItemName(item), month, atStart, path: `cost.lines.${escapeDottedPathSegment(id)}.month`}]
-        : []
-    )
-  ];
 }

@@ -3,6 +3,7 @@
 import {formatCount, formatNumber} from "../../common/text/format.js";
 import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/base/bill.js";
+import {findHardwareItem} from "../../model/cost/line-items.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {getSystemDiskSizeParameter, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
 import {type ConfigGenerationInputs, findPlatformInstaller, listLargestManagementClusterBomLines} from "./context.js";
@@ -42,12 +43,12 @@ export const hasWorkerNodes = (context: ConfigGenerationInputs): boolean =>
 
 /** Returns one pool for each BOM line of the management cluster, followed by the pools for Thanos. */
 export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
-  const {bill, scenario, provisioned, selectedClusterId} = context.plan;
+  const {bill, scenario, lineItems, selectedClusterId} = context.plan;
   const lines = listLargestManagementClusterBomLines(context).filter(
     (line) => !scenario.managedControlPlane || isWorkerPool(line)
   );
   // With bare-metal nodes, Thanos shares servers and has no machines of its own.
-  const isPod = ({id}: PlanBomLine) => provisioned?.lines.some(({lineId, item}) => lineId === id && item === "pod");
+  const isPod = ({id}: PlanBomLine) => findHardwareItem(lineItems, id)?.machines?.item === "pod";
   // The scaling guide lists Prometheus as instances. Its Thanos sidecar runs in the same pod, so it gets no pool.
   const isService = (line: PlanBomLine) =>
     line.managementCluster === null
@@ -63,8 +64,8 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
 }
 
 function buildNodePool(line: PlanBomLine, isTainted: boolean, context: ConfigGenerationInputs): NodePool {
-  const {provisioned: bought, cost} = context.plan;
-  const provisioned = bought?.lines.find(({lineId}) => lineId === line.id);
+  const {lineItems, cost} = context.plan;
+  const provisioned = findHardwareItem(lineItems, line.id)?.machines;
   const key = `node-role.kubernetes.io/${line.role}`;
   // NKP's applications claim persistent volumes on any worker.
   const isInstallerWorker = isWorkerPool(line) && findPlatformInstaller(context) !== undefined;
@@ -90,9 +91,9 @@ function chooseDisks(
   usesVolumes: boolean,
   context: ConfigGenerationInputs
 ): Pick<NodePool, "rootDisk" | "dataDisk"> {
-  const {provisioned: bought, cost} = context.plan;
+  const {lineItems, cost} = context.plan;
   const {disk, system} = cost?.fits.find(({lineId}) => lineId === line.id)?.chosen.plan ?? {};
-  const provisioned = bought?.lines.find(({lineId}) => lineId === line.id)?.disk;
+  const provisioned = findHardwareItem(lineItems, line.id)?.machines?.disk;
   const whole: NodeDisk = disk
     ? {sizeGiB: disk.sizeGiB, type: disk.volume, iops: disk.extraIops ? (provisioned?.iops ?? undefined) : undefined}
     : {sizeGiB: Math.ceil((provisioned?.sizeGiB ?? line.storageGB).plan)};

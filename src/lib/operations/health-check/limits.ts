@@ -16,6 +16,7 @@ import {
   listPeakUsagePerCapacityLimit,
   pinCapacityLimitsToPlannedNodeSize
 } from "../../model/base/limits.js";
+import {selectItems} from "../../model/cost/line-items.js";
 import {etcdQuotaAlertMBFormula, type ManagementClusterDemand} from "../../model/demand/demand.js";
 import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../model/demand/targets.js";
 import type {NodeGroupCountAndSize} from "../../model/evaluation/limit-check.js";
@@ -303,13 +304,11 @@ export function findReadingValueByQueryId(values: readonly HealthCheckQueryReadi
  * Returns the count and size of each group of nodes planned for a management cluster. If the plan is priced, these
  * describe the selected instances rather than the BOM's requirements.
  */
-export function listPlannedNodeGroups(
-  {bill, provisioned}: TraceablePlan,
-  managementCluster: string
-): NodeGroupCountAndSize[] {
-  const lines = bill.filter((line) => line.managementCluster === managementCluster && line.instances === undefined);
-  return lines.map((line) => {
-    const machines = provisioned?.lines.find(({lineId}) => lineId === line.id);
+export function listPlannedNodeGroups({lineItems}: TraceablePlan, managementCluster: string): NodeGroupCountAndSize[] {
+  const items = selectItems(lineItems, "hardware").filter(
+    ({required}) => required.managementCluster === managementCluster && required.instances === undefined
+  );
+  return items.map(({required: line, machines}) => {
     if (!machines) return line;
     const {count, vcpu, memoryGiB} = machines;
     return {...line, nodes: count, vcpu, memoryGiB};

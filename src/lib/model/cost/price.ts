@@ -1,0 +1,60 @@
+// Prices a design. This is the last stage of the model's pipeline, and it never resizes a node pool.
+
+import {lazy} from "../../common/engine/value.js";
+import type {TraceableBomLine} from "../base/bill.js";
+import type {FleetLoads, PricingDemand} from "../design/demand.js";
+import type {TraceableDesign} from "../design/design.js";
+import {buildBill, pairClustersWithDemand} from "../fleet/design-bill.js";
+import {computeCost, type TraceablePlanCost} from "./cost.js";
+import {buildLineItems, type TraceableLineItem} from "./line-items.js";
+import type {PlanForPricing, PricingContext} from "./pricing.js";
+import {summarizeProvisionedHardware, type TraceableProvisionedHardware} from "./purchase-summary.js";
+
+/** A design's line items, and the lists and totals that a plan's JSON has. Each is computed on first use. */
+export interface PricedDesign {
+  readonly lineItems: () => readonly TraceableLineItem[];
+  readonly bill: () => readonly TraceableBomLine[];
+  /** It is absent without a price book, and so is `provisioned`. */
+  readonly cost?: () => TraceablePlanCost;
+  readonly provisioned?: () => TraceableProvisionedHardware;
+}
+
+/**
+ * Prices the node pools and the global tier of a design, whether or not they carry the demand. It chooses the instances
+ * or servers that run them, so it does not read the `servers` and `provisioned` sizes of an earlier pricing.
+ *
+ * @param demand The load on this design, from `estimateDemand()`. It determines disk performance and traffic.
+ * @param pricing The price book and the scenario's terms. Without it, the line items have no machines or costs.
+ */
+export function price(
+  design: TraceableDesign,
+  demand: PricingDemand,
+  pricing: PricingContext | undefined
+): PricedDesign {
+  const bill = lazy(() => buildBill(design, demand));
+  if (!pricing) return {bill, lineItems: lazy(() => buildLineItems(bill()))};
+
+  const usage = lazy(
+    (): PlanForPricing => ({
+      scenario: pricing.scenario,
+      management: demand.management,
+      bill: bill(),
+      demand: nameLoadsAfterClusters(design, demand)
+    })
+  );
+  const cost = lazy(() => computeCost(usage(), pricing));
+  const provisioned = lazy(() => summarizeProvisionedHardware(usage(), cost(), pricing));
+  const lineItems = lazy(() => buildLineItems(bill(), {cost: cost(), provisioned, pricing}));
+  return {bill, cost, provisioned, lineItems};
+}
+
+/** Gives each load the ID of its management cluster. Loads are numbered consecutively, but a design need not be. */
+function nameLoadsAfterClusters(design: TraceableDesign, demand: PricingDemand): FleetLoads {
+  const loads = demand.loads();
+  const ids = pairClustersWithDemand(design, demand).map(({cluster}) => cluster.id);
+  if (ids.every((id, index) => id === `mc${index + 1}` || id === design.canary?.id)) return loads;
+  return {
+    ...loads,
+    managementClusters: loads.managementClusters.map((load, index) => ({...load, id: ids[index] ?? load.id}))
+  };
+}
