@@ -116,7 +116,10 @@ describe("the Health check page", () => {
     );
     const dated = onOverview.filter((step) => step.startsWith("by "));
     expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
-    expect(dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step)))).toEqual([]);
+    expect(
+      dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step))),
+      healthCheckTexts.join("; ")
+    ).toEqual([]);
     expect(problems).toEqual([]);
   });
 

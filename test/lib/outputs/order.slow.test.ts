@@ -263,7 +263,7 @@ describe("BOM tiers and disk latency targets in the order list", () => {
 
   test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
-    const sameSize = parse(buildOrderInputs({...initialExampleScenario, managementClusters: 6})).filter(
+    const sameSize = parse(buildOrderInputs({...initialExampleScenario, managementClusters: 6}, 1)).filter(
       (row) => row.Place === "us-west" && row.Specification === specification
     );
 

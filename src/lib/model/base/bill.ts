@@ -125,8 +125,9 @@ export const getNodeOrInstanceCount = <V>(line: {
   line.instanceRange ?? (line.instances === undefined ? line.nodes : createExactLowPlanHigh(line.instances));
 
 /** Returns the machines that a BOM line requires: its nodes or instances, or none for a bucket. */
-export const countNodesAndInstances = (line: TraceableBomLine): LowPlanHigh<ModelValue> =>
-  line.objectTB ? line.nodes : getNodeOrInstanceCount(line);
+export const countNodesAndInstances = <V>(
+  line: Parameters<typeof getNodeOrInstanceCount<V>>[0] & {objectTB?: unknown}
+): LowPlanHigh<V> => (line.objectTB ? line.nodes : getNodeOrInstanceCount(line));
 
 /**
  * Returns the BOM lines that match a selector such as `role=etcd&region=us-east`. "|" separates alternative values, and

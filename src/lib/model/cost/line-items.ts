@@ -126,7 +126,8 @@ function getItemKey(line: TraceableCostLine): ItemKey {
 
 function buildCharges({cost: {lines}, pricing}: Prices): TraceableCharge[] {
   const payments = new Map(splitPayments(lines, pricing).eachMonth.map(({id, month}) => [id, month]));
-  return lines.map((line, position) => ({line, eachMonth: payments.get(line.id), position}));
+  // A monthly cost and a one-time cost that the user entered can have the same ID.
+  return lines.map((line, position) => ({line, eachMonth: line.upfront ? undefined : payments.get(line.id), position}));
 }
 
 /** Builds the items for the cost lines that belong to no BOM line. */

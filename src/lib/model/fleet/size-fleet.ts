@@ -177,7 +177,7 @@ export function findLargestManagementCluster(
 
 /** The hardware totals of a BOM. */
 export interface BomHardwareTotals {
-  /** The nodes of all BOM lines, plus the instances of services such as Thanos. */
+  /** The nodes of all BOM lines. Each instance of a service such as Thanos counts as one. */
   readonly nodes: LowPlanHigh<ModelValue>;
   readonly vcpu: LowPlanHigh<ModelValue>;
   readonly memoryGiB: LowPlanHigh<ModelValue>;

@@ -41,6 +41,7 @@ import {toPlanV2} from "./released-plan.js";
  */
 export function explain(planned: Plan, catalog: Catalog, path: string): Explanation {
   const explained = buildExplainedPlan(planned, catalog);
+  const released = evaluateWithExplanations(() => toPlanV2(explained, catalog));
   const {scenario, bill} = planned;
   const keys = path.split(".");
 
@@ -79,11 +80,10 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
     return explainAt({
       rollout: evaluateWithExplanations(() => traceCreationAndUpgradeTimes(explained, catalog))
     });
-  if (list === "bill" && secondKey.includes("=")) return sumMatching(secondKey, keys.slice(2), explained.bill);
+  if (list === "bill" && secondKey.includes("=")) return sumMatching(secondKey, keys.slice(2), released.bill);
   if (list === "cost" && secondKey === "byLine" && thirdKey.includes("="))
     return sumMatching(thirdKey, keys.slice(3), explained.cost?.byLine);
-  if (list !== "bought" || !secondKey.includes("="))
-    return explainAt(evaluateWithExplanations(() => toPlanV2(explained, catalog)));
+  if (list !== "bought" || !secondKey.includes("=")) return explainAt(released);
   const totals = evaluateWithExplanations(() =>
     sumProvisionedHardware(filterLines(explained.provisioned?.lines, ({lineId}) => lineId, secondKey))
   );

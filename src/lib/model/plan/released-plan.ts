@@ -6,6 +6,7 @@ import {createExactLowLikelyHigh} from "../../common/engine/estimates.js";
 import {defineLazyProperties, type ModelValuesAsNumbers, toNumberFromOneSample} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {countNodesAndInstances} from "../base/bill.js";
 import {createSizingContext} from "../base/context.js";
 import type {PublishedControlPlaneSizes} from "../base/guide.js";
 import {
@@ -44,7 +45,8 @@ export function toPlanV2(plan: TraceablePlan, catalog: Catalog): TraceablePlanV2
   const released = defineLazyProperties(
     {schema, dataVersion, scenario, tier, management},
     {
-      bill: () => plan.bill,
+      // In the model, `nodes` counts only the members of a node pool.
+      bill: () => plan.bill.map((line) => ({...line, nodes: countNodesAndInstances(line)})),
       ...("vmManagers" in plan && {vmManagers: () => plan.vmManagers}),
       ...("platform" in plan && {platform: () => plan.platform}),
       totals: () => plan.totals,

@@ -8,7 +8,12 @@ import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/
 import {formatNumber} from "../../common/text/format.js";
 import {type BomComponentRole, getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {type BomTier, getBomTierContainingRole, listBomTierRoles} from "../../inputs/tiers/registry.js";
-import {formatBomLineFilterQuery, getBomLineHardwareSpecKey, type PlanBomLine} from "../base/bill.js";
+import {
+  countNodesAndInstances,
+  formatBomLineFilterQuery,
+  getBomLineHardwareSpecKey,
+  type PlanBomLine
+} from "../base/bill.js";
 import type {CpuAndMemory} from "../base/resources.js";
 import {isObjectStorageColocatedWithVms} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
@@ -65,7 +70,7 @@ function sumItems(name: string, selector: string, items: readonly HardwareItem[]
     name,
     condition: selector,
     lines: items.length,
-    nodes: sum(({nodes}) => nodes),
+    nodes: sum(countNodesAndInstances),
     vcpu: sum(({total}) => total.vcpu),
     memoryGiB: sum(({total}) => total.memoryGiB),
     storageGB: sum(({total}) => total.storageGB),

@@ -110,3 +110,10 @@ describe.each([
     expect(toPlanV2(planned, catalog)).not.toHaveProperty("lineItems");
   });
 });
+
+test("a one-time cost has no monthly payment, even if a monthly cost has the same name", () => {
+  const {lineItems} = plan({...onAws, ownCosts: {racks: 40}, oneTimeCosts: {racks: 500}}, aws);
+  const entered = listCharges(lineItems).filter(({line}) => line.kind === "own");
+
+  expect(entered.map(({eachMonth}) => eachMonth?.plan)).toEqual([40, undefined]);
+});

@@ -1,5 +1,4 @@
 import * as aq from "arquero";
-import {sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {bomLineRoleIds, getBomRoleDisplayName} from "../../../../src/lib/inputs/catalog/vocabulary.js";
@@ -22,13 +21,13 @@ describe("a grouped BOM", () => {
       fc.property(scenario, (input) => {
         const planned = plan(input, catalog);
         const {totals} = planned;
-        const instances = sum(planned.bill, (line) => (line.objectTB ? 0 : line.instances));
+
         for (const rows of [
           sumBomByTier(planned),
           sumBomByComponentRole(planned),
           groupIdenticalBomLines(planned).map(({sum}) => sum)
         ]) {
-          expect(total(rows, ({nodes}) => nodes.plan) + instances).toBe(totals.nodes.plan);
+          expect(total(rows, ({nodes}) => nodes.plan)).toBe(totals.nodes.plan);
           expect(total(rows, ({vcpu}) => vcpu.low)).toBe(totals.vcpu.low);
           expect(total(rows, ({memoryGiB}) => memoryGiB.high)).toBe(totals.memoryGiB.high);
           expect(total(rows, ({storageGB}) => storageGB.plan)).toBeCloseTo(totals.storageGB.plan, 6);
