@@ -52,8 +52,8 @@ export async function launchBrowser(): Promise<Browser> {
 }
 
 /** Serves dist/ on 127.0.0.1 until this process exits, and returns its URL. */
-export async function serveSite(): Promise<string> {
-  const serve = sirv("dist", {extensions: ["html"]});
+export async function serveSite(directory = "dist"): Promise<string> {
+  const serve = sirv(directory, {extensions: ["html"]});
   const server = createServer((request, response) => serve(request, response)).listen(0, "127.0.0.1");
   await once(server, "listening");
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;

@@ -54,7 +54,8 @@ export interface PlanRisk {
 
 /**
  * Sizes and prices the management plane of a fleet. The result includes the BOM, cost, limit utilization and the blast
- * radius of each failure. A call takes a few milliseconds.
+ * radius of each failure. A call takes on the order of 100 ms, because it plans the fleet at many sizes to find the
+ * capacity of each resource.
  *
  * @param scenario The inputs that differ from the defaults.
  * @param options The date to forecast from, if the scenario sets growth.

@@ -2,10 +2,10 @@
 
 import {execFileSync, spawnSync} from "node:child_process";
 import {sum} from "d3";
-import {type BenchmarkResult, measureMedianTimes} from "./measurement.js";
+import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
 
-const TYPICAL = {budget: 350, rounds: 9};
-const DEMANDING = {budget: 3_000, rounds: 1};
+const TYPICAL = {rounds: 7};
+const DEMANDING = {rounds: 3};
 
 const centralMetrics = "--regions 10 --hosts new --centralise-metrics true --metrics-filter all";
 const hyperShift = "--control-plane-machines 0 --hosted-control-planes hypershift --hosts new --regions 3";
@@ -32,14 +32,15 @@ const cases = [
 ];
 
 /** Builds the CLI in each checkout, and yields the CPU time of `headroom plan` for each benchmark case. */
-export async function* benchmarkCli(roots: readonly string[]): AsyncIterable<BenchmarkResult> {
+export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterable<BenchmarkResult> {
   for (const cwd of roots) {
-    execFileSync("npm", ["run", "build"], {cwd});
     execFileSync(process.execPath, ["--import", "tsx", "scripts/build-package.ts"], {cwd});
+    measurePlanCpuMs(cwd, "--format table"); // The first run writes V8's code cache.
   }
-  for (const {name, flags, budget, rounds} of cases) {
-    const runs = roots.map((root) => () => measurePlanCpuMs(root, flags));
-    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", budget, ...measureMedianTimes(runs, rounds)};
+  for (const {name, flags, rounds} of cases) {
+    const times = await measureAlternately(roots, isQuick ? 1 : rounds, (root) => measurePlanCpuMs(root, flags));
+    const maxRatio = flags.includes("--format table") ? 1 : undefined;
+    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", maxRatio, values: times.map(getMedian)};
   }
 }
 

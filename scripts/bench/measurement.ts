@@ -3,36 +3,59 @@
 import {median} from "d3";
 import {formatNumber} from "../../src/lib/common/text/format.js";
 
+/** The commit that time and heap budgets are ratios to. */
+export const BUDGET_COMMIT = "07c93df5";
+
+export interface BenchmarkRun {
+  /** The directory of the current checkout, followed by that of the commit given with `--against`. */
+  readonly roots: readonly string[];
+  /** Whether to use the fewest repetitions, which only shows that the benchmark works. */
+  readonly isQuick: boolean;
+}
+
 /** One line of the benchmark report: a measured time or size, with its budget if it has one. */
 export interface BenchmarkResult {
   readonly name: string;
-  readonly value: number;
-  readonly unit: "ms" | "kB";
-  readonly budget?: number;
-  /** This is the value measured at the commit given with `--against`. */
-  readonly other?: number;
+  /** The result in each checkout, in the order of `roots`. */
+  readonly values: readonly number[];
+  readonly unit: "ms" | "kB" | "MB";
+  /** The budget as a ratio to `BUDGET_COMMIT`. */
+  readonly maxRatio?: number | undefined;
+  /** The budget in `unit`. */
+  readonly maxValue?: number;
 }
 
-/** Formats a benchmark result as one line, with its budget and its ratio to the other commit. */
+/** Formats a result as one line. A ratio gets a verdict only if the other checkout is `BUDGET_COMMIT`. */
 export function formatBenchmarkResult(
-  {name, value, unit, budget, other}: BenchmarkResult,
-  otherCommit?: string
+  {name, values, unit, maxRatio, maxValue}: BenchmarkResult,
+  isAgainstBudgetCommit: boolean
 ): string {
+  const [value = Number.NaN, other] = values;
   const amount = (number: number) => `${formatNumber(Math.round(number))} ${unit}`;
-  const verdict = budget === undefined ? "" : `${value <= budget ? "within" : "OVER"} ${amount(budget)}`;
-  const ratio = other === undefined ? "" : ` (${(value / other).toFixed(2)}× ${otherCommit})`;
-  return `${amount(value).padStart(10)}  ${verdict.padEnd(16)}  ${name}${ratio}`;
+  const judge = (actual: number, budget: number) => (actual <= budget ? "within" : "OVER");
+
+  let verdict = "";
+  if (maxValue !== undefined) verdict = `${judge(value, maxValue)} ${amount(maxValue)}`;
+  else if (maxRatio !== undefined && other !== undefined && isAgainstBudgetCommit)
+    verdict = `${judge(value / other, maxRatio)} ${maxRatio}×`;
+
+  const ratio = other === undefined ? "" : `${(value / other).toFixed(2)}× of ${amount(other)}`;
+  return `${amount(value).padStart(9)}  ${ratio.padEnd(18)}  ${verdict.padEnd(13)}  ${name}`;
 }
 
 /**
- * Returns the median time of the current checkout's run and, if there is one, of the other commit's run. The runs
- * alternate, so that machine noise affects both equally.
+ * Measures each subject once per round, and returns each subject's samples. The order reverses in every other round,
+ * so that machine noise affects all subjects equally.
  */
-export function measureMedianTimes(
-  runs: readonly (() => number)[],
-  rounds: number
-): Pick<BenchmarkResult, "value" | "other"> {
-  const times = Array.from({length: rounds}, () => runs.map((run) => run()));
-  const [value = Number.NaN, other] = runs.map((_, index) => median(times, (round) => round[index]));
-  return {value, ...(other !== undefined && {other})};
+export async function measureAlternately<Subject, Sample>(
+  subjects: readonly Subject[],
+  rounds: number,
+  measure: (subject: Subject, round: number) => Sample | Promise<Sample>
+): Promise<Sample[][]> {
+  const runs = subjects.map((subject) => ({subject, samples: [] as Sample[]}));
+  for (let round = 0; round < rounds; round++)
+    for (const {subject, samples} of round % 2 ? runs.toReversed() : runs) samples.push(await measure(subject, round));
+  return runs.map(({samples}) => samples);
 }
+
+export const getMedian = (samples: readonly (number | undefined)[]): number => median(samples) ?? Number.NaN;

@@ -1,66 +1,70 @@
-// Measures the CPU time of the model, bundled as the site bundles it.
+// Measures the CPU time and heap of the model. Each checkout is bundled and runs in its own process.
 
+import {type ChildProcess, fork} from "node:child_process";
 import {resolve} from "node:path";
 import {build} from "esbuild";
-import type * as tables from "../../src/data/embedded-tables.js";
-import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import type {plan} from "../../src/lib/model/plan/plan.js";
-import type {risk} from "../../src/library.js";
-import {type BenchmarkResult, measureMedianTimes} from "./measurement.js";
+import {formatNumber} from "../../src/lib/common/text/format.js";
+import {locateModule} from "./checkout.js";
+import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
+import {fleets, type ModelRequest} from "./model-workloads.js";
 
-/** A slider drag computes this many batches of plans within seconds, so the median reflects JIT-optimized code. */
-const PLAN_ROUNDS = 90;
-const SIMULATION_ROUNDS = 9;
+const HEAP_PLANS = 10_000;
+const QUICK_HEAP_PLANS = 100;
 
-interface Model extends Pick<typeof tables, "books" | "catalog"> {
-  readonly plan: typeof plan;
-  readonly risk: typeof risk;
-}
+const workloads = [
+  {work: "plan", label: "Public plan()", maxRatio: 0.33, rounds: 15},
+  {work: "forecast", label: "36-month forecast", maxRatio: 0.5, rounds: 25},
+  {work: "risk", label: "risk() with 500 draws", maxRatio: undefined, rounds: 5}
+] as const;
 
-/** Bundles the model in each checkout, and yields the CPU time of planning and of a simulation. */
-export async function* benchmarkModel(roots: readonly string[]): AsyncIterable<BenchmarkResult> {
-  const models = await Promise.all(roots.map(bundleModel));
-  const regions = Array.from({length: 10}, (_, index) => ({name: `region-${index + 1}`, share: 0.1}));
-  const fleets = {
-    "one management cluster": {clusters: 300, platform: "cluster-api"},
-    "ten regions": {clusters: 15_000, machines: 100_000, regions}
-  } as const;
+/** Yields the CPU time of each workload for each kind of fleet, and the heap that many plans leave behind. */
+export async function* benchmarkModel({roots, isQuick}: BenchmarkRun): AsyncIterable<BenchmarkResult> {
+  const bundles = await Promise.all(roots.map(bundleModel));
+  const start = () => bundles.map((bundle) => fork(bundle, {execArgv: ["--expose-gc"]}));
 
-  for (const [name, fleet] of Object.entries(fleets)) {
-    const runs = models.map((model) => timeTenPlans(model, fleet));
-    yield {name: `Ten plans, ${name}, CPU`, unit: "ms", ...measureMedianTimes(runs, PLAN_ROUNDS)};
+  // Every workload gets new processes, so that it cannot reuse the results of another.
+  for (const {work, label, maxRatio, rounds} of workloads) {
+    const models = start();
+    const times = await measureAlternately(models, isQuick ? 1 : rounds, (model, round) => ask(model, {work, round}));
+    for (const model of models) model.disconnect();
+    for (const [index, name] of Object.keys(fleets).entries()) {
+      const values = times.map((samples) => getMedian(samples.map((byFleet) => byFleet[index])));
+      yield {name: `${label}, ${name}, CPU`, unit: "ms", maxRatio, values};
+    }
   }
 
-  let seed = 0;
-  const simulations = models.map(
-    (model) => () => measureCpuMs(() => model.risk({clusters: 60}, {draws: 5_000, seed: ++seed}))
-  );
-  yield {name: "risk() with 5,000 draws, CPU", unit: "ms", ...measureMedianTimes(simulations, SIMULATION_ROUNDS)};
+  const models = start();
+  const plans = isQuick ? QUICK_HEAP_PLANS : HEAP_PLANS;
+  const heaps = await Promise.all(models.map((model) => ask(model, {work: "heap", plans})));
+  for (const model of models) model.disconnect();
+  yield {name: `Heap after ${formatNumber(plans)} different plans`, unit: "MB", maxRatio: 2, values: heaps.flat()};
 }
 
-function timeTenPlans({plan, books, catalog}: Model, fleet: ScenarioInput & {readonly clusters: number}): () => number {
-  const priced = {...catalog, prices: books.onprem};
-  return () =>
-    measureCpuMs(() => {
-      for (let step = 0; step < 10; step++) plan({...fleet, clusters: fleet.clusters + step}, priced);
+function ask(model: ChildProcess, request: ModelRequest): Promise<number[]> {
+  return new Promise((resolve, reject) => {
+    const fail = () => reject(new Error(`the ${request.work} benchmark exited without a result`));
+    model.once("exit", fail).once("message", (results: number[]) => {
+      model.off("exit", fail);
+      resolve(results);
     });
+    model.send(request);
+  });
 }
 
-function measureCpuMs(work: () => unknown): number {
-  const start = process.cpuUsage();
-  work();
-  const {user, system} = process.cpuUsage(start);
-  return (user + system) / 1_000;
-}
-
-async function bundleModel(root: string): Promise<Model> {
-  // The bundle finds data/ by a relative path, so it must be as deep below the root as the module that reads it.
-  const outfile = resolve(root, "build/bench/plan.mjs");
+/** Bundles a checkout's model with the current workloads, and returns the path of the program. */
+async function bundleModel(root: string): Promise<string> {
+  const locate = (stage: string, file: string) => JSON.stringify(locateModule(root, stage, file));
   const contents = `
-    export {plan} from "./src/lib/plan/plan.js";
-    export {risk} from "./src/library.js";
-    export {catalog, books} from "./src/data/embedded-tables.js";`;
+    import * as library from "./src/library.js";
+    import {catalog, books} from "./src/data/embedded-tables.js";
+    import {plan} from ${locate("model", "plan/plan.ts")};
+    import {forecastGrowth} from ${locate("analyses", "growth/forecast.ts")};
+    import {serveWorkloads} from ${JSON.stringify(resolve("scripts/bench/model-workloads.ts"))};
+    serveWorkloads({library, catalog, books, plan, forecastGrowth});`;
+
+  // The bundle finds data/ by a relative path, so it must be as deep below the root as the module that reads it.
+  const outfile = resolve(root, "build/bench/model.mjs");
   const stdin = {contents, resolveDir: resolve(root)};
   await build({stdin, outfile, bundle: true, format: "esm", platform: "node", packages: "external"});
-  return (await import(outfile)) as Model;
+  return outfile;
 }

@@ -1,8 +1,8 @@
 // Measures the built site in Chromium. Every time ends when the new value has been painted.
 
-import {execFileSync} from "node:child_process";
+import {join} from "node:path";
 import {gzipSync} from "node:zlib";
-import {median, quantile, sum} from "d3";
+import {quantile, sum} from "d3";
 import type {Browser, Page} from "playwright-core";
 import {sitePages} from "../../src/components/site-pages.js";
 import {catalog} from "../../src/data/embedded-tables.js";
@@ -11,11 +11,13 @@ import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {launchBrowser, serveSite} from "../browser.js";
-import type {BenchmarkResult} from "./measurement.js";
+import {locateModule} from "./checkout.js";
+import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
 
 const ROUNDS = 5;
 const STEPS_PER_DRAG = 20;
-const CPU_SLOWDOWN = 4;
+const MAP_ROUNDS = 1;
+const MAX_SCRIPT_KB = 400;
 
 const plans = {
   "XL on Nutanix": initialExampleScenario,
@@ -58,45 +60,84 @@ const pageScript = `
     checkNextFrame();
   });`;
 
-/** Builds the site, and yields its load times, slider response times and script sizes in Chromium. */
-export async function* benchmarkSite(): AsyncIterable<BenchmarkResult> {
-  execFileSync("npm", ["run", "build"]);
-  const site = await serveSite();
+/** Yields the load times, slider response times and script sizes of the built sites in Chromium. */
+export async function* benchmarkSite({roots, isQuick}: BenchmarkRun): AsyncIterable<BenchmarkResult> {
+  const sites = await Promise.all(roots.map(serveCheckout));
   const browser = await launchBrowser();
 
-  for (const [name, plan] of Object.entries(plans)) {
-    const query = formatScenarioQuery(plan, catalog);
-    const time = (label: string, value: number | undefined, budget: number): BenchmarkResult => ({
-      name: `${label}, ${name}`,
-      value: value ?? Number.NaN,
-      unit: "ms",
-      budget
-    });
-    await assertPageShowsFleet(browser, site + query, plan);
-
-    const [headline, wholePage] = await timeFirstVisit(browser, site + query, ["headline", "current"]);
-    yield time("First visit until the headline and key figures", headline, 1_000);
-    yield time("First visit until the whole page", wholePage, 2_000);
-
-    const drags = await timeDrags(browser, site + query, 1);
-    yield time("Slider step until the new cost is painted, p95", quantile(drags.steps, 0.95), 50);
-    yield time("Slider release until every figure is current", median(drags.releases), 1_000);
-    const slowed = await timeDrags(browser, site + query, CPU_SLOWDOWN);
-    yield time(`Slider step with the CPU slowed ${CPU_SLOWDOWN}×, p95`, quantile(slowed.steps, 0.95), 100);
-
-    const [coarse, complete] = await timeFirstVisit(browser, `${site}pages/scale${query}`, [
-      "coarseMap",
-      "completeMap"
-    ]);
-    yield time("Scale map, coarse", coarse, 1_000);
-    yield time("Scale map, complete", complete, 5_000);
-  }
+  for (const [name, plan] of Object.entries(plans))
+    for await (const result of benchmarkScenario(browser, sites, plan, isQuick ? 1 : ROUNDS))
+      yield {...result, name: `${result.name}, ${name}`};
 
   for (const {path, title} of sitePages) {
-    const value = (await measureScriptBytes(browser, site + path)) / 1_000;
-    yield {name: `JavaScript, gzipped, ${title}`, value, unit: "kB", budget: 350};
+    const kB = (await measureScriptBytes(browser, `${sites[0]?.address}${path}`)) / 1_000;
+    yield {name: `JavaScript, gzipped, ${title}`, values: [kB], unit: "kB", maxValue: MAX_SCRIPT_KB};
   }
   await browser.close();
+}
+
+interface Site {
+  readonly address: string;
+  /** The link version that selects this build's own defaults. */
+  readonly defaultsVersion: number;
+}
+
+async function serveCheckout(root: string): Promise<Site> {
+  const defaults: {CURRENT_DEFAULTS_VERSION: number} = await import(
+    locateModule(root, "inputs", "scenario/legacy-defaults.ts")
+  );
+  return {address: await serveSite(join(root, "dist")), defaultsVersion: defaults.CURRENT_DEFAULTS_VERSION};
+}
+
+async function* benchmarkScenario(
+  browser: Browser,
+  sites: readonly Site[],
+  plan: ScenarioInput,
+  rounds: number
+): AsyncIterable<BenchmarkResult> {
+  const link = ({address, defaultsVersion}: Site, path = "") =>
+    address + path + formatScenarioQuery(plan, catalog).replace(/&v=\d+$/, `&v=${defaultsVersion}`);
+  const time = (name: string, values: number[], maxRatio?: number): BenchmarkResult => ({
+    name,
+    values,
+    unit: "ms",
+    maxRatio
+  });
+  const getMedians = (samples: number[][][], index: number) =>
+    samples.map((ofSite) => getMedian(ofSite.map((times) => times[index])));
+
+  const pages: Page[] = [];
+  for (const site of sites) pages.push(await openFleet(browser, link(site), plan));
+  const drags = await measureAlternately(pages, rounds, timeDrag);
+  for (const page of pages) await page.close();
+  yield time(
+    "Slider step until the new cost is painted, p95",
+    drags.map(
+      (ofSite) =>
+        quantile(
+          ofSite.flatMap(({steps}) => steps),
+          0.95
+        ) ?? Number.NaN
+    ),
+    1.1
+  );
+  yield time(
+    "Slider release until every figure is current",
+    drags.map((ofSite) => getMedian(ofSite.map(({release}) => release))),
+    0.7
+  );
+
+  const visits = await measureAlternately(sites, rounds, (site) =>
+    timeFirstVisit(browser, link(site), ["headline", "current"])
+  );
+  yield time("First visit until the headline and key figures", getMedians(visits, 0), 1.1);
+  yield time("First visit until the whole page", getMedians(visits, 1), 0.8);
+
+  const maps = await measureAlternately(sites, MAP_ROUNDS, (site) =>
+    timeFirstVisit(browser, link(site, "pages/scale"), ["coarseMap", "completeMap"])
+  );
+  yield time("Scale map, coarse", getMedians(maps, 0));
+  yield time("Scale map, complete", getMedians(maps, 1));
 }
 
 async function newPage(browser: Browser): Promise<Page> {
@@ -105,68 +146,56 @@ async function newPage(browser: Browser): Promise<Page> {
   return page;
 }
 
-/** Throws unless the page accepts the link and shows its fleet, so that no time is reported for another scenario. */
-async function assertPageShowsFleet(browser: Browser, address: string, {clusters = 0}: ScenarioInput): Promise<void> {
+/** Opens a link. Throws unless the page shows its fleet, so that no time is reported for another scenario. */
+async function openFleet(browser: Browser, address: string, {clusters = 0}: ScenarioInput): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(address);
-  await page.evaluate(`paintedWhen(() => ${conditions.headline})`);
+  await page.evaluate(`paintedWhen(() => ${conditions.current})`);
   const heading = await page.textContent("h1");
   const problems = await page.textContent(".link-message");
-  await page.close();
   if (problems || !heading?.startsWith(formatNumber(clusters)))
     throw new Error(`${address} does not open the benchmark's fleet: ${problems || heading}`);
+  return page;
 }
 
-/** Returns the median time from the request until each condition holds, with an empty cache. */
+/** Returns the time from the request until each condition holds, with an empty cache. */
 async function timeFirstVisit(browser: Browser, address: string, names: readonly Condition[]): Promise<number[]> {
   const watchers = names.map((name) => `paintedWhen(() => ${conditions[name]})`);
-  const rounds: number[][] = [];
-  for (let round = 0; round < ROUNDS; round++) {
-    const page = await newPage(browser);
-    await page.addInitScript(`window.times = Promise.all([${watchers}]);`);
-    await page.goto(address);
-    rounds.push(await page.evaluate<number[]>("window.times"));
-    await page.close();
-  }
-  return names.map((_, index) => median(rounds, (times) => times[index]) ?? Number.NaN);
+  const page = await newPage(browser);
+  await page.addInitScript(`window.times = Promise.all([${watchers}]);`);
+  await page.goto(address);
+  const times = await page.evaluate<number[]>("window.times");
+  await page.close();
+  return times;
 }
 
 interface DragTimes {
   /** Each value is the time in milliseconds from an input event until the key figures are painted. */
   readonly steps: number[];
-  /** Each value is the time in milliseconds from a slider release until nothing on the page is stale. */
-  readonly releases: number[];
+  /** The time in milliseconds from the slider release until nothing on the page is stale. */
+  readonly release: number;
 }
 
-/** Drags the cluster slider back and forth, ending each drag on a new fleet. `slowdown` applies to the main thread. */
-async function timeDrags(browser: Browser, address: string, slowdown: number): Promise<DragTimes> {
-  const page = await newPage(browser);
-  await page.goto(address);
-  await page.evaluate(`paintedWhen(() => ${conditions.current})`);
-  const session = await page.context().newCDPSession(page);
-  await session.send("Emulation.setCPUThrottlingRate", {rate: slowdown});
-
-  const drags = await page.evaluate<DragTimes & {costs: number}>(`(async () => {
+/** Drags the cluster slider up in even rounds and down in odd ones. Each drag ends on a new fleet. */
+async function timeDrag(page: Page, round: number): Promise<DragTimes> {
+  await page.bringToFront();
+  const drag = await page.evaluate<DragTimes & {costs: number}>(`(async () => {
     const slider = document.querySelector("input[type=range]");
-    const [steps, releases, costs] = [[], [], new Set()];
-    for (let round = 0; round < ${ROUNDS}; round++) {
-      for (let step = round % 2; step < ${STEPS_PER_DRAG}; step++) {
-        const before = document.querySelector(".key-figures");
-        const start = performance.now();
-        slider.stepUp(round % 2 ? -1 : 1);
-        slider.dispatchEvent(new Event("input", {bubbles: true}));
-        steps.push((await paintedWhen(() => document.querySelector(".key-figures") !== before)) - start);
-        costs.add(document.querySelector(".key-figures [data-explain='cost.eachMonth.plan']").textContent);
-      }
+    const [steps, costs] = [[], new Set()];
+    for (let step = ${round % 2}; step < ${STEPS_PER_DRAG}; step++) {
+      const before = document.querySelector(".key-figures");
       const start = performance.now();
-      slider.dispatchEvent(new Event("change", {bubbles: true}));
-      releases.push((await paintedWhen(() => ${conditions.current})) - start);
+      slider.stepUp(${round % 2 ? -1 : 1});
+      slider.dispatchEvent(new Event("input", {bubbles: true}));
+      steps.push((await paintedWhen(() => document.querySelector(".key-figures") !== before)) - start);
+      costs.add(document.querySelector(".key-figures [data-explain='cost.eachMonth.plan']").textContent);
     }
-    return {steps, releases, costs: costs.size};
+    const start = performance.now();
+    slider.dispatchEvent(new Event("change", {bubbles: true}));
+    return {steps, release: (await paintedWhen(() => ${conditions.current})) - start, costs: costs.size};
   })()`);
-  await page.close();
-  if (drags.costs < 2) throw new Error("the monthly cost did not change while the slider moved");
-  return drags;
+  if (drag.costs < 2) throw new Error("the monthly cost did not change while the slider moved");
+  return drag;
 }
 
 async function measureScriptBytes(browser: Browser, address: string): Promise<number> {

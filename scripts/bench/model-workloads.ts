@@ -1,0 +1,81 @@
+// Defines the work that the model benchmark measures. It imports only types, so it can run against any commit.
+
+import type * as tables from "../../src/data/embedded-tables.js";
+import type {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import type {plan} from "../../src/lib/model/plan/plan.js";
+import type * as library from "../../src/library.js";
+
+interface Model extends Pick<typeof tables, "books" | "catalog"> {
+  readonly library: typeof library;
+  readonly plan: typeof plan;
+  readonly forecastGrowth: typeof forecastGrowth;
+}
+
+/** Asks for the CPU milliseconds of one call per fleet, or for the heap in MB after a number of plans. */
+export type ModelRequest =
+  | {readonly work: "plan" | "forecast" | "risk"; readonly round: number}
+  | {readonly work: "heap"; readonly plans: number};
+
+type Fleet = ScenarioInput & {readonly clusters: number; readonly priceBook: "onprem" | "aws" | "azure"};
+
+const TODAY = "2027-01-01";
+
+const createRegions = (count: number) =>
+  Array.from({length: count}, (_, index) => ({name: `region-${index + 1}`, share: 1 / count}));
+
+export const fleets: Readonly<Record<string, Fleet>> = {
+  "60 clusters on Metal3": {clusters: 60, provider: "metal3", priceBook: "onprem"},
+  "140 clusters on Nutanix": {clusters: 140, provider: "nutanix", priceBook: "onprem"},
+  "300 clusters on AWS": {clusters: 300, provider: "aws", priceBook: "aws", centraliseMetrics: true},
+  "900 clusters on Azure": {clusters: 900, provider: "azure", priceBook: "azure", regions: createRegions(2)},
+  "1,800 clusters on Nutanix": {
+    clusters: 1_800,
+    provider: "nutanix",
+    priceBook: "onprem",
+    regions: createRegions(3),
+    etcdNodes: "own",
+    observabilityNodes: "own",
+    fleetController: true,
+    centraliseMetrics: true
+  }
+};
+
+/** Returns the fleets of a round. Both the size and the machines per cluster change, so that rounds share no loads. */
+function varyFleets(round: number): Fleet[] {
+  return Object.values(fleets).map((fleet) => {
+    const clusters = fleet.clusters + round;
+    return {...fleet, clusters, machines: clusters * (15 + ((7 * round) % 17))};
+  });
+}
+
+/** Answers the parent process's requests until it disconnects. */
+export function serveWorkloads(model: Model): void {
+  const withPrices = (id: Fleet["priceBook"]) => ({...model.catalog, prices: model.books[id]});
+  const catalogs = {onprem: withPrices("onprem"), aws: withPrices("aws"), azure: withPrices("azure")};
+  const workloads = {
+    plan: (fleet: Fleet) => model.library.plan(fleet),
+    forecast: (fleet: Fleet) => model.forecastGrowth({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY).money,
+    risk: (fleet: Fleet) => model.library.risk(fleet, {draws: 500})
+  };
+
+  const measureHeapMB = (plans: number) => {
+    for (let round = 0; round * Object.keys(fleets).length < plans; round++)
+      for (const fleet of varyFleets(round))
+        if (!model.plan(fleet, catalogs[fleet.priceBook]).cost?.month.plan) throw new Error("a plan has no cost");
+    globalThis.gc?.();
+    return process.memoryUsage().heapUsed / 1e6;
+  };
+
+  process.on("message", (request: ModelRequest) => {
+    if (request.work === "heap") process.send?.([measureHeapMB(request.plans)]);
+    else process.send?.(varyFleets(request.round).map((fleet) => measureCpuMs(() => workloads[request.work](fleet))));
+  });
+}
+
+function measureCpuMs(work: () => unknown): number {
+  const start = process.cpuUsage();
+  work();
+  const {user, system} = process.cpuUsage(start);
+  return (user + system) / 1_000;
+}
