@@ -3,7 +3,7 @@
 
 import {sum} from "d3-array";
 import {buildLowPlanHigh, createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
-import {memoize} from "../../common/engine/memoize.js";
+import {memoize, memoizeUnbounded} from "../../common/engine/memoize.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {createSizingContext} from "../../model/base/context.js";
@@ -17,13 +17,15 @@ import {roundToNearestCent} from "./inventory.js";
 const DAYS_PER_MONTH = 365 / 12;
 
 const findBucket = ({bill}: Plan) => bill.find(isCalculatedMetricsBucket);
-const getFullTB = (plan: Plan) => (findBucket(plan) ? plan.demand.fleet.objectStorageTB.likely : 0);
+
+/** Returns the size of a full bucket. It is cached, because every later month of a forecast reads it. */
+const getFullTB = memoize((plan: Plan) => (findBucket(plan) ? plan.demand.fleet.objectStorageTB.likely : 0));
 
 /** Returns the fraction of a full bucket that is written in a number of months. */
 export type BucketFillCurve = (months: number) => number;
 
 export function createBucketFillCurve(scenario: Scenario, catalog: Catalog): BucketFillCurve {
-  return memoize((months: number) =>
+  return memoizeUnbounded((months: number) =>
     estimateBucketFill(months * DAYS_PER_MONTH, createSizingContext(scenario, catalog))
   );
 }

@@ -1,14 +1,16 @@
 // Compares an NKP plan with the scaling guide's workload clusters per management cluster, and prices that figure.
 
+import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {formatCount, formatNumber} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {findNkpEditionRow} from "../base/guide.js";
 import {resolvePlatformId} from "../demand/platform.js";
+import {splitFleetAmongManagementClusters} from "../placement/placement.js";
 import {type Plan, plan} from "./plan.js";
-import {diffPlans} from "./tiers.js";
+import {describePriceChange} from "./tiers.js";
 
-const countPeakClusters = ({demand}: Plan): number =>
-  Math.max(...demand.managementClusters.map(({clusters}) => clusters));
+const countPeakClusters = ({management}: Plan): number =>
+  Math.max(...evaluateAsNumbers(() => splitFleetAmongManagementClusters(management)).map(({clusters}) => clusters));
 
 /** States the guide's figure and, if the plan exceeds it, the cost of following it. Returns "" for other platforms. */
 export function describeNkpClusterGuidance(planned: Plan, catalog: Catalog): string {
@@ -29,6 +31,6 @@ export function describeNkpClusterGuidance(planned: Plan, catalog: Catalog): str
   }
 
   const count = formatCount(capped.management.clusters, "management clusters");
-  const cost = planned.cost ? ` (${diffPlans(planned, capped, catalog).price})` : "";
+  const cost = planned.cost ? ` (${describePriceChange(planned, capped, catalog)})` : "";
   return `${guidance} A cap of ${policyCap} requires ${count}${cost}.`;
 }

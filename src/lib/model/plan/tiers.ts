@@ -193,15 +193,6 @@ export function priceRemovingAssumedPlatform(planned: Plan, catalog: Catalog): P
 }
 
 export function diffPlans(before: Plan, after: Plan, catalog: Catalog): HardwareAndCostDifference {
-  const paid = (key: "upfront" | "eachMonth") =>
-    Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
-  const signed = (usd: number) => usd !== 0 && formatUsdDelta(usd);
-  const params = {
-    atStart: signed(paid("upfront")),
-    eachMonth: signed(paid("eachMonth")),
-    isBought: paid("upfront") !== 0 && before.scenario.priceBook === "onprem"
-  };
-
   const hardwareBefore = getPlanHardwareTotals(before);
   const hardwareAfter = getPlanHardwareTotals(after);
   return {
@@ -210,6 +201,19 @@ export function diffPlans(before: Plan, after: Plan, catalog: Catalog): Hardware
     memoryGiB: hardwareAfter.memoryGiB.plan - hardwareBefore.memoryGiB.plan,
     objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
     month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan),
-    price: formatMessage(catalog, "added-price", params) || formatMessage(catalog, "added-nothing")
+    price: describePriceChange(before, after, catalog)
   };
+}
+
+/** Describes the change in upfront and monthly cost between two plans, such as "+$37/month". */
+export function describePriceChange(before: Plan, after: Plan, catalog: Catalog): string {
+  const paid = (key: "upfront" | "eachMonth") =>
+    Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
+  const signed = (usd: number) => usd !== 0 && formatUsdDelta(usd);
+  const params = {
+    atStart: signed(paid("upfront")),
+    eachMonth: signed(paid("eachMonth")),
+    isBought: paid("upfront") !== 0 && before.scenario.priceBook === "onprem"
+  };
+  return formatMessage(catalog, "added-price", params) || formatMessage(catalog, "added-nothing");
 }

@@ -7,11 +7,14 @@ import type {MessageParams} from "../../../common/text/message-template.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../../inputs/catalog/vocabulary.js";
+import type {Scenario} from "../../../inputs/scenario/fields.js";
 import {type BomTierId, getBomTierContainingRole} from "../../../inputs/tiers/registry.js";
 import {createSizingContext} from "../../../model/base/context.js";
 import {findManagementClusterContext} from "../../../model/base/environments.js";
+import {listPeakUsagePerCapacityLimit} from "../../../model/base/limits.js";
 import type {CpuOrMemoryKey} from "../../../model/base/resources.js";
 import {listComponentsOnDesign} from "../../../model/cluster/platform-breakdown.js";
+import {listDistinctlyLoadedClusters} from "../../../model/cluster/size-cluster.js";
 import {
   checkExistingHostCapacityByRegion,
   computeHostResourceUsage,
@@ -23,8 +26,10 @@ import {createPricingContext} from "../../../model/cost/pricing.js";
 import {computeHostCapacityAndWatts} from "../../../model/cost/servers.js";
 import {computeHostedControlPlaneResourceTotals} from "../../../model/demand/hosted-control-planes.js";
 import {evaluate} from "../../../model/evaluation/evaluate.js";
+import {evaluateOneLimit} from "../../../model/evaluation/evaluate-cluster.js";
 import {isPoolOverloaded} from "../../../model/evaluation/pool-usage.js";
 import type {DesignWithDemand} from "../../../model/fleet/resolve-design.js";
+import type {AllSizedManagementClusters} from "../../../model/fleet/subfleets.js";
 import {findLargestManagementClusterDemand, type Plan} from "../../../model/plan/plan.js";
 import {
   getHardwareRequiredByPlan,
@@ -204,7 +209,7 @@ function createNodeGauge(
   resourceId: string,
   used: number,
   isExceeded: boolean,
-  planned: Plan,
+  planned: Pick<Plan, "scenario">,
   catalog: Catalog
 ): ResourceUsageAndCapacity {
   const machines = formatMessage(catalog, `machines/${tier}`);
@@ -260,13 +265,15 @@ export function measureNodeUsagePerBomTier(
       .filter((resource) => resource !== "nodes" && total(baseline, resource) > 0)
       .map((resource) => ({
         of: resource,
-        used: sumRequests(tier, resource, planned, tiers),
+        used: lazy(() => sumRequests(tier, resource, planned, tiers)),
         has: total(inventory, resource)
       }));
     const exceeded = sizes.filter(({of: resource, has}) => total(needed, resource) > has);
-    const bottleneck = greatest(exceeded.length ? exceeded : sizes, ({used, has}) => used / has);
+    const candidates = exceeded.length ? exceeded : sizes;
+    const bottleneck = shortTiers.includes(tier) && greatest(candidates, ({used, has}) => used() / has);
+    // Searches read only `isExceeded`.
     return sizes.map((size) =>
-      createNodeGauge(tier, size.of, size.used, size === bottleneck && shortTiers.includes(tier), planned, catalog)
+      defineLazyProperties(createNodeGauge(tier, size.of, 0, size === bottleneck, planned, catalog), {used: size.used})
     );
   });
 }
@@ -294,7 +301,7 @@ function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Resour
 /** Measures a fleet's requests on each BOM tier of a fixed design, and marks the resource that each tier lacks. */
 export function measureDesignUsage(
   {design, demand}: DesignWithDemand,
-  planned: Plan,
+  getPlan: () => Plan,
   catalog: Catalog
 ): ResourceUsageAndCapacity[] {
   const components = lazy(() => listComponentsOnDesign(design, demand));
@@ -302,17 +309,17 @@ export function measureDesignUsage(
     const isInTier = ({role}: {readonly role: BomComponentRole | null}) =>
       role !== null && getBomTierIdForBomRole(role) === tier;
     const requests = sum(components().filter(isInTier), (component) => toNumberFromOneSample(component[resource].plan));
-    return requests || sum(planned.bill.filter(isInTier), ({total}) => total[resource].plan);
+    return requests || sum(getPlan().bill.filter(isInTier), ({total}) => total[resource].plan);
   };
 
   return groups(evaluate(design, demand).pools, ({role}) => getBomTierIdForBomRole(role)).flatMap(([tier, usages]) => {
     const fullest = greatest(usages.filter(isPoolOverloaded), ({utilization}) => utilization);
-    if (tier === "hosted-control-planes") return hostedGauges(planned, fullest !== undefined, catalog);
+    if (tier === "hosted-control-planes") return hostedGauges(getPlan(), fullest !== undefined, catalog);
 
     const lacking = fullest?.resource === "nodes" ? "memoryGiB" : fullest?.resource;
     // Searches read only `isExceeded`.
     return (["vcpu", "memoryGiB"] as const).map((resource) =>
-      defineLazyProperties(createNodeGauge(tier, resource, 0, resource === lacking, planned, catalog), {
+      defineLazyProperties(createNodeGauge(tier, resource, 0, resource === lacking, demand.context, catalog), {
         used: () => sumUsed(tier, resource)
       })
     );
@@ -330,8 +337,31 @@ export function measureScalingLimitUsage(
   catalog: Catalog,
   useCurrentEtcdQuota = false
 ): ResourceUsageAndCapacity[] {
-  const {management, scenario} = planned;
-  return planned.evaluation.untunableLimits.map(
+  return createLimitGauges(planned.evaluation.untunableLimits, planned, catalog, useCurrentEtcdQuota);
+}
+
+/** Measures one scaling limit, with the current etcd quota. The list is empty if the limit does not apply. */
+export function measureOneScalingLimit(
+  id: string,
+  {sized, management, context}: AllSizedManagementClusters
+): ResourceUsageAndCapacity[] {
+  const {limits, clusters} = evaluateAsNumbers(() => {
+    const usages = listDistinctlyLoadedClusters(sized).map(({fleetShare, rows, clusterDemand}) => {
+      const usage = evaluateOneLimit(id, rows, clusterDemand);
+      return {id: fleetShare.id, region: fleetShare.region, uses: usage ? [usage] : []};
+    });
+    return {limits: listPeakUsagePerCapacityLimit(usages, context), clusters: management.clusters};
+  });
+  return createLimitGauges(limits, {management: {clusters}, scenario: context.scenario}, context.catalog, true);
+}
+
+function createLimitGauges(
+  limits: Plan["limits"],
+  {management, scenario}: {readonly management: {readonly clusters: number}; readonly scenario: Scenario},
+  catalog: Catalog,
+  useCurrentEtcdQuota: boolean
+): ResourceUsageAndCapacity[] {
+  return limits.map(
     ({
       id,
       label,

@@ -47,6 +47,11 @@ export interface InstalledCapacityPeriod {
   readonly isExceededBy: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
   readonly gauges: (planned: Plan) => readonly ResourceUsageAndCapacity[];
+  /** The same tests for a fixed design. They are faster, because they do not design hardware for the fleet first. */
+  readonly withoutPlan?: {
+    readonly isExceededBy: (scenario: Scenario) => boolean;
+    readonly gauges: (scenario: Scenario, getPlan: () => Plan) => readonly ResourceUsageAndCapacity[];
+  };
   /** Whether this capacity can never run out, which lets a capacity search skip it. */
   readonly isUnlimited?: boolean;
   /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
@@ -279,12 +284,15 @@ function installDesign(
   catalog: Catalog
 ): InstalledCapacityPeriod {
   const placeOnce = memoize(place);
+  const isExceededBy = (scenario: Scenario) => {
+    const {design, demand} = placeOnce(scenario);
+    return evaluate(design, demand).violations.pools.length > 0;
+  };
+  const gauges = (scenario: Scenario, getPlan: () => Plan) => measureDesignUsage(placeOnce(scenario), getPlan, catalog);
   return {
     since,
-    isExceededBy: ({scenario}) => {
-      const {design, demand} = placeOnce(scenario);
-      return evaluate(design, demand).violations.pools.length > 0;
-    },
-    gauges: (planned) => measureDesignUsage(placeOnce(planned.scenario), planned, catalog)
+    isExceededBy: ({scenario}) => isExceededBy(scenario),
+    gauges: (planned) => gauges(planned.scenario, () => planned),
+    withoutPlan: {isExceededBy, gauges}
   };
 }

@@ -8,6 +8,7 @@ import {formatNumber, formatQuantity, formatToAboutThreeDigits} from "../../../c
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {completeScenario} from "../../../inputs/scenario/scenario.js";
 import {getCapacityLimitRow} from "../../../model/base/context.js";
 import {CLUSTER_SIZE_LIMIT_ID} from "../../../model/evaluation/evaluate.js";
 import {
@@ -133,6 +134,7 @@ interface CapacityProbe {
   readonly installed: InstalledCapacityPeriod;
   readonly template: Scenario;
   readonly planAt: (clusters: number) => Plan;
+  readonly gaugesAt: CapacityAtForecastStart["gaugesAt"];
   readonly exceedsAt: ExceedsCapacityPredicate;
   /**
    * Returns the largest cluster count known to fit and the smallest known not to. It is fast, because it tests only the
@@ -164,9 +166,7 @@ export const getFleetCapacityCalculator = memoize((forecast: GrowthForecast): Fl
     initialCapacity: (kind) => {
       const probe = probeBeforeActions(state, kind, start);
       return {
-        gaugesAt: memoize((clusters: number) =>
-          probe.installed.isUnlimited ? [] : probe.installed.gauges(probe.planAt(clusters))
-        ),
+        gaugesAt: probe.gaugesAt,
         maxClusters: probe.maxClusters(),
         findReason: () => createMaxSupportedFleet(probe, probe.maxClusters(), start, forecast.catalog).reason
       };
@@ -217,12 +217,25 @@ function createProbe(
   // Only hardware depends on the server model. Checking the model prices the plan, which the other kinds can skip.
   const planFleet = kind === "hardware" ? state.forecast.planFleet : state.forecast.sizeFleet;
   const planAt = (clusters: number) => planFleet(scaleScenarioToClusterCount(template, clusters));
+  const {growth, catalog} = state.forecast;
+  const scenarioAt = memoize((clusters: number) =>
+    completeScenario(withFleetSize(growth.scenario, scaleScenarioToClusterCount(template, clusters)), catalog)
+  );
+  const {isUnlimited, withoutPlan} = installed;
   const probe: CapacityProbe = {
     kind,
     installed,
     template,
     planAt,
-    exceedsAt: memoize((clusters: number) => !installed.isUnlimited && installed.isExceededBy(planAt(clusters))),
+    exceedsAt: memoize(
+      (clusters: number) =>
+        !isUnlimited && (withoutPlan?.isExceededBy(scenarioAt(clusters)) ?? installed.isExceededBy(planAt(clusters)))
+    ),
+    gaugesAt: memoize((clusters: number) =>
+      isUnlimited
+        ? []
+        : (withoutPlan?.gauges(scenarioAt(clusters), () => planAt(clusters)) ?? installed.gauges(planAt(clusters)))
+    ),
     forecastBounds: lazy(() => findForecastBounds(state, probe)),
     maxClusters: lazy(() => findMaxClusters(state, probe))
   };

@@ -8,16 +8,19 @@ import {toSentenceCase} from "../../../common/text/sentence-case.js";
 import {formatMessage} from "../../../inputs/catalog/messages.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {completeScenario} from "../../../inputs/scenario/scenario.js";
+import {createSizingContext} from "../../../model/base/context.js";
 import {
   extrapolateToFullUtilization,
   findCapacityByExponentialSearch,
   MAX_WORKLOAD_CLUSTERS
 } from "../../../model/fleet/capacity-search.js";
+import {sizeAllManagementClusters} from "../../../model/fleet/subfleets.js";
 import {scaleScenarioToClusterCount} from "../../../model/placement/placement.js";
 import {formatForecastDate} from "../dates.js";
 import {forecastGrowth, type GrowthForecast} from "../forecast.js";
 import type {GrowthForecastMonth} from "../inventory.js";
-import {measureScalingLimitUsage, type ResourceUsageAndCapacity} from "./gauges.js";
+import {measureOneScalingLimit, measureScalingLimitUsage, type ResourceUsageAndCapacity} from "./gauges.js";
 import {getInitialManagementClusters, planWithFixedManagementClusterCount} from "./installed-capacity.js";
 import {
   type CapacityAtForecastStart,
@@ -176,7 +179,7 @@ function measureLimits(
   known: KnownCapacities
 ): ResourceCapacity[] {
   const management = getInitialManagementClusters((months[0] as GrowthForecastMonth).plan, catalog);
-  const gaugesAt = memoize((clusters: number) =>
+  const allGaugesAt = memoize((clusters: number) =>
     measureScalingLimitUsage(
       planWithFixedManagementClusterCount(management, scaleScenarioToClusterCount(template, clusters), catalog),
       catalog,
@@ -184,11 +187,22 @@ function measureLimits(
     )
   );
 
-  return listResourceIds(gaugesAt, known).map((id) => ({
-    id,
-    gaugesAt,
-    maxClusters: known.byResource.get(id) ?? findLimitCapacity(gaugesAt, id, known.currentClusters)
-  }));
+  // A search checks only its own limit, and most limits do not need node sizes.
+  const fixed: Scenario = {...template, layout: management.layout, managementClusters: management.clusters};
+  const placeFleet = memoize((clusters: number) =>
+    sizeAllManagementClusters(
+      createSizingContext(completeScenario(scaleScenarioToClusterCount(fixed, clusters), catalog), catalog)
+    )
+  );
+
+  return listResourceIds(allGaugesAt, known).map((id) => {
+    const gaugesAt = memoize((clusters: number) => measureOneScalingLimit(id, placeFleet(clusters)));
+    return {
+      id,
+      gaugesAt,
+      maxClusters: known.byResource.get(id) ?? findLimitCapacity(gaugesAt, id, known.currentClusters)
+    };
+  });
 }
 
 /**
