@@ -6,13 +6,13 @@ import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "
 import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/analyses/compare/options.js";
 import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
 import {buildOverviewPageGrowthForecast, type OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
+import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {reportLoadFailure} from "../load-failure.js";
 import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import {changeScenario, createGeneratorFromScenarioStore} from "../scenario.js";
 import {type BackgroundCalculationResult, loadPricesAndComputePlan} from "../state/live-plan.js";
-import {memoizeAsync} from "../state/memoize-async.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {setUrlParameter} from "../state/url-parameters.js";
@@ -102,11 +102,9 @@ function afterNextPaint(): Promise<void> {
  * Computes an alternative scenario's plan. The cache is keyed by the scenario's JSON, because each memo rebuild parses
  * new scenario objects from the URL.
  */
-const planAlternative = memoizeAsync(
-  (tables: Catalog, input: ScenarioInput) => loadPricesAndComputePlan(tables, input),
-  (tables, input) => [tables, JSON.stringify(input)],
-  MAX_CACHED_PLANS
-);
+const planAlternative = (tables: Catalog, input: ScenarioInput) =>
+  loadPricesAndComputePlan(tables, getFirstEqualInput(input));
+const getFirstEqualInput = memoizeByValue((input: ScenarioInput) => input, MAX_CACHED_PLANS);
 
 async function buildState({catalog: tables, value: current, baseline}: ScenarioStore): Promise<DecisionMemoState> {
   const alternatives = readComparedScenarios(tables).comparison.scenarios;

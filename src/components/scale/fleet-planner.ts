@@ -10,6 +10,7 @@ import {
 } from "../../lib/analyses/sweep/fleet-summary.js";
 import {getFleetSizeKey} from "../../lib/analyses/sweep/map-grid.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
@@ -85,10 +86,12 @@ export class PlanSummaryCacheByFleetSize {
 /**
  * Returns a scenario's cache of sizing results by fleet size. Scenarios that differ only in fleet size share a cache.
  */
-export const getPlanSummaryCache: (live: PlanRenderContext) => PlanSummaryCacheByFleetSize = memoize(
-  ({input}: PlanRenderContext) => new PlanSummaryCacheByFleetSize(withoutFleetSize(input)),
-  ({input, catalog}) => [catalog, JSON.stringify(withoutFleetSize(input))],
-  REMEMBERED_SETTINGS
+export function getPlanSummaryCache({input, catalog}: PlanRenderContext): PlanSummaryCacheByFleetSize {
+  return getCachesOfCatalog(catalog)(withoutFleetSize(input));
+}
+
+const getCachesOfCatalog = memoize((_catalog: Catalog) =>
+  memoizeByValue((settings: ScenarioInput) => new PlanSummaryCacheByFleetSize(settings), REMEMBERED_SETTINGS)
 );
 
 /** Computes the management cluster count and most utilized limit for each month of growth, in a Web Worker. */

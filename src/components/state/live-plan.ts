@@ -3,6 +3,7 @@
 
 import {type Bom, buildBom, type HardwarePrepurchasedForGrowth} from "../../lib/analyses/bom/bom.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import {type Currency, getDisplayCurrency} from "../../lib/common/text/currency.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
@@ -34,10 +35,16 @@ export const loadPricesAndComputePlan = memoizeAsync(
  * Builds and caches a plan's BOM in the given currency. The currency is a parameter so that two plans with different
  * currency settings can be compared.
  */
-export const buildBomInCurrency = memoize(
-  (live: PlanRenderContext, currency: Currency, addedPurchase?: HardwarePrepurchasedForGrowth): Bom =>
-    buildBom(live.plan, {currency, addedPurchase}),
-  (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]
+export function buildBomInCurrency(
+  live: PlanRenderContext,
+  currency: Currency,
+  addedPurchase?: HardwarePrepurchasedForGrowth
+): Bom {
+  return getBomBuilder(live.plan, addedPurchase)(currency);
+}
+
+const getBomBuilder = memoize((planned: Plan, addedPurchase: HardwarePrepurchasedForGrowth | undefined) =>
+  memoizeByValue((currency: Currency) => buildBom(planned, {currency, addedPurchase}))
 );
 
 /** Yields the baseline's plan at once, and again whenever the baseline changes. */

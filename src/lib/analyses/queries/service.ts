@@ -1,6 +1,7 @@
 // Answers the queries that pages send to the planning Web Worker. Each calculation's code is loaded on first use.
 
 import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import type {PriceBook, PriceBookId} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
@@ -65,11 +66,11 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       return (await import("./layout-forecast.js")).forecastAlternativeLayouts(input, catalog, query.today);
     if (query.type === "budget") {
       const growth = resolveForecastInputs(completeScenario(input, catalog), query.today);
-      const money = query.money ?? forecastCached(input, catalog, query.today).money;
+      const money = query.money ?? getForecaster(catalog)(input, query.today).money;
       return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery({growth, money, catalog}, uncertainty);
     }
 
-    const forecast = forecastCached(input, catalog, query.today);
+    const forecast = getForecaster(catalog)(input, query.today);
     if (query.type === "layouts") {
       const {compareClusterLayoutsOverForecast} = await import("./layout-forecast.js");
       return compareClusterLayoutsOverForecast(input, catalog, query.today, forecast, query.alternatives);
@@ -85,13 +86,9 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   return {answer: answer as PlannerQueryService["answer"]};
 }
 
-/**
- * Forecasts a scenario's growth. It caches two forecasts, because pages alternate between a scenario and its baseline.
- */
-const forecastCached = memoize(
-  (input: PlannerQueryInputs["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
-  (input, catalog, today) => [catalog, JSON.stringify([input, today])],
-  2
+/** Returns a function that keeps its last forecasts, because pages alternate between a scenario and its baseline. */
+const getForecaster = memoize((catalog: Catalog) =>
+  memoizeByValue((input: PlannerQueryInputs["input"], today: string) => forecastGrowth(input, catalog, today), 2)
 );
 
 function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQueryInputs) => Promise<Catalog> {

@@ -6,6 +6,7 @@ import {uniformInt} from "pure-rand/distribution/uniformInt";
 import {xoroshiro128plus} from "pure-rand/generator/xoroshiro128plus";
 import type {Formula} from "../../common/engine/formula.js";
 import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {
   type DeepNarrowModelValues,
   type Evaluator,
@@ -28,12 +29,7 @@ import {
   type ScalarOrMonteCarloSamples,
   startVectorizedMonteCarloBatch
 } from "./columns.js";
-import {
-  computePriceQuantiles,
-  computeQuantiles,
-  computeQuantilesLogScaledIfWide,
-  getThreePointEstimate
-} from "./distributions.js";
+import {computePriceQuantiles, computeQuantiles, computeQuantilesLogScaledIfWide} from "./distributions.js";
 import {getParameterBounds, type UncertainModelParameter} from "./parameters.js";
 
 /** The hardware totals that are recorded for each simulation. */
@@ -318,11 +314,8 @@ export function sampleParameters(
  * Draws `count` random values of one parameter. The result is cached, because editing a scenario leaves most
  * parameters' distributions unchanged.
  */
-const sampleParameterCached = memoize(
-  (parameter: UncertainModelParameter, seed: number, count: number) =>
-    sampleParameter(parameter, sampleLatinHypercube(parameter.id, seed, count)),
-  ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...getThreePointEstimate(spread)].join("/")],
-  200
+const sampleParameterCached = memoizeByValue((parameter: UncertainModelParameter, seed: number, count: number) =>
+  sampleParameter(parameter, sampleLatinHypercube(parameter.id, seed, count))
 );
 
 function sampleParameter(parameter: UncertainModelParameter, {ranks, shares}: LatinHypercubeSample) {

@@ -1,7 +1,7 @@
 // Splits a whole number, such as a cluster count, into whole shares that are proportional to weights.
 
 import type {Formula} from "./formula.js";
-import {memoize} from "./memoize.js";
+import {memoizeByValue} from "./memoize-by-value.js";
 
 const TIE_TOLERANCE = 1e-14;
 
@@ -68,9 +68,8 @@ export function createWeightedSplitFormula(index: number, noun = "region"): Form
 }
 
 /** Splits an integer total into integer parts in proportion to weights, and caches the result for repeated calls. */
-export const apportionByWeightCached = memoize(
-  (total: number, ...weights: number[]): readonly number[] => apportionByWeight(total, weights),
-  (total, ...weights) => [weights.length, ...weights, total]
+export const apportionByWeightCached = memoizeByValue((total: number, ...weights: number[]): readonly number[] =>
+  apportionByWeight(total, weights)
 );
 
 /**
@@ -78,7 +77,7 @@ export const apportionByWeightCached = memoize(
  * per unit (Adams's method). For example, 4 units and weights [70, 30] give [3, 1]. Raising the total never shrinks a
  * part. If there are too few units for one each, the indexes in `first` have priority, then the largest weights.
  */
-export const apportionToMinimizePeakLoad = memoize(
+export const apportionToMinimizePeakLoad = memoizeByValue(
   (total: number, weights: readonly number[], first: readonly number[]): readonly number[] => {
     if (total <= weights.length) return allocateToLargestWeights(total, weights, first);
 
@@ -91,8 +90,7 @@ export const apportionToMinimizePeakLoad = memoize(
       shares[busiest] = (shares[busiest] ?? 0) + 1;
     }
     return shares;
-  },
-  (total, weights, first) => [first.join(), weights.length, ...weights, total]
+  }
 );
 
 /**

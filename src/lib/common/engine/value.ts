@@ -304,7 +304,7 @@ function extractValues<Structure extends object>(structure: Structure): Extracte
   return {terms, substitute};
 }
 
-function isValue(value: object): value is Explanation | MonteCarloSamples {
+export function isValue(value: object): value is Explanation | MonteCarloSamples {
   return ("value" in value && "unit" in value) || ("values" in value && value.values instanceof Float64Array);
 }
 

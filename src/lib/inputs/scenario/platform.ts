@@ -8,7 +8,11 @@ import type {Scenario} from "./fields.js";
  * Returns the ID of the scenario's platform. "auto" resolves to the infrastructure provider's own platform in the
  * chosen edition, such as NKP on Nutanix, or else to Argo CD.
  */
-export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
+export function resolvePlatformId({
+  platform,
+  provider,
+  edition
+}: Pick<Scenario, "platform" | "provider" | "edition">): PlatformId {
   if (platform !== "auto") return platform;
   const entered = getProviderMetadata(provider).platform ?? "argo-cd";
   if (edition === "none") return entered as PlatformId;
@@ -22,7 +26,7 @@ export function resolvePlatformId({platform, provider, edition}: Scenario): Plat
  * benchmarked total already includes it.
  */
 export function listEnabledComponentIds(
-  {components, tenants}: Scenario,
+  {components, tenants}: Pick<Scenario, "components" | "tenants">,
   {sizedBy, components: builtInIds}: PlatformRow
 ): (typeof componentIds)[number][] {
   const isSummed = sizedBy === "requests";

@@ -36,7 +36,7 @@ export function completeScenario(original: ScenarioInput, catalog: Catalog): Sce
   const clusters = input.clusters ?? getDefaultClusterCount(input);
   const machines = Math.max(clusters, input.machines ?? getDefaultMachineCount(clusters, catalog));
   const controlPlaneMachines = input.controlPlaneMachines ?? getDefaultControlPlaneMachines(input);
-  return {...complete, clusters, machines, controlPlaneMachines} as Scenario;
+  return Object.assign(complete, {clusters, machines, controlPlaneMachines}) as Scenario;
 }
 
 /**
@@ -59,7 +59,11 @@ export const usesNewOnPremServers = (input: ScenarioInput): boolean =>
   resolvePriceBookId(input) === "onprem" && resolveDerivedChoices(input).hosts === "new";
 
 /** Returns whether each management node is a new physical server instead of a VM. */
-export const usesBareMetalNodes = ({bareMetal, priceBook, hosts}: Scenario): boolean =>
+export const usesBareMetalNodes = ({
+  bareMetal,
+  priceBook,
+  hosts
+}: Pick<Scenario, "bareMetal" | "priceBook" | "hosts">): boolean =>
   bareMetal && priceBook === "onprem" && hosts === "new";
 
 /** Replaces "auto" with a concrete Cluster API version, price book and choice of existing or new hosts. */
@@ -88,7 +92,10 @@ const defaults: Readonly<Record<string, unknown>> = Object.fromEntries(
 
 function fillDefaults(input: ScenarioInput): Record<string, unknown> {
   const scenario = {...defaults};
-  for (const key of fieldKeys) if (input[key] !== undefined) scenario[key] = input[key];
+  for (const key in input) {
+    const value = input[key as FieldKey];
+    if (value !== undefined && value !== scenario[key] && Object.hasOwn(defaults, key)) scenario[key] = value;
+  }
   return scenario;
 }
 

@@ -2,13 +2,7 @@
 
 import {productFormula} from "../../common/engine/common-formulas.js";
 import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
-import {memoize} from "../../common/engine/memoize.js";
-import {
-  figure,
-  isNumberEvaluatorActive,
-  type ModelValue,
-  type ModelValuesAsNumbers
-} from "../../common/engine/value.js";
+import {figure, type ModelValue, type ModelValuesAsNumbers} from "../../common/engine/value.js";
 import type {ScalingGuideBomRow} from "../../inputs/catalog/schemas.js";
 import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import type {FieldKey} from "../../inputs/scenario/fields.js";
@@ -61,6 +55,18 @@ export interface TraceableBomLine extends BomLineHardware {
   readonly latencyMs: ModelValue | null;
 }
 
+/** The part of a BOM line that its machines are chosen and priced from. */
+export interface BomLineMachines
+  extends Pick<
+    TraceableBomLine,
+    "id" | "region" | "managementCluster" | "role" | "hostsEtcd" | keyof LineSizes | "iops" | "latencyMs"
+  > {
+  readonly instances?: ModelValue | undefined;
+  readonly instanceRange?: LowPlanHigh<ModelValue> | undefined;
+  readonly writeMBps?: ModelValue | undefined;
+  readonly unsharedVcpu?: ModelValue | undefined;
+}
+
 /** A BOM line with plain numbers, as it appears in a plan. */
 export type PlanBomLine = ModelValuesAsNumbers<TraceableBomLine>;
 
@@ -85,26 +91,13 @@ export function createBomLineHardware(
   sizes: LineSizes,
   count: LowPlanHigh<ModelValue>
 ): BomLineHardware {
-  const total = isNumberEvaluatorActive() ? computeSharedTotals(row, sizes, count) : computeTotals(row, sizes, count);
+  const total = computeTotals(row, sizes, count);
   const {role, component, hostsEtcd, storageClass, basis, source} = row;
   const {nodes, vcpu, memoryGiB, storageGB} = sizes;
   return {role, component, hostsEtcd, nodes, vcpu, memoryGiB, storageGB, total, storageClass, basis, source};
 }
 
 type LineIdentity = Omit<BomLineHardware, keyof LineSizes | "total">;
-
-/**
- * Returns the same totals object for all lines of one role and size. Sizes are rounded, so they repeat across plans,
- * and pricing caches its results by this object.
- */
-const computeSharedTotals = memoize(
-  computeTotals,
-  ({role}, {nodes, vcpu, memoryGiB, storageGB}, count) => [
-    role,
-    [count, nodes, vcpu, memoryGiB, storageGB].map(({low, plan, high}) => `${low} ${plan} ${high}`).join()
-  ],
-  500
-);
 
 function computeTotals(row: LineIdentity, sizes: LineSizes, count: LowPlanHigh<ModelValue>): BomLineHardware["total"] {
   const total = (resource: string, unit: string, size: LowPlanHigh<ModelValue>) =>

@@ -13,6 +13,7 @@ import {
   figure,
   getActiveEvaluator,
   labelValueWithPlanSection,
+  lazy,
   type ModelValue,
   type Operand,
   toLowLikelyHigh
@@ -30,69 +31,119 @@ import {
   type InfrastructureProviderId,
   type PredictedLoadMetricKey,
   predictedLoadMetricDefinitions,
+  type ScalingGuideTierId,
   scalingUnitIds,
   scalingUnitLabels
 } from "../../inputs/catalog/vocabulary.js";
 import type {ClusterProfile, FieldDefinition} from "../../inputs/scenario/field-kinds.js";
-import {type FieldKey, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {type FieldKey, fieldKeys, type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
+import {cacheInPlanner, type SettingsContext} from "./planner.js";
+import {selectFleetTierId} from "./scale-tier.js";
 
 const CONSTANTS_FILE = "demand/constants.csv";
 const LIMITS_FILE = "limits.csv";
 
+/** The settings that describe how large a fleet is, how it is divided or what it pays. No single cluster reads them. */
+const fleetSettingKeys = [
+  "clusters",
+  "machines",
+  "layout",
+  "managementClusters",
+  "regions",
+  "commitment",
+  "architecture",
+  "discountPercent",
+  "prices",
+  "ownBook",
+  "ownCosts",
+  "oneTimeCosts",
+  "serverSize"
+] as const satisfies readonly FieldKey[];
+
+export type ClusterSettingKey = Exclude<FieldKey, (typeof fleetSettingKeys)[number]>;
+export type ClusterSettings = Pick<Scenario, ClusterSettingKey>;
+
+export const clusterSettingKeys = fieldKeys.filter(
+  (key): key is ClusterSettingKey => !fleetSettingKeys.some((other) => other === key)
+);
+
 /**
- * The data that every sizing formula reads: the user's inputs (`scenario`) and Headroom's data tables (`catalog`). The
+ * The data that a formula reads: some of the user's inputs (`scenario`) and Headroom's data tables (`catalog`). The
  * accessors return a number together with its source, for use in explanations.
  */
-export interface SizingContext {
-  readonly scenario: Scenario;
-  readonly catalog: Catalog;
+export interface FormulaContext<Key extends FieldKey> extends SettingsContext<Key> {
   /** Returns the low, likely and high estimates of a load model constant, by its ID in demand/constants.csv. */
   readonly constant: (id: string) => LowLikelyHigh<ModelValue>;
   /** Returns a sizing rule's number, such as the Prometheus replica count, by its ID in rules.csv. */
   readonly rule: (id: string) => ModelValue;
   /** Returns the value of a capacity limit, by its ID in limits.csv. */
   readonly limit: (id: string) => ModelValue;
+  /** Returns the value of a numeric scenario field. */
+  readonly input: (key: Key) => ModelValue;
+}
+
+/** Everything that sizing and evaluating one management cluster can read, apart from its share of the fleet. */
+export interface ClusterContext extends FormulaContext<ClusterSettingKey> {
   readonly counts: UnitCounts;
+  /** Returns the scale tier of the whole fleet. */
+  readonly fleetTier: () => ScalingGuideTierId;
   /** Whether a management cluster can have more machines than any benchmark has tested. */
   readonly ignoresMachineBenchmark?: boolean | undefined;
-  /** Returns the value of a numeric scenario field. */
+}
+
+/** The context of a whole fleet, with every setting. */
+export interface SizingContext extends ClusterContext {
+  readonly scenario: Scenario;
   readonly input: (key: FieldKey) => ModelValue;
 }
 
-/**
- * Returns the accessors for constants, rules, limits and object counts. They are cached per catalog, so plans share
- * them.
- */
-const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
-  constant: memoizeUnbounded((id: string) =>
-    getLoadCoefficientEstimate(resolveCoefficientIdForCapiVersion(id, isBeforeV15, catalog), catalog)
-  ),
-  rule: memoizeUnbounded((id: string) => getModelParameterValue(catalog, id)),
-  limit: memoizeUnbounded((id: string) =>
-    createValueCitingTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")
-  ),
-  getUnitCounts: memoize((provider: InfrastructureProviderId) => computeUnitCounts(catalog, provider))
-}));
+/** Returns the accessors for constants, rules and limits. */
+const getCatalogLookups = cacheInPlanner(["capiVersion"], ({catalog, scenario}) => {
+  const isBeforeV15 = isBeforeCapiV1_5(scenario.capiVersion);
+  return {
+    constant: memoizeUnbounded((id: string) =>
+      getLoadCoefficientEstimate(resolveCoefficientIdForCapiVersion(id, isBeforeV15, catalog), catalog)
+    ),
+    rule: memoizeUnbounded((id: string) => getModelParameterValue(catalog, id)),
+    limit: memoizeUnbounded((id: string) =>
+      createValueCitingTableCell(LIMITS_FILE, getCapacityLimitRow(id, catalog), "value")
+    )
+  };
+});
 
-/** Bundles a scenario and a catalog for the sizing formulas. The result is cached, so it can be a memoization key. */
-export const createSizingContext = memoize(
-  (scenario: Scenario, tables: Catalog): SizingContext => {
-    const catalog = applyOverrides(tables, scenario);
-    const isBeforeV15 = isBeforeCapiV1_5(scenario.capiVersion);
-    const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
-    const input = memoizeUnbounded((key: FieldKey) => {
-      const {label, unit = ""}: FieldDefinition = scenarioFields[key];
-      return createValueCitingScenarioField(key, label, unit, Number(scenario[key]));
-    });
-    return {scenario, catalog, constant, rule, limit, counts: getUnitCounts(scenario.provider), input};
-  },
-  (scenario, catalog) => [getActiveEvaluator(), catalog, scenario]
+export const getUnitCounts = cacheInPlanner(["provider"], ({catalog, scenario}) =>
+  computeUnitCounts(catalog, scenario.provider)
 );
 
+/** Adds the accessors that formulas use to a catalog and some settings. */
+export function createFormulaContext<Key extends FieldKey>(
+  settings: SettingsContext<Key | "capiVersion">
+): FormulaContext<Key | "capiVersion"> {
+  const {scenario, catalog} = settings;
+  const {constant, rule, limit} = getCatalogLookups(settings);
+  const input = memoizeUnbounded((key: Key | "capiVersion") => {
+    const {label, unit = ""}: FieldDefinition = scenarioFields[key];
+    return createValueCitingScenarioField(key, label, unit, Number(scenario[key]));
+  });
+  return {scenario, catalog, constant, rule, limit, input};
+}
+
+/** Bundles a scenario and a catalog for the sizing formulas. One scenario object always gets the same context. */
+export function createSizingContext(scenario: Scenario, catalog: Catalog): SizingContext {
+  return getSizingContext(getActiveEvaluator(), catalog, scenario);
+}
+
+const getSizingContext = memoize((_evaluator: Evaluator, tables: Catalog, scenario: Scenario): SizingContext => {
+  const catalog = applyOverrides(tables, scenario);
+  const context = createFormulaContext<FieldKey>({scenario, catalog});
+  const fleetTier = lazy(() => selectFleetTierId(context.input("clusters"), context.input("machines"), catalog));
+  return Object.assign(context, {counts: getUnitCounts(context), fleetTier});
+});
+
 /** Returns whether a Cluster API version is older than v1.5, like the releases that Metal3 benchmarked in 2023. */
-export const isBeforeCapiV1_5 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
+export const isBeforeCapiV1_5 = (capiVersion: string): boolean => !isVersionAtLeast(capiVersion, "v1.5");
 
 /**
  * Returns the ID under which demand/constants.csv lists a coefficient for a Cluster API version. Some coefficients have
@@ -150,7 +201,7 @@ const machineSizeLabels = {
 /** Returns the vCPU or memory (GiB) of a workload cluster machine: the scenario's value, or else the default. */
 export function getWorkloadMachineVcpuOrMemory(
   key: "workerVcpu" | keyof typeof defaultSizeRules,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   const entered = context.scenario.machineSizes[key];
   if (entered !== undefined) return createValueCitingScenarioField("machineSizes", machineSizeLabels[key], "", entered);
@@ -158,7 +209,7 @@ export function getWorkloadMachineVcpuOrMemory(
 }
 
 /** Returns the vCPU per workload cluster worker: the scenario's value, or else a range of typical sizes. */
-export const getWorkloadWorkerVcpu = (context: SizingContext): Operand =>
+export const getWorkloadWorkerVcpu = (context: ClusterContext): Operand =>
   context.scenario.machineSizes.workerVcpu
     ? getWorkloadMachineVcpuOrMemory("workerVcpu", context)
     : context.constant("vcpu-per-worker");
@@ -187,7 +238,7 @@ export interface ManagedMachineCountsByRole extends ManagementClusterFleetShare 
  */
 export function countManagedMachines(
   fleetShare: ManagementClusterFleetShare,
-  context: SizingContext
+  context: ClusterContext
 ): ManagedMachineCountsByRole {
   const {id, region, clusters, machines} = fleetShare;
   const {scenario} = context;
@@ -200,7 +251,7 @@ export function countManagedMachines(
 }
 
 /** Counts control plane machines and MachineDeployments in a fleet without cluster profiles. */
-function countUniformClusters({clusters, machines}: ManagementClusterFleetShare, {input}: SizingContext) {
+function countUniformClusters({clusters, machines}: ManagementClusterFleetShare, {input}: ClusterContext) {
   // MachineDeployments are capped at the machines left after subtracting at most one control plane machine per cluster.
   // Subtracting all of them would make demand fall when the same machines are spread over more clusters.
   return {
@@ -214,7 +265,7 @@ function countUniformClusters({clusters, machines}: ManagementClusterFleetShare,
   };
 }
 
-function countProfileShare({clusters, machines}: ManagementClusterFleetShare, {scenario: {classes}}: SizingContext) {
+function countProfileShare({clusters, machines}: ManagementClusterFleetShare, {scenario: {classes}}: ClusterContext) {
   const sums = sumClustersAndMachinesInProfiles(classes);
   const total = (quantity: string, unit: string, number: number) =>
     createValueCitingScenarioField("classes", `${quantity} in all cluster profiles`, unit, number);
@@ -242,7 +293,7 @@ export function countClustersInProfiles(
   clusters: ModelValue,
   profileDescription: string,
   profiles: readonly ClusterProfile[],
-  {classes}: Scenario
+  {classes}: ClusterSettings
 ): ModelValue {
   const total = (description: string, rows: readonly ClusterProfile[]) =>
     createValueCitingScenarioField(
@@ -272,7 +323,7 @@ const poolUnits = {"machine-pools": "machinePool", "managed-pools": "managedPool
  * Replaces each MachineDeployment with a machine pool if the scenario uses pools and the provider supports them.
  * Source: Cluster API v1.14.0, core/reconcilers/machinepool.
  */
-function withPools(load: ManagedMachineCountsByRole, {scenario, catalog}: SizingContext): ManagedMachineCountsByRole {
+function withPools(load: ManagedMachineCountsByRole, {scenario, catalog}: ClusterContext): ManagedMachineCountsByRole {
   const {provider, workersIn} = scenario;
   if (workersIn === "machine-deployments") return load;
   const kind = workersIn === "pool-machines" ? "machine-pools" : workersIn;
@@ -457,7 +508,7 @@ export function estimateTotalLoadToCreateClusters(
   quantity: {readonly label: string; readonly unit: string},
   id: string,
   {clusters, machines}: ClusterAndMachineCounts,
-  {constant}: SizingContext
+  {constant}: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   return figure(quantity.label, quantity.unit)`
     ${constant(`${id}-per-cluster`)} × ${clusters} + ${constant(`${id}-per-machine`)} × ${machines}`;

@@ -8,6 +8,7 @@ import {
   branchOnModelValues,
   createValueCitingScenarioField,
   figure,
+  lazy,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
 import {formatList} from "../../common/text/format.js";
@@ -15,6 +16,7 @@ import type {ClusterProfile, FleetDeploymentEnvironment, Region} from "../../inp
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
 import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "./context.js";
+import {selectFleetTierId} from "./scale-tier.js";
 
 /**
  * A part of the fleet that has its own management clusters and is sized separately, such as the production environment.
@@ -221,6 +223,7 @@ function createSubfleetContext(
   return {
     ...subfleetContext,
     ignoresMachineBenchmark,
+    fleetTier: lazy(() => selectFleetTierId(load.clusters, load.machines, catalog)),
     input: (key) => (key === "clusters" || key === "machines" ? load[key] : subfleetContext.input(key))
   };
 }

@@ -25,7 +25,8 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type ScalingGuideTierId, scalingGuideTierIds} from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {type BomLineHardware, createBomHardwareFromScalingGuide, SCALING_GUIDE_BOM_FILE} from "./bill.js";
-import type {ClusterAndMachineCounts, SizingContext} from "./context.js";
+import type {ClusterAndMachineCounts, ClusterContext, SizingContext} from "./context.js";
+import {takeLargerTier, tierByClusters, tierByMachines} from "./scale-tier.js";
 
 const TIERS_FILE = "guide/tiers.csv";
 
@@ -110,23 +111,6 @@ export function computePositionWithinScaleTier(
 export const getScaleTierRow = (id: ScalingGuideTierId, {tiers}: Catalog): ScalingGuideTierRow =>
   getRowById(tiers, id, TIERS_FILE);
 
-function tierByClusters(clusters: number, {tiers}: Catalog): ScalingGuideTierRow {
-  return firstOrLast(tiers, (tier) => tier.clustersTo !== null && clusters <= tier.clustersTo);
-}
-
-function tierByMachines(machines: number, {tiers}: Catalog): ScalingGuideTierRow {
-  return firstOrLast(tiers, ({machinesBelow, machinesTo}) =>
-    machinesBelow === null ? machinesTo !== null && machines <= machinesTo : machines < machinesBelow
-  );
-}
-
-const firstOrLast = (tiers: readonly ScalingGuideTierRow[], fits: (tier: ScalingGuideTierRow) => boolean) =>
-  (tiers.find(fits) ?? tiers.at(-1)) as ScalingGuideTierRow;
-
-function takeLargerTier(a: ScalingGuideTierRow, b: ScalingGuideTierRow): ScalingGuideTierRow {
-  return a.rank >= b.rank ? a : b;
-}
-
 /** The layout and number of management clusters that the NKP scaling guide recommends for an XL or Extreme fleet. */
 export interface ScalingGuideRecommendedLayout {
   readonly isHierarchical: boolean;
@@ -181,7 +165,7 @@ export interface ScalingGuideTierAndPosition {
 export function selectScalingGuideTierAndPosition(
   {clusters, machines}: ClusterAndMachineCounts,
   fleetTier: ScalingGuideTierId,
-  {catalog, rule}: SizingContext
+  {catalog, rule}: ClusterContext
 ): ScalingGuideTierAndPosition {
   const fromClusters = rule("xl-rows-from-clusters");
   const fromMachines = rule("xl-rows-from-machines");
@@ -247,7 +231,7 @@ export function mapNodeGroupSizeFields<T>(
  */
 export function buildScalingGuideBomLines(
   {tier, position}: ScalingGuideTierAndPosition,
-  context: SizingContext
+  context: ClusterContext
 ): BomLineHardware[] {
   const overhead = computeEditionOverhead(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
@@ -298,7 +282,7 @@ const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))
  * Returns the extra CPU and memory that the NKP edition needs, as a percentage range whose midpoint is the planned
  * value. Returns `undefined` if the edition needs none. Source: the NKP scaling guide.
  */
-function computeEditionOverhead({scenario, catalog, rule}: SizingContext): LowPlanHigh<ModelValue> | undefined {
+function computeEditionOverhead({scenario, catalog, rule}: ClusterContext): LowPlanHigh<ModelValue> | undefined {
   const row = findNkpEditionRow(scenario.edition, catalog);
   if (!row || row.overheadHigh === 0) return undefined;
   const low = createValueCitingTableCell(EDITIONS_FILE, row, "overheadLow");

@@ -27,7 +27,7 @@ import {
 } from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getSizingMethodTraits} from "./basis-traits.js";
-import {getCapacityLimitRow, type SizingContext} from "./context.js";
+import {type ClusterContext, getCapacityLimitRow, type SizingContext} from "./context.js";
 
 interface ClusterLimitUsages {
   readonly id: string;
@@ -280,7 +280,7 @@ function computeUsableCapacity(
   {label, mend: remedy, class: limitClass}: ManagementClusterLimitRow,
   capacity: ModelValue,
   unit: string,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   const {scenario, input} = context;
   if (remedy !== "clusters" || limitClass === "policy" || !scenario.headroomPercent) return capacity;
@@ -298,7 +298,7 @@ export function createCapacityLimitUsage(
   demand: LowLikelyHigh<ModelValue>,
   capacity: ModelValue,
   unit: string,
-  context: SizingContext,
+  context: ClusterContext,
   {
     of: subject = "",
     usable,

@@ -3,7 +3,7 @@
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {globalBomTiers} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
-import type {SizingContext} from "../base/context.js";
+import type {ClusterContext, SizingContext} from "../base/context.js";
 import {
   buildScalingGuideBomLines,
   computeScalingGuideRecommendedLayout,
@@ -34,11 +34,11 @@ interface Load {
 export interface SizingMethodImplementation {
   /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
   readonly advice: (context: SizingContext) => ScalingGuideRecommendedLayout | undefined;
-  readonly rows: (load: Load, context: SizingContext) => readonly BomLineHardware[];
+  readonly rows: (load: Load, context: ClusterContext) => readonly BomLineHardware[];
   readonly targets: (
     published: readonly TraceablePerformanceTarget[],
     load: Load,
-    context: SizingContext
+    context: ClusterContext
   ) => readonly TraceablePerformanceTarget[];
   /** Returns the BOM lines of the services that all management clusters share. */
   readonly globalTierLines: (fleet: SharedServiceSizingInput, context: SizingContext) => TraceableBomLine[];
@@ -75,5 +75,5 @@ const larger: SizingMethodImplementation = {
 
 const bases: Readonly<Record<Scenario["basis"], SizingMethodImplementation>> = {guide, demand, larger};
 
-export const getSizingMethodImplementation = ({scenario}: SizingContext): SizingMethodImplementation =>
+export const getSizingMethodImplementation = ({scenario}: ClusterContext): SizingMethodImplementation =>
   bases[scenario.basis];

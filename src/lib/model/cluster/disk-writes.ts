@@ -12,7 +12,7 @@ import {
 import {getRowById} from "../../inputs/catalog/lookup.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
-import type {SizingContext} from "../base/context.js";
+import type {ClusterContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
 import {
@@ -32,7 +32,7 @@ export const noDiskWriteRequirements: DiskWriteRequirements = {iops: null, laten
 
 type Cell = "bytes" | "times" | "kBPerWrite" | "iopsAtLeast" | "writeMs";
 
-function getWriteParameters(id: string, {catalog}: SizingContext) {
+function getWriteParameters(id: string, {catalog}: ClusterContext) {
   const row = getRowById(catalog.diskWrites, id, DISK_WRITES_FILE);
   return {row, cell: (column: Cell) => createValueCitingTableCell(DISK_WRITES_FILE, row, column)};
 }
@@ -45,7 +45,7 @@ function getWriteParameters(id: string, {catalog}: SizingContext) {
 export function estimateComponentDiskWrites(
   id: string,
   load: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): DiskWriteRequirements {
   const {row, cell} = getWriteParameters(id, context);
   const writeMBps = figure(`${row.label}: peak write throughput`, "MB/s")`
@@ -59,7 +59,7 @@ export function estimateComponentDiskWrites(
 /** Returns etcd's disk requirements, derived from its IOPS and fsync latency targets. */
 export function estimateEtcdDiskWrites(
   targets: readonly TraceablePerformanceTarget[],
-  context: SizingContext
+  context: ClusterContext
 ): DiskWriteRequirements {
   const iops = findNumericPerformanceTarget(targets, "iops") ?? null;
   const latencyMs = findNumericPerformanceTarget(targets, "fsync-p99") ?? null;
@@ -72,7 +72,7 @@ export function estimateEtcdDiskWrites(
 }
 
 /** Returns the disk requirements of a hosted etcd. It serves a workload cluster, so they do not grow with the fleet. */
-function estimateHostedEtcdDiskWrites(context: SizingContext): DiskWriteRequirements {
+function estimateHostedEtcdDiskWrites(context: ClusterContext): DiskWriteRequirements {
   const clusters = createValueCitingScenarioField(
     "hostedControlPlanes",
     "Clusters per hosted control plane",
@@ -95,7 +95,7 @@ function combineWrites([
   };
 }
 
-function computeSamplesPerSecond(series: ModelValue, {input}: SizingContext): ModelValue {
+function computeSamplesPerSecond(series: ModelValue, {input}: ClusterContext): ModelValue {
   return figure("Samples per second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
 }
 
@@ -107,7 +107,7 @@ export function createDiskWriteEstimator(
   rows: readonly BomLineHardware[],
   demand: TraceableManagementClusterDemand,
   targets: () => readonly TraceablePerformanceTarget[],
-  context: SizingContext
+  context: ClusterContext
 ): (row: BomLineHardware) => DiskWriteRequirements {
   const platform = getPlatformWithEnabledComponents(context);
   const prometheusRole = findPrometheusNodeRole(rows);
@@ -143,7 +143,7 @@ export function createDiskWriteEstimator(
 function countSeriesPerNode(
   {role, nodes}: BomLineHardware,
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   const series = demand.series.likely;
   if (role !== "observability")

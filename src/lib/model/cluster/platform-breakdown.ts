@@ -100,7 +100,6 @@ export interface PlatformResourceBreakdown {
 }
 
 interface ClusterNodes {
-  readonly fleetShare: {readonly id: string};
   readonly demand: TraceableManagementClusterDemand;
   readonly rows: readonly Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes">[];
 }
@@ -110,7 +109,7 @@ export function buildPlatformResourceBreakdown(
   context: SizingContext
 ): PlatformResourceBreakdown {
   const clusterNodes = lazy(() =>
-    sized.map(({fleetShare, demand, rows, context}) => ({
+    sized.map(({fleetShare, sharedDemand: demand, rows, context}) => ({
       fleetShare,
       demand: demand(),
       rows: rows(),
@@ -125,7 +124,7 @@ export function buildPlatformResourceBreakdown(
       sumAcrossClusters(
         clusterNodes().map((cluster) => ({
           id: cluster.fleetShare.id,
-          parts: listComponentsCached(cluster, platform, cluster.context)
+          parts: listComponentsCached(cluster.rows, cluster.demand, platform, cluster.context)
         }))
       ),
     syncMinutes: () => estimateArgoSyncMinutes(platform, clusterNodes(), context)
@@ -204,26 +203,22 @@ interface ClusterWithPlatform extends ClusterNodes {
 }
 
 /** Lists one management cluster's components with their CPU and memory, caching the result for identical clusters. */
-const listComponentsCached = memoize(listComponents, ({rows, demand}, platform, context) => [
-  rows,
-  platform,
-  context,
-  demand.clusters,
-  demand.machines
-]);
+const listComponentsCached = memoize(
+  (
+    rows: ClusterNodes["rows"],
+    demand: ClusterNodes["demand"],
+    platform: PlatformWithEnabledComponents,
+    context: SizingContext
+  ) => listComponents({rows, demand}, platform, context)
+);
 
 /** Lists the components of one management cluster with their CPU and memory. */
 export function listCpuAndMemoryByComponent({
-  fleetShare,
-  demand,
+  sharedDemand,
   rows,
   context
 }: SizedManagementCluster): ComponentCpuAndMemory[] {
-  return listComponentsCached(
-    {fleetShare, demand: demand(), rows: rows()},
-    getPlatformWithEnabledComponents(context),
-    context
-  );
+  return listComponentsCached(rows(), sharedDemand(), getPlatformWithEnabledComponents(context), context);
 }
 
 /** Lists the components of every management cluster of a design. The NKP scaling guide alone models none. */
@@ -237,11 +232,7 @@ export function listComponentsOnDesign(design: TraceableDesign, {subfleets}: Dem
     return clusters.flatMap(({demand}, index) => {
       const cluster = matches[index];
       if (!cluster) return [];
-      return listComponentsCached(
-        {fleetShare: cluster, demand: demand.load(), rows: cluster.pools},
-        getPlatformWithEnabledComponents(context),
-        context
-      );
+      return listComponentsCached(cluster.pools, demand.load(), getPlatformWithEnabledComponents(context), context);
     });
   });
 }

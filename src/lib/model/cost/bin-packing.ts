@@ -1,6 +1,7 @@
 // Bin-packs VMs onto on-premises hosts, respecting anti-affinity.
 
 import {max, sum} from "d3-array";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 
 /** The constraints that can determine the host count, in tie-breaking order. "disk" covers both disk space and IOPS. */
@@ -25,7 +26,7 @@ export interface VmPackingResult extends HostCountLowerBound {
   /** The number of extra hosts that fragmentation requires, beyond the minimum for the VMs' total load. */
   readonly gaps: number;
   /** The VMs on each host and the capacity that is left. */
-  readonly bins: readonly HostBin[];
+  readonly bins: readonly HostBin<IdenticalVmGroup>[];
 }
 
 /**
@@ -34,25 +35,38 @@ export interface VmPackingResult extends HostCountLowerBound {
  * @throws Error if a VM does not fit on an empty host, which `findOversizedVmResource` detects in advance
  */
 export function packVmsOntoHosts(vms: readonly IdenticalVmGroup[], host: HostResourceAmounts): VmPackingResult {
-  // Start with the host count that the total load requires, and add 1% at a time until the VMs fit.
   const {needs, reason} = computeHostCountLowerBound(vms, host);
-  const lowerBound = needs[reason];
+  const {hosts, bins} = packFrom(Math.max(...Object.values(needs)), host, vms) ?? throwUnplaceable(vms);
+  return {hosts, needs, reason, gaps: hosts - needs[reason], bins};
+}
+
+function throwUnplaceable(vms: readonly IdenticalVmGroup[]): never {
+  throw new Error(`cannot place these VMs on any number of hosts: ${vms.map(({id}) => id).join(", ")}`);
+}
+
+type CoresAndMemory = Pick<HostResourceAmounts, "cores" | "memoryGiB">;
+
+/** What placement reads of a group of VMs. */
+interface PlaceableVms extends CoresAndMemory {
+  readonly group: string | number | null;
+  readonly count: number;
+}
+
+/** Adds 1% at a time to `minHosts` until the VMs fit. Returns `undefined` if no number of hosts is enough. */
+function packFrom<Vms extends PlaceableVms>(
+  minHosts: number,
+  host: CoresAndMemory,
+  vms: readonly Vms[]
+): {readonly hosts: number; readonly bins: readonly HostBin<Vms>[]} | undefined {
   const sorted = sortLargestFirst(vms, host);
   const machines = vms.reduce((total, {count}) => total + count, 0);
+  if (!Number.isSafeInteger(Math.ceil(machines)) || Number.isNaN(minHosts)) return undefined;
 
-  const tryPacking = (hosts: number) => placeWithFallback(sorted, host, [{hosts, ...host}]);
-  const createError = () =>
-    new Error(`cannot place these VMs on any number of hosts: ${vms.map(({id}) => id).join(", ")}`);
-  if (!Number.isSafeInteger(Math.ceil(machines)) || Object.values(needs).some(Number.isNaN)) throw createError();
-  let hosts = lowerBound;
-  let bins = tryPacking(hosts);
-  while (!bins) {
-    if (hosts >= machines + vms.length) throw createError();
-    hosts += Math.max(1, Math.ceil(hosts / 100));
-    bins = tryPacking(hosts);
+  for (let hosts = minHosts; ; hosts += Math.max(1, Math.ceil(hosts / 100))) {
+    const bins = placeWithFallback(sorted, host, [{hosts, ...host}]);
+    if (bins) return {hosts, bins};
+    if (hosts >= machines + vms.length) return undefined;
   }
-
-  return {hosts, needs, reason, gaps: hosts - lowerBound, bins};
 }
 
 /** The minimum number of hosts for the VMs' total load, ignoring fragmentation. */
@@ -87,10 +101,10 @@ export function canFitVmsOnHosts(vms: readonly IdenticalVmGroup[], sizes: readon
   return Boolean(largest && hasDisk && placeWithFallback(sortLargestFirst(vms, largest), largest, sizes.toReversed()));
 }
 
-function placeWithFallback(
-  vms: readonly IdenticalVmGroup[],
-  largest: HostResourceAmounts,
-  sizes: readonly IdenticalHostGroup[]
+function placeWithFallback<Vms extends PlaceableVms>(
+  vms: readonly Vms[],
+  largest: CoresAndMemory,
+  sizes: readonly (CoresAndMemory & {readonly hosts: number})[]
 ) {
   const canSpread =
     sum(sizes, ({hosts}) => hosts) <= MAX_SPREAD_HOSTS && sum(vms, ({count}) => count) <= MAX_SPREAD_VMS;
@@ -152,11 +166,7 @@ export function computeMinHostCount(vms: readonly IdenticalVmGroup[], host: Host
 }
 
 const MAX_RECENT_PACKINGS = 32;
-const recentPackings: {
-  readonly vms: readonly IdenticalVmGroup[];
-  readonly host: HostResourceAmounts;
-  readonly packing: VmPackingResult;
-}[] = [];
+const packFromCached = memoizeByValue(packFrom, MAX_RECENT_PACKINGS);
 
 /**
  * Bin-packs VMs onto identical hosts and returns the host count. Recent results are cached, because different regions
@@ -168,30 +178,16 @@ export function packVmsCached(
 ): Omit<VmPackingResult, "bins"> {
   // Disks are pooled across hosts, so they affect the packing only through the host count that it starts from.
   const {needs, reason} = computeHostCountLowerBound(vms, host);
-  const recent = recentPackings.find(
-    (other) =>
-      other.packing.hosts - other.packing.gaps === needs[reason] &&
-      hasSameCpuAndMemory(other.host, host) &&
-      areSameVms(other.vms, vms)
-  );
-  if (recent) return {hosts: recent.packing.hosts, needs, reason, gaps: recent.packing.gaps};
-
-  const packing = packVmsOntoHosts(vms, host);
-  // A simulation reuses its host object, so the cache keeps a copy.
-  if (recentPackings.unshift({vms, host: {...host}, packing}) > MAX_RECENT_PACKINGS) recentPackings.pop();
-  return packing;
-}
-
-function areSameVms(a: readonly IdenticalVmGroup[], b: readonly IdenticalVmGroup[]): boolean {
-  if (a.length !== b.length) return false;
-  return a.every((vm, index) => {
-    const other = b[index] as IdenticalVmGroup;
-    return vm.count === other.count && (vm.group === null) === (other.group === null) && hasSameCpuAndMemory(vm, other);
-  });
-}
-
-function hasSameCpuAndMemory(a: HostResourceAmounts, b: HostResourceAmounts): boolean {
-  return a.cores === b.cores && a.memoryGiB === b.memoryGiB;
+  const anonymous = vms.map(({count, group, cores, memoryGiB}) => ({
+    count,
+    cores,
+    memoryGiB,
+    group: group === null ? null : vms.findIndex((other) => other.group === group)
+  }));
+  const {hosts} =
+    packFromCached(Math.max(...Object.values(needs)), {cores: host.cores, memoryGiB: host.memoryGiB}, anonymous) ??
+    throwUnplaceable(vms);
+  return {hosts, needs, reason, gaps: hosts - needs[reason]};
 }
 
 /** A number of identical VMs. VMs with the same anti-affinity `group` must run on different hosts. */
@@ -214,10 +210,9 @@ export interface HostResourceAmounts {
 /** The tolerance for floating-point error in sums such as 0.1 + 0.2. */
 const ROUNDING_ERROR = 1e-9;
 
-function sortLargestFirst(vms: readonly IdenticalVmGroup[], host: HostResourceAmounts): IdenticalVmGroup[] {
-  const relativeSize = ({cores, memoryGiB}: IdenticalVmGroup) =>
-    Math.max(cores / host.cores, memoryGiB / host.memoryGiB);
-  const hasAntiAffinity = ({group}: IdenticalVmGroup) => Number(group !== null); // Among equal sizes, VMs with anti-affinity go first.
+function sortLargestFirst<Vms extends PlaceableVms>(vms: readonly Vms[], host: CoresAndMemory): Vms[] {
+  const relativeSize = ({cores, memoryGiB}: Vms) => Math.max(cores / host.cores, memoryGiB / host.memoryGiB);
+  const hasAntiAffinity = ({group}: Vms) => Number(group !== null); // Among equal sizes, VMs with anti-affinity go first.
   return vms.toSorted(
     (a, b) =>
       relativeSize(b) - relativeSize(a) ||
@@ -230,17 +225,17 @@ function sortLargestFirst(vms: readonly IdenticalVmGroup[], host: HostResourceAm
 /**
  * A group of hosts that each run the same set of VMs. Packing works on such groups instead of single hosts, for speed.
  */
-interface HostBin {
+interface HostBin<Vms = PlaceableVms> {
   hosts: number;
   /** The free cores on each host. */
   cores: number;
   memoryGiB: number;
   /** The number of VMs of each size on each host. */
-  readonly machines: {readonly vm: IdenticalVmGroup; readonly perHost: number}[];
+  readonly machines: {readonly vm: Vms; readonly perHost: number}[];
 }
 
 /** Returns how many more copies of a VM fit on one host of a group. */
-function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: IdenticalVmGroup): number {
+function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: PlaceableVms): number {
   const maxCopies = Math.floor(
     Math.min((cores + ROUNDING_ERROR) / vm.cores, (memoryGiB + ROUNDING_ERROR) / vm.memoryGiB)
   );
@@ -249,19 +244,19 @@ function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: Ident
   return machines.some((other) => other.vm.group === vm.group) ? 0 : 1;
 }
 
-function isTooFull({cores, memoryGiB}: HostBin, vm: IdenticalVmGroup): boolean {
+function isTooFull({cores, memoryGiB}: HostBin, vm: PlaceableVms): boolean {
   return cores + ROUNDING_ERROR < vm.cores || memoryGiB + ROUNDING_ERROR < vm.memoryGiB;
 }
 
 /** Returns the index of the first group of hosts from `start` onward that can take a VM, or −1 if none can. */
-function findFirstFit(bins: readonly HostBin[], vm: IdenticalVmGroup, start: number): number {
+function findFirstFit(bins: readonly HostBin[], vm: PlaceableVms, start: number): number {
   for (let index = start; index < bins.length; index++)
     if (countFittingVms(bins[index] as HostBin, vm) > 0) return index;
   return -1;
 }
 
 /** Returns the index of the emptiest host group that has space for a VM, or -1. Ties go to the first. */
-function findEmptiest(bins: readonly HostBin[], vm: IdenticalVmGroup, host: HostResourceAmounts): number {
+function findEmptiest(bins: readonly HostBin[], vm: PlaceableVms, host: CoresAndMemory): number {
   let emptiest = -1;
   let maxFree = Number.NEGATIVE_INFINITY;
   for (let index = 0; index < bins.length; index++) {
@@ -281,27 +276,27 @@ function findEmptiest(bins: readonly HostBin[], vm: IdenticalVmGroup, host: Host
  * With `shouldSpread`, each VM goes to the emptiest host, which can save hosts. For example, three large VMs and three
  * VMs with anti-affinity then need three hosts instead of four.
  */
-function placeVms(
-  vms: readonly IdenticalVmGroup[],
-  host: HostResourceAmounts,
-  sizes: readonly IdenticalHostGroup[],
+function placeVms<Vms extends PlaceableVms>(
+  vms: readonly Vms[],
+  host: CoresAndMemory,
+  sizes: readonly (CoresAndMemory & {readonly hosts: number})[],
   shouldSpread = false
-): readonly HostBin[] | undefined {
-  const bins = sizes.map(({hosts, cores, memoryGiB}): HostBin => ({hosts, cores, memoryGiB, machines: []}));
+): readonly HostBin<Vms>[] | undefined {
+  const bins = sizes.map(({hosts, cores, memoryGiB}): HostBin<Vms> => ({hosts, cores, memoryGiB, machines: []}));
   const maxPerStep = shouldSpread ? 1 : Number.POSITIVE_INFINITY;
   // Hosts only get fuller, so those that are too full for one VM can be skipped for the next VM of the same size.
   let firstWithRoom = 0;
-  let previous: IdenticalVmGroup | undefined;
+  let previous: Vms | undefined;
   for (const vm of vms) {
     if (vm.cores !== previous?.cores || vm.memoryGiB !== previous.memoryGiB) firstWithRoom = 0;
     previous = vm;
 
     let remaining = vm.count;
     while (remaining > 0) {
-      while (firstWithRoom < bins.length && isTooFull(bins[firstWithRoom] as HostBin, vm)) firstWithRoom++;
+      while (firstWithRoom < bins.length && isTooFull(bins[firstWithRoom] as HostBin<Vms>, vm)) firstWithRoom++;
       const index = shouldSpread ? findEmptiest(bins, vm, host) : findFirstFit(bins, vm, firstWithRoom);
       if (index < 0) return undefined;
-      const bin = bins[index] as HostBin;
+      const bin = bins[index] as HostBin<Vms>;
       const perHost = Math.min(countFittingVms(bin, vm), remaining, maxPerStep);
       const filledHosts = Math.min(bin.hosts, Math.floor(remaining / perHost), maxPerStep);
 

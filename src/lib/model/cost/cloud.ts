@@ -1,13 +1,13 @@
 // Prices each BOM line in a cloud: its instances and disks, managed control plane, object storage and networking.
 
 import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
-import {memoize} from "../../common/engine/memoize.js";
-import {branchOnModelValues, branchOnNestedModelValues} from "../../common/engine/value.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
+import {branchOnModelValues, branchOnNestedModelValues, evaluateAsNumbers} from "../../common/engine/value.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import {isReplaceableByManagedControlPlane, type TraceableBomLine} from "../base/bill.js";
+import {type BomLineMachines, isReplaceableByManagedControlPlane, type TraceableBomLine} from "../base/bill.js";
 import {canSplitBomRoleAcrossVms, needsDedicatedCores} from "./host-packing.js";
 import {type CloudInstanceCharge, listCloudInstanceCharges, priceCloudInstanceCharges} from "./instance-purchases.js";
 import {
@@ -22,7 +22,7 @@ import {
   type PricedInstanceWithDisks,
   shrinkInstanceDataDisk
 } from "./instances.js";
-import {createObjectDeduplicator, memoizeByBomLineSize} from "./price-cache.js";
+import {cacheByRates, createObjectDeduplicator, toAnonymousMachines} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
   type BomLineNodeCountAndSize,
@@ -34,6 +34,7 @@ import {
   type PlanForPricing,
   type PricingContext,
   pickBomLineHardwareNeeds,
+  type RateContext,
   type TraceableCostLine,
   type UnpricedItem
 } from "./pricing.js";
@@ -81,17 +82,32 @@ function needsVms({instances, nodes, vcpu}: TraceableBomLine): boolean {
 }
 
 function priceMachines(line: TraceableBomLine, priceRegion: string, pricing: PricingContext): Partial<CloudCost> {
-  const priced = priceMachinesOfSize(line, priceRegion, pricing);
+  const priced = priceMachinesOfSize(pricing, toAnonymousMachines(line), priceRegion);
   if (priced.fit === null) return reportNoFit(line, priceRegion, priced, pricing);
   const fits = [{...priced.fit, lineId: line.id, region: line.region}];
   return {lines: priced.lines.map((costLine) => copyCostLineToBomLine(line, costLine)), fits};
 }
 
-const getMarket = memoize((pricing: PricingContext, priceRegion: string) =>
-  getCloudRegionOfferings(pricing.book, priceRegion, pricing.scenario)
-);
+/** A region's offerings, with cached searches. */
+interface Market extends CloudRegionOfferings {
+  readonly findCheapest: (need: InstanceRequirements) => InstanceSearchResult;
+}
 
-const priceMachinesOfSize = memoizeByBomLineSize((line, priceRegion: string, pricing: PricingContext) => {
+const MAX_CACHED_SEARCHES = 1_000;
+
+const buildMarket = cacheByRates(({book, scenario}, priceRegion: string): Market => {
+  const offerings = getCloudRegionOfferings(book, priceRegion, scenario);
+  return {
+    ...offerings,
+    findCheapest: memoizeByValue((need) => findCheapestInstance(need, offerings), MAX_CACHED_SEARCHES)
+  };
+});
+
+/** A market holds only plain numbers, so all evaluators share it. */
+const getMarket = (rates: RateContext, priceRegion: string): Market =>
+  evaluateAsNumbers(() => buildMarket(rates, priceRegion));
+
+const priceMachinesOfSize = cacheByRates((pricing, line: BomLineMachines, priceRegion: string) => {
   const market = getMarket(pricing, priceRegion);
   const intern = createObjectDeduplicator(getChoiceKey);
   const {value: systemGB} = getModelParameterRow(pricing.catalog, "node-system-storage");
@@ -99,14 +115,11 @@ const priceMachinesOfSize = memoizeByBomLineSize((line, priceRegion: string, pri
     intern(chooseInstances(line, sized, systemGB, market))
   );
   if (chosen.selection === null) {
-    const anyArchitecture = getCloudRegionOfferings(market.book, priceRegion, {
-      ...pricing.scenario,
-      architecture: "any"
-    });
+    const anyArchitecture = getMarket({...pricing, scenario: {...pricing.scenario, architecture: "any"}}, priceRegion);
     return {
       fit: null,
       noMatch: chosen.noMatch,
-      otherArchitecture: findCheapestInstance(chosen.requirements, anyArchitecture).chosen !== null
+      otherArchitecture: anyArchitecture.findCheapest(chosen.requirements).chosen !== null
     };
   }
 
@@ -132,16 +145,16 @@ type InstanceChoice =
     };
 
 function chooseInstances(
-  line: TraceableBomLine,
+  line: BomLineMachines,
   sized: BomLineHardwareNeeds,
   systemGB: number,
-  market: CloudRegionOfferings
+  market: Market
 ): InstanceChoice {
   const requirements = buildLowPlanHigh((bound) =>
     buildRequirements(line, getBomLineNodeCountAndSize(sized, bound), systemGB)
   );
-  const fitted = findCheapestInstance(requirements.plan, market);
-  const highest = findCheapestInstance(requirements.high, market);
+  const fitted = market.findCheapest(requirements.plan);
+  const highest = market.findCheapest(requirements.high);
   if (!fitted.chosen) return {selection: null, noMatch: fitted, requirements: requirements.plan};
   if (!highest.chosen) return {selection: null, noMatch: highest, requirements: requirements.high};
 
@@ -194,7 +207,7 @@ function getChoiceKey({selection}: InstanceChoice): string {
 }
 
 function describeFit(
-  {id, region}: TraceableBomLine,
+  {id, region}: BomLineMachines,
   chosen: LowPlanHigh<PricedInstanceWithDisks>,
   {plan: need}: LowPlanHigh<InstanceRequirements>,
   fitted: InstanceSearchResult,
@@ -228,7 +241,7 @@ function listFitWarnings(
 }
 
 function buildRequirements(
-  {role, hostsEtcd}: TraceableBomLine,
+  {role, hostsEtcd}: BomLineMachines,
   size: BomLineNodeCountAndSize,
   systemGB: number
 ): InstanceRequirements {

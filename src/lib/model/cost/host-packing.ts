@@ -1,7 +1,7 @@
 // Converts BOM lines to VMs for on-premises hosts, applying size steps and CPU overcommit, and groups them by region.
 
 import {productFormula} from "../../common/engine/common-formulas.js";
-import {createExactLowPlanHigh, type LowPlanHigh, type LowPlanHighKey} from "../../common/engine/estimates.js";
+import {createExactLowPlanHigh, type LowPlanHighKey} from "../../common/engine/estimates.js";
 import {type Formula, formula} from "../../common/engine/formula.js";
 import {memoize} from "../../common/engine/memoize.js";
 import {
@@ -9,6 +9,7 @@ import {
   branchOnNestedModelValues,
   createValueCitingScenarioField,
   figure,
+  isNumberEvaluatorActive,
   type ModelValue,
   type ModelValuesAsNumbers,
   toNumbersFromOneSample
@@ -24,7 +25,8 @@ import {
   getBomTierContainingRole,
   getGlobalTierSwitch
 } from "../../inputs/tiers/registry.js";
-import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import {cacheInPlanner} from "../base/planner.js";
 import {
   countHostsForLoad,
   findOversizedVmResource,
@@ -32,13 +34,14 @@ import {
   type IdenticalVmGroup
 } from "./bin-packing.js";
 import {getBootDiskGB} from "./instances.js";
-import {memoizeByBomLineSize, memoizeByHostPrices} from "./price-cache.js";
+import {toAnonymousMachines} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
   getBomLineNodeCountAndSize,
   getLikelyCostParameter,
   type PricingContext,
   pickBomLineHardwareNeeds,
+  type RateContext,
   type UnpricedItem
 } from "./pricing.js";
 import type {HostCapacityAndWatts} from "./servers.js";
@@ -87,7 +90,7 @@ export interface CpuOvercommitRatios {
 }
 
 /** Looks up the CPU overcommit ratios in the price book and the scenario's overrides. */
-export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRatios {
+export function getCpuOvercommitRatios(pricing: RateContext): CpuOvercommitRatios {
   // Without a hypervisor, Kubernetes counts each hardware thread as one CPU.
   if (usesBareMetalNodes(pricing.scenario)) {
     const threads = getLikelyCostParameter("onprem/threads-per-core", pricing);
@@ -177,7 +180,10 @@ export function groupBomLinesByHostRegion(
 
     const hosted: BomLinesHostedInRegion = {region, lines: [], unpriced: []};
     for (const line of regionLines) {
-      const oversize = findOversizedLineResource(line, setting);
+      // Checking plain numbers is faster than a cache lookup, but a simulation checks every draw.
+      const oversize = isNumberEvaluatorActive()
+        ? findOversizedLineResource(line, setting)
+        : findOversizedResourceCached(pricing, toAnonymousMachines(line), setting);
       if (oversize) hosted.unpriced.push(unpriced(line.id, oversize));
       else hosted.lines.push(line);
     }
@@ -192,28 +198,36 @@ export interface HostCapacityAndOvercommit {
   readonly isBareMetal: boolean;
 }
 
-/** Combines a host's capacity with the CPU overcommit ratios. */
-export const getHostCapacityAndOvercommit = memoizeByHostPrices(
-  (pricing, {cores, memoryGiB, diskGB, drivesGB, iops}: HostCapacityAndWatts): HostCapacityAndOvercommit => ({
+/** Returns a host's capacity together with the overcommit ratios that apply to it. */
+export function getHostCapacityAndOvercommit(
+  pricing: RateContext,
+  {cores, memoryGiB, diskGB, drivesGB, iops}: HostCapacityAndWatts
+): HostCapacityAndOvercommit {
+  return {
     host: {cores, memoryGiB, diskGB, drivesGB, iops},
     overcommit: getCpuOvercommitRatios(pricing),
     isBareMetal: usesBareMetalNodes(pricing.scenario)
-  })
-);
+  };
+}
 
 /**
  * Finds the resource that makes a BOM line's VMs too large for a host. Returns the required and available amounts for
  * the error message, or `undefined` if the VMs fit even at their high estimate.
  */
-const findOversizedLineResource = memoizeByBomLineSize(
-  (billLine, setting: HostCapacityAndOvercommit): MessageParams | undefined => {
-    const numbers = {line: pickBomLineHardwareNeeds(billLine), setting};
-    const oversizeAt = ({line, setting}: ModelValuesAsNumbers<typeof numbers>, bound: LowPlanHighKey) =>
-      findOversizedVmResource(convertBomLineToVmGroup(line, bound, setting), setting.host);
-    if (branchOnNestedModelValues(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
-    const shown = toNumbersFromOneSample(numbers);
-    return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
-  }
+function findOversizedLineResource(
+  billLine: BomLineMachines,
+  setting: HostCapacityAndOvercommit
+): MessageParams | undefined {
+  const numbers = {line: pickBomLineHardwareNeeds(billLine), setting};
+  const oversizeAt = ({line, setting}: ModelValuesAsNumbers<typeof numbers>, bound: LowPlanHighKey) =>
+    findOversizedVmResource(convertBomLineToVmGroup(line, bound, setting), setting.host);
+  if (branchOnNestedModelValues(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
+  const shown = toNumbersFromOneSample(numbers);
+  return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
+}
+
+const findOversizedResourceCached = cacheInPlanner([], (_, line: BomLineMachines, setting: HostCapacityAndOvercommit) =>
+  findOversizedLineResource(line, setting)
 );
 
 /**
@@ -244,26 +258,31 @@ const GIB_STEP = 4;
  */
 export function roundUpToVmSizes(line: TraceableBomLine, pricing: PricingContext): TraceableBomLine {
   if (isObjectStorageBomLine(line)) return convertObjectStorageToHostDiskGB(line);
-  return Object.assign({}, line, computeVmSizes(line, pricing.catalog));
+
+  const {vcpu, memoryGiB, storageGB} = computeVmSizes(line, pricing.catalog);
+  const count = getNodeOrInstanceCount(line);
+  const total = {
+    vcpu: figure("Total vCPU", "vCPU", productFormula, count, vcpu),
+    memoryGiB: figure("Total RAM", "GiB", productFormula, count, memoryGiB),
+    storageGB:
+      storageGB === line.storageGB
+        ? line.total.storageGB
+        : figure("Total boot disk size", "GB", productFormula, count, storageGB)
+  };
+  return {...line, vcpu, memoryGiB, storageGB, total};
 }
 
-const computeVmSizes = memoizeByBomLineSize((line, catalog: Catalog) => {
-  const total = (label: string, unit: string, each: LowPlanHigh<ModelValue>) =>
-    figure(label, unit, productFormula, getNodeOrInstanceCount(line), each);
-  const vcpu = figure("vCPU per VM", "vCPU", createRoundedVcpuPerVmFormula(1), line.vcpu);
-  const memoryGiB = figure("RAM per VM", "GiB", createRoundedMemoryPerVmFormula(1), line.memoryGiB);
-  const system = needsDataDisk(line) ? undefined : createExactLowPlanHigh(getBootDiskGB(catalog));
+/** Returns the size of one VM of a BOM line. A VM without data still has a boot disk. */
+export function computeVmSizes(
+  line: BomLineMachines,
+  catalog: Catalog
+): Pick<BomLineMachines, "vcpu" | "memoryGiB" | "storageGB"> {
   return {
-    vcpu,
-    memoryGiB,
-    storageGB: system ?? line.storageGB,
-    total: {
-      vcpu: total("Total vCPU", "vCPU", vcpu),
-      memoryGiB: total("Total RAM", "GiB", memoryGiB),
-      storageGB: system ? total("Total boot disk size", "GB", system) : line.total.storageGB
-    }
+    vcpu: figure("vCPU per VM", "vCPU", createRoundedVcpuPerVmFormula(1), line.vcpu),
+    memoryGiB: figure("RAM per VM", "GiB", createRoundedMemoryPerVmFormula(1), line.memoryGiB),
+    storageGB: needsDataDisk(line) ? line.storageGB : createExactLowPlanHigh(getBootDiskGB(catalog))
   };
-});
+}
 
 /**
  * Returns an object storage BOM line with `storageGB` set to the host disk space it needs. Other lines are unchanged.
@@ -283,7 +302,7 @@ export function convertObjectStorageToHostDiskGB(line: TraceableBomLine): Tracea
  * Returns whether a BOM line consists of bare-metal nodes, each on its own server. It is false for a line of pods, such
  * as Thanos, because pods share servers.
  */
-export function isBareMetalNodeLine({nodes}: Pick<TraceableBomLine, "nodes">, {scenario}: PricingContext): boolean {
+export function isBareMetalNodeLine({nodes}: Pick<TraceableBomLine, "nodes">, {scenario}: RateContext): boolean {
   return usesBareMetalNodes(scenario) && branchOnModelValues((count) => count > 0, nodes.plan);
 }
 

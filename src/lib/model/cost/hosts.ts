@@ -12,7 +12,6 @@ import {
   type LowPlanHighKey
 } from "../../common/engine/estimates.js";
 import {defineVariadicFormula, type Formula, formatOperandsInChunks} from "../../common/engine/formula.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   branchOnModelValues,
   branchOnNestedModelValues,
@@ -25,7 +24,7 @@ import {
   toNumberFromOneSample,
   toNumbersFromOneSample
 } from "../../common/engine/value.js";
-import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
 import type {DesignConstraints} from "../design/design.js";
 import {
   computeHostCountLowerBound,
@@ -50,7 +49,7 @@ import {
   needsDedicatedCores,
   roundUpToVmSizes
 } from "./host-packing.js";
-import {createObjectDeduplicator, memoizeByBomLineSize, memoizeByHostPrices} from "./price-cache.js";
+import {cacheByRates, createObjectDeduplicator, toAnonymousMachines} from "./price-cache.js";
 import {
   attributeCostToBomLine,
   type CostLinesAndUnpricedItems,
@@ -62,6 +61,7 @@ import {
   type PlanForPricing,
   type PricingContext,
   pickBomLineHardwareNeeds,
+  type RateContext,
   type TraceableBomLineHardwareNeeds,
   type TraceableCostLine
 } from "./pricing.js";
@@ -90,7 +90,7 @@ export function priceNewServers(
     regionLines.lines.length ? [{place: index + 1, ...countRegionHosts(regionLines, host, pricing)}] : []
   );
   const hardwareLines = regions.flatMap(({place, summary: {region}, hosts, drives}) =>
-    priceRegionHardware({place, region}, hosts, drives, size, host, pricing)
+    priceRegionHardware(pricing, {place, region}, hosts, drives, size, host)
   );
 
   return {
@@ -100,30 +100,19 @@ export function priceNewServers(
   };
 }
 
-const MAX_CACHED_SERVER_COUNTS = 16;
-
 /** Prices a region's servers and hard drives. The result is cached, because most months of a forecast add no server. */
-const priceRegionHardware = memoize(
+const priceRegionHardware = cacheByRates(
   (
+    rates,
     site: {readonly place: number; readonly region: string},
     hosts: LowPlanHigh<ModelValue>,
     drives: LowPlanHigh<ModelValue> | undefined,
     size: string,
-    host: HostCapacityAndWatts,
-    pricing: PricingContext
+    host: HostCapacityAndWatts
   ) => [
-    ...buildServerCostLines(site, hosts, {size, ...host}, pricing),
-    ...(drives ? buildHardDriveCostLines(site, drives, pricing) : [])
-  ],
-  // There is one `host` object for each evaluator, server model and set of prices.
-  ({place, region}, hosts, drives, _size, host) => [
-    host,
-    place,
-    region,
-    ...Object.values(hosts),
-    ...Object.values(drives ?? {})
-  ],
-  MAX_CACHED_SERVER_COUNTS
+    ...buildServerCostLines(site, hosts, {size, ...host}, rates),
+    ...(drives ? buildHardDriveCostLines(site, drives, rates) : [])
+  ]
 );
 
 function computePowerDraw(
@@ -426,29 +415,29 @@ export function priceVmsOnExistingHosts(plan: PlanForPricing, pricing: PricingCo
   const host = computeHostCapacityAndWatts(pricing);
   const machines = plan.bill.map((line) => roundUpToVmSizes(line, pricing));
   const hosted = groupBomLinesByHostRegion(machines, host, pricing);
-  const share = getHostSharePricer(pricing);
+  const share = (line: TraceableBomLine) => priceMachinesOnHosts(pricing, toAnonymousMachines(line));
   return {
     lines: hosted.flatMap(({lines}) => lines.map((line) => copyCostLineToBomLine(line, share(line)))),
     unpriced: hosted.flatMap(({unpriced}) => unpriced)
   };
 }
 
-/** Returns a cached function that prices a BOM line's share of the existing hosts. */
-const getHostSharePricer = memoizeByHostPrices((pricing) => {
-  const price = addSpareCost(computeServerMonthlyCost(pricing, ""), pricing);
-  const weight = computeHostWeight(computeHostCapacityAndWatts(pricing), pricing);
-  return memoizeByBomLineSize((line) => priceHostShare(line, {price, weight}, pricing));
+/** Prices the share of the existing hosts that a BOM line's machines use. */
+const priceMachinesOnHosts = cacheByRates((rates, line: BomLineMachines) => {
+  const price = addSpareCost(computeServerMonthlyCost(rates, ""), rates);
+  const weight = computeHostWeight(computeHostCapacityAndWatts(rates), rates);
+  return priceHostShare(line, {price, weight}, rates);
 });
 
 /** Returns the monthly cost per usable host, by spreading the cost of a cluster's spare hosts over its other hosts. */
-function addSpareCost(month: ModelValue, pricing: PricingContext): ModelValue {
+function addSpareCost(month: ModelValue, pricing: RateContext): ModelValue {
   return figure("Amortized monthly cost per host, including spares", "USD/month")`
     {cost per host}${month} × {hosts in the cluster}${getOnPremCostParameter("hosts-in-cluster", pricing)}
     / max(1, {hosts in the cluster} − {spare hosts}${getOnPremCostParameter("reserve-hosts", pricing)})`;
 }
 
 /** Looks up the weights per vCPU, GiB of memory and GB of disk that are used to allocate host cost to VMs. */
-export function getHostCostAllocationWeights(pricing: PricingContext): {
+export function getHostCostAllocationWeights(pricing: RateContext): {
   readonly vcpu: ModelValue;
   readonly gib: ModelValue;
   readonly gb: ModelValue;
@@ -461,7 +450,7 @@ export function getHostCostAllocationWeights(pricing: PricingContext): {
  * Combines a host's vCPU, memory and disk into one weighted score for cost allocation. A VM that scores a tenth as much
  * pays a tenth of the host's cost. Cores are converted to vCPU at the default overcommit ratio.
  */
-function computeHostWeight(host: HostCapacityAndWatts, pricing: PricingContext): ModelValue {
+function computeHostWeight(host: HostCapacityAndWatts, pricing: RateContext): ModelValue {
   const {vcpu, gib, gb} = getHostCostAllocationWeights(pricing);
   const cores = figure(
     "vCPU per host",
@@ -475,9 +464,9 @@ function computeHostWeight(host: HostCapacityAndWatts, pricing: PricingContext):
 }
 
 function priceHostShare(
-  line: TraceableBomLine,
+  line: BomLineMachines,
   host: {price: ModelValue; weight: ModelValue},
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine {
   const {vcpu, gib, gb} = getHostCostAllocationWeights(pricing);
   const {critical, other: defaultRatio} = getCpuOvercommitRatios(pricing);

@@ -5,11 +5,10 @@ import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../../common/engine/common-formu
 import {buildLowPlanHigh, type LowPlanHigh, type LowPlanHighKey} from "../../common/engine/estimates.js";
 import {type Formula, formula} from "../../common/engine/formula.js";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {createValueCitingTableCell, figure, type ModelValue} from "../../common/engine/value.js";
 import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
-import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import {type BomLineMachines, getNodeOrInstanceCount} from "../base/bill.js";
 import {
   type CloudRegionOfferings,
   computeMinVolumeGiBForIops,
@@ -26,7 +25,7 @@ import {
   type CostCategory,
   createCostLine,
   getEffectivePriceWithCitation,
-  type PricingContext,
+  type RateContext,
   type TraceableCostLine
 } from "./pricing.js";
 
@@ -53,9 +52,6 @@ export interface CloudInstanceCharge {
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
-/** Lists the items on the cloud bill for one node: instance hours, data disk and boot disk. The result is cached. */
-export const listCloudInstanceCharges = memoize(findPurchases, (candidate) => [candidate]);
-
 type Tier = Pick<PriceRow, "above" | "upTo">;
 
 /** Returns formula text for the part of a quantity within a price tier, such as "max(0, min(x, 500) − 100)". */
@@ -76,7 +72,8 @@ export const formatDivisionExpression = (name: string, parts: number): string =>
 export const formatGbToVolumeGiBExpression = (minGiB: number, gb: string): string =>
   `max(${minGiB}, ceil(${gb} / ${GB_PER_GIB}))`;
 
-function findPurchases(
+/** Lists the items on the cloud bill for one node: instance hours, data disk and boot disk. */
+export function listCloudInstanceCharges(
   candidate: PricedInstanceWithDisks,
   need: InstanceRequirements,
   market: CloudRegionOfferings
@@ -179,7 +176,7 @@ function buildTierPurchases(
  * Returns the low, planned or high estimate of a BOM line's node count, or its replica count if the line describes
  * pods.
  */
-export function getBomLineNodeCount(line: TraceableBomLine, bound: LowPlanHighKey): ModelValue {
+export function getBomLineNodeCount(line: BomLineMachines, bound: LowPlanHighKey): ModelValue {
   return getNodeOrInstanceCount(line)[bound];
 }
 
@@ -190,9 +187,9 @@ export function getBomLineNodeCount(line: TraceableBomLine, bound: LowPlanHighKe
  * such as an extra volume or price tier, has a quantity of 0 in the other estimates.
  */
 export function priceCloudInstanceCharges(
-  line: TraceableBomLine,
+  line: BomLineMachines,
   bought: LowPlanHigh<readonly CloudInstanceCharge[]>,
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine[] {
   const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part: itemName}) => itemName));
   return Array.from(parts, (itemName) => {
@@ -211,9 +208,9 @@ function withZeroQuantity(purchase: CloudInstanceCharge): CloudInstanceCharge {
 }
 
 function pricePurchase(
-  line: TraceableBomLine,
+  line: BomLineMachines,
   bought: LowPlanHigh<CloudInstanceCharge>,
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine {
   const {part: itemName, kind, row} = bought.plan;
   const identity = {
@@ -240,7 +237,7 @@ function pricePurchase(
   return createCostLine(identity, unitPrice, quantity, row, pricing, computeUpfront(bought, unitPrice, quantity));
 }
 
-function computeUnitPrice({row, offer}: CloudInstanceCharge, pricing: PricingContext): ModelValue {
+function computeUnitPrice({row, offer}: CloudInstanceCharge, pricing: RateContext): ModelValue {
   const price = getEffectivePriceWithCitation(row, pricing);
   if (!offer?.discounted) return price;
   const {book} = pricing;

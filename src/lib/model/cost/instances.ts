@@ -4,7 +4,6 @@ import {sum} from "d3-array";
 import {HOURS_PER_MONTH} from "../../common/engine/common-formulas.js";
 import type {lowPlanHighKeys} from "../../common/engine/estimates.js";
 import {gbToGib} from "../../common/engine/formula-compiler.js";
-import {memoize} from "../../common/engine/memoize.js";
 import type {ModelValue} from "../../common/engine/value.js";
 import {formatList, formatNumber} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
@@ -13,8 +12,7 @@ import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import type {InstanceTypeRow, PriceRow, VolumeTypeRow} from "../../inputs/catalog/price-schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../inputs/catalog/vocabulary.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
-import {findPriceTiers, getEffectivePriceUsd} from "./pricing.js";
+import {findPriceTiers, getEffectivePriceUsd, type RateSettings} from "./pricing.js";
 
 /** The requirements that one node places on a cloud instance and its disks. */
 export interface InstanceRequirements {
@@ -103,27 +101,7 @@ export type InstanceSearchResult =
   | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoMatchingInstanceReason);
 
 /** Finds the cheapest instance that meets a node's requirements. Ties go to fewer vCPU, then less memory, then ID. */
-export const findCheapestInstance = memoize(searchOfferings, (need, market) => [market, getRequirementsKey(need)]);
-
-function getRequirementsKey({
-  vcpu,
-  memoryGiB,
-  storageGB,
-  systemGB,
-  iops,
-  writeMBps,
-  latencyMs,
-  critical,
-  divisible
-}: InstanceRequirements): string {
-  return `${vcpu} ${memoryGiB} ${storageGB} ${systemGB} ${iops} ${writeMBps} ${latencyMs} ${critical} ${divisible}`;
-}
-
-/**
- * Finds the cheapest instance on offer for a node. If none is large enough and the node is `divisible`, the node is
- * split across the fewest equal instances that fit.
- */
-function searchOfferings(need: InstanceRequirements, market: CloudRegionOfferings): InstanceSearchResult {
+export function findCheapestInstance(need: InstanceRequirements, market: CloudRegionOfferings): InstanceSearchResult {
   for (let parts = 1; parts <= (need.divisible ? MAX_PARTS : 1); parts++) {
     const perInstance = divideRequirements(need, parts);
     const [chosen, ...runnersUp] = findCandidates(perInstance, market, parts);
@@ -235,7 +213,7 @@ export interface PricedInstanceType {
 export interface CloudRegionOfferings {
   readonly book: PriceBook;
   readonly region: string;
-  readonly scenario: Scenario;
+  readonly scenario: RateSettings;
   /** The instance types on sale, with the cheapest first. */
   readonly offers: readonly PricedInstanceType[];
   readonly volumes: readonly PricedVolume[];
@@ -244,19 +222,9 @@ export interface CloudRegionOfferings {
 }
 
 /**
- * Returns the instance types and volume types on sale in a cloud region, with their prices. The result is cached,
- * because the site replans on every input change.
+ * Returns the instance types and volume types on sale in a cloud region, with their prices.
  */
-export const getCloudRegionOfferings = memoize(
-  buildRegionOfferings,
-  (book, region, {commitment, architecture, discountPercent, prices}) => [
-    book,
-    JSON.stringify([region, commitment, architecture, discountPercent, prices])
-  ],
-  64
-);
-
-function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenario): CloudRegionOfferings {
+export function getCloudRegionOfferings(book: PriceBook, region: string, scenario: RateSettings): CloudRegionOfferings {
   const volumes = listPricedVolumes(book, region, scenario);
   return {
     book,
@@ -274,7 +242,7 @@ function buildOffers(
   shape: InstanceTypeRow,
   book: PriceBook,
   region: string,
-  scenario: Scenario
+  scenario: RateSettings
 ): PricedInstanceType[] {
   if (scenario.architecture !== "any" && shape.architecture !== scenario.architecture) return [];
   const price = findInstancePrice(book, region, shape.instance, scenario.commitment);
@@ -435,10 +403,10 @@ export interface PricedVolume {
   readonly disk: readonly PriceRow[];
   /** The prices per provisioned IOPS. */
   readonly iops: readonly PriceRow[];
-  readonly scenario: Scenario;
+  readonly scenario: RateSettings;
 }
 
-function listPricedVolumes(book: PriceBook, region: string, scenario: Scenario): PricedVolume[] {
+function listPricedVolumes(book: PriceBook, region: string, scenario: RateSettings): PricedVolume[] {
   return book.volumes.flatMap((volume) => {
     const name = volume.id.slice(volume.id.indexOf("/") + 1);
     const rows = (unit: string) => findPriceTiers(book, region, `${name}/${unit}`);

@@ -1,45 +1,53 @@
 // Caches pricing results across BOM lines of the same size, and across the plans of a forecast.
 
 import {memoize} from "../../common/engine/memoize.js";
-import {getActiveEvaluator} from "../../common/engine/value.js";
-import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
-import type {TraceableBomLine} from "../base/bill.js";
-import type {PricingContext} from "./pricing.js";
+import type {BomLineMachines} from "../base/bill.js";
+import {cacheInPlanner} from "../base/planner.js";
+import {type RateContext, rateSettingKeys} from "./pricing.js";
 
-/**
- * Memoizes a function of a BOM line so that lines of the same size share a result. A fleet can have many management
- * clusters, but they come in few sizes. A size is identified by its `total` object, so resize a line with
- * `createBomLineHardware()` instead of copying it.
- */
-export function memoizeByBomLineSize<Args extends unknown[], T>(
-  compute: (line: TraceableBomLine, ...args: Args) => T
-): (line: TraceableBomLine, ...args: Args) => T {
-  return memoize(compute, (line, ...args) => [
-    getActiveEvaluator(),
-    ...args,
-    line.total,
-    line.unsharedVcpu,
-    line.latencyMs,
-    line.iops,
-    line.writeMBps
-  ]);
+/** Returns a BOM line's machines without its ID and location, so that lines of the same size are equal. */
+export function toAnonymousMachines(line: BomLineMachines): Required<BomLineMachines> {
+  const {
+    role,
+    hostsEtcd,
+    nodes,
+    instances,
+    instanceRange,
+    vcpu,
+    unsharedVcpu,
+    memoryGiB,
+    storageGB,
+    iops,
+    writeMBps,
+    latencyMs
+  } = line;
+  return {
+    id: "",
+    region: "",
+    managementCluster: null,
+    role,
+    hostsEtcd,
+    nodes,
+    instances,
+    instanceRange,
+    vcpu,
+    unsharedVcpu,
+    memoryGiB,
+    storageGB,
+    iops,
+    writeMBps,
+    latencyMs
+  };
 }
 
-/**
- * Caches a calculation across fleets of different sizes. The only scenario settings that it may read are the price
- * overrides and whether nodes run on bare metal.
- */
-export function memoizeByHostPrices<Args extends unknown[], T>(
-  compute: (pricing: PricingContext, ...args: Args) => T
-): (pricing: PricingContext, ...args: Args) => T {
-  return memoize(compute, ({catalog, book, scenario}, ...args) => [
-    getActiveEvaluator(),
-    catalog,
-    book,
-    scenario.prices,
-    usesBareMetalNodes(scenario),
-    ...args
-  ]);
+/** Works like `cacheInPlanner()` for a calculation that reads the catalog's price book and the rate settings. */
+export function cacheByRates<Args extends unknown[], T>(
+  compute: (rates: RateContext, ...args: Args) => T
+): (rates: Omit<RateContext, "book">, ...args: Args) => T {
+  return cacheInPlanner(rateSettingKeys, ({catalog, scenario}, ...args: Args) => {
+    if (!catalog.prices) throw new Error(`price book ${scenario.priceBook} is not loaded`);
+    return compute({book: catalog.prices, scenario, catalog}, ...args);
+  });
 }
 
 /** Returns a function that maps objects with equal keys to the first such object, so that `===` can compare them. */

@@ -17,7 +17,7 @@ import {
 } from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
-import {memoizeByHostPrices} from "./price-cache.js";
+import {cacheByRates} from "./price-cache.js";
 import {
   createCostLine,
   findCostParameterRow,
@@ -25,6 +25,7 @@ import {
   getLikelyCostParameter,
   getOnPremCostParameter,
   type PricingContext,
+  type RateContext,
   type TraceableCostLine,
   userSuppliedPriceCitation
 } from "./pricing.js";
@@ -45,7 +46,7 @@ export interface HostCapacityAndWatts {
 const perModelParameters = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
 
 /** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
-export function getServerModelCostParameter(name: string, size: string, pricing: PricingContext): ModelValue {
+export function getServerModelCostParameter(name: string, size: string, pricing: RateContext): ModelValue {
   const isSized = size !== "" && perModelParameters.some((sizedName) => sizedName === name);
   return getLikelyCostParameter(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
 }
@@ -101,9 +102,9 @@ const hostWatts = formula(
 );
 
 /** Computes the VM capacity and power draw of a server model, optionally with hard drives for object storage. */
-export const computeHostCapacityAndWatts = memoizeByHostPrices(buildHostCapacityAndWatts);
+export const computeHostCapacityAndWatts = cacheByRates(buildHostCapacityAndWatts);
 
-function buildHostCapacityAndWatts(pricing: PricingContext, size = "", hasDrives = false): HostCapacityAndWatts {
+function buildHostCapacityAndWatts(pricing: RateContext, size = "", hasDrives = false): HostCapacityAndWatts {
   const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => getServerModelCostParameter(name, size, pricing)));
   const allocatable = (what: string, unit: string, name: string) =>
@@ -147,7 +148,7 @@ interface Equipment {
 }
 
 /** Returns the price, power draw and support rate of one server's hard drives. */
-export function getHardDrivePriceAndPower(pricing: PricingContext): Equipment {
+export function getHardDrivePriceAndPower(pricing: RateContext): Equipment {
   const input = (name: string) => getOnPremCostParameter(name, pricing);
   const watts = figure("Hard drive power draw per server", "W")`
     {TB}${input("drives-tb")} × {W/TB}${input("watts-per-drives-tb")}`;
@@ -157,7 +158,7 @@ export function getHardDrivePriceAndPower(pricing: PricingContext): Equipment {
 /**
  * Returns annual support as a fraction of a server's price: the user's rate if set, or else the server model's rate.
  */
-function getSupportRate(size: string, pricing: PricingContext): ModelValue {
+function getSupportRate(size: string, pricing: RateContext): ModelValue {
   const [, defaultRow] = findCostParameterRow("onprem/support-rate", pricing.book);
   const modelRateId = `onprem/${size}/support-rate`;
   const isOverridden =
@@ -171,7 +172,7 @@ function getSupportRate(size: string, pricing: PricingContext): ModelValue {
 const yearlyShare = formula("{price} × {annual rate} / 12");
 
 /** Returns the amortized monthly cost of one server in USD, including support, licenses, electricity and rack space. */
-export const computeServerMonthlyCost = memoizeByHostPrices((pricing, size: string): ModelValue => {
+export const computeServerMonthlyCost = cacheByRates((pricing, size: string): ModelValue => {
   const {watts} = computeHostCapacityAndWatts(pricing, size);
   const input = (name: string) => getServerModelCostParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
@@ -195,9 +196,9 @@ export function computeDepreciationShareOfHostCost(pricing: PricingContext): Mod
 }
 
 /** Returns the amortized monthly cost of one server's hard drives in USD, including support, power and rack space. */
-export const computeHardDriveMonthlyCost = memoizeByHostPrices(
-  (pricing): ModelValue => computeMonthlyCost("Hard drive cost", getHardDrivePriceAndPower(pricing), pricing)
-);
+export function computeHardDriveMonthlyCost(pricing: RateContext): ModelValue {
+  return computeMonthlyCost("Hard drive cost", getHardDrivePriceAndPower(pricing), pricing);
+}
 
 /** The formula for straight-line depreciation per month, over a period of at least one month. */
 const monthlyDepreciation = formula("{price} / max(1, {depreciation months})");
@@ -209,7 +210,7 @@ const kilowattHours = formula("{hosts} × {W per host} / 1000 × 730 × {PUE}");
 function computeMonthlyCost(
   name: string,
   {price, watts, support}: Equipment,
-  pricing: PricingContext,
+  pricing: RateContext,
   ...extraCosts: ModelValue[]
 ): ModelValue {
   const input = (id: string) => getOnPremCostParameter(id, pricing);
@@ -237,7 +238,7 @@ export function buildServerCostLines(
   site: Site,
   hosts: LowPlanHigh<ModelValue>,
   {size, watts}: HostCapacityAndWatts & {readonly size: string},
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine[] {
   const input = (name: string) => getServerModelCostParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
@@ -256,7 +257,7 @@ export function buildServerCostLines(
 export function buildHardDriveCostLines(
   site: Site,
   servers: LowPlanHigh<ModelValue>,
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine[] {
   const fields = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
   return priceEquipment(fields, getHardDrivePriceAndPower(pricing), servers, pricing);
@@ -266,7 +267,7 @@ function priceEquipment(
   {place, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
   {price, watts, support: rate}: Equipment,
   count: LowPlanHigh<ModelValue>,
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine[] {
   const input = (id: string) => getOnPremCostParameter(id, pricing);
   const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: ModelValue[]) =>
@@ -314,7 +315,7 @@ export function createOnPremCostLine(
   {id, region, kind, item, unit, priced}: HostLine,
   price: ModelValue,
   quantity: LowPlanHigh<ModelValue>,
-  pricing: PricingContext
+  pricing: RateContext
 ): TraceableCostLine {
   const [, row] = findCostParameterRow(`onprem/${priced}`, pricing.book);
   const identity = {id, region, kind, item, unit, priceId: row.id, lineId: null, role: null, managementCluster: null};

@@ -7,7 +7,7 @@ import type {AuxiliaryControllerRow} from "../../inputs/catalog/demand-schemas.j
 import {findRowById} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type AuxiliaryControllerId, auxiliaryControllerLabels} from "../../inputs/catalog/vocabulary.js";
-import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, ClusterContext} from "../base/context.js";
 import {countHostedControlPlanes} from "./hosted-control-planes.js";
 
 /**
@@ -40,7 +40,7 @@ const cappedOperatorCoresFormula = formula("min({base usage} + {usage per unit} 
  */
 export function estimateAuxiliaryControllerResources(
   load: ClusterAndMachineCounts,
-  context: SizingContext
+  context: ClusterContext
 ): AuxiliaryControllerCpuAndMemory[] {
   const {catalog, scenario} = context;
   return catalog.auxiliaryControllers.flatMap((row) => {
@@ -59,7 +59,7 @@ export function estimateAuxiliaryControllerResources(
 function estimateController(
   {id, per}: AuxiliaryControllerRow,
   units: ModelValue,
-  {catalog, constant}: SizingContext
+  {catalog, constant}: ClusterContext
 ): AuxiliaryControllerCpuAndMemory {
   const findConstant = (name: string) => (findRowById(catalog.constants, name) ? constant(name) : undefined);
   const listOperands = (resource: "memory" | "cpu") => {

@@ -8,7 +8,6 @@ import {
 } from "../../common/engine/common-formulas.js";
 import {createExactLowLikelyHigh, type LowLikelyHigh} from "../../common/engine/estimates.js";
 import {defineVariadicFormula, formula} from "../../common/engine/formula.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   createValueCitingScenarioField,
   createValueCitingTableCell,
@@ -33,14 +32,14 @@ import {
 import {capiVersions, type Scenario} from "../../inputs/scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../inputs/scenario/scenario.js";
 import {
+  type ClusterContext,
   countClustersInProfiles,
   estimateTotalLoadToCreateClusters,
   evaluateLoadMetricFormula,
   type ManagedMachineCountsByRole,
-  type SizingContext,
   sumOverClustersAndMachines
 } from "../base/context.js";
-import {classifyFleetScaleTier} from "../base/guide.js";
+import {cacheInPlanner} from "../base/planner.js";
 import {type AuxiliaryControllerCpuAndMemory, estimateAuxiliaryControllerResources} from "./auxiliary-controllers.js";
 
 type TotalKey = "reconcilesPerSecond" | "controllerQps" | "controllerMemoryGiB" | "controllerCores";
@@ -126,7 +125,7 @@ export interface ControllerReconcileAndApiLoad {
  */
 export function estimateControllerPodResources(
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): ControllerCpuAndMemoryBreakdown {
   const reconciles = computeProviderReconcileRate(load, context);
   const pods = capiControllerManagerIds.map((id) => estimateManagerPod(id, reconciles, load, context));
@@ -151,7 +150,7 @@ export function estimateControllerPodResources(
 export function estimateControllerReconcileAndApiLoad(
   pods: readonly PodDemand<CapiControllerManagerId>[],
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): ControllerReconcileAndApiLoad {
   const {constant} = context;
   const reconcilers = context.catalog.reconcilers.map((row) => estimateReconciler(row, load, context));
@@ -189,7 +188,7 @@ export const reconcilerConcurrencyFormula = formula(
 function estimateReconciler(
   row: CapiReconcilerConcurrencyFlagRow,
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): ReconcilerRateAndConcurrency {
   const {constant, rule} = context;
   const objects = countReconciledObjects(row, getWatchedLoad(row.manager, load, context));
@@ -230,7 +229,7 @@ function estimateManagerPod(
   id: CapiControllerManagerId,
   reconcile: ModelValue,
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): PodDemand<CapiControllerManagerId> {
   const {constant, input} = context;
   const watched = getWatchedLoad(id, load, context);
@@ -251,7 +250,7 @@ function estimateManager(
   {id, memoryGiB, cores}: PodDemand<CapiControllerManagerId>,
   reconcilers: readonly ReconcilerRateAndConcurrency[],
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): ManagerDemand {
   const {constant} = context;
   const watched = getWatchedLoad(id, load, context);
@@ -271,7 +270,7 @@ function estimateManager(
 
 export function estimateMemoryGiBPerControllerManager(
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): LowLikelyHigh<ModelValue>[] {
   return capiControllerManagerIds.map((id) => estimatePeakMemory(id, load, context));
 }
@@ -293,7 +292,7 @@ const peakMemory = formula(
 function estimatePeakMemory(
   id: CapiControllerManagerId,
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const {constant} = context;
   const work = reconcilesClusters(id)
@@ -310,7 +309,7 @@ function estimatePeakMemory(
 function estimateCacheMemory(
   id: CapiControllerManagerId,
   load: ManagedMachineCountsByRole,
-  {constant, counts}: SizingContext
+  {constant, counts}: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const memoryPer = (unit: string) => constant(`${id}-memory-per-${unit}`);
   const memory = figure(`${capiControllerManagerDisplayNames[id]} cache memory`, "MiB");
@@ -338,7 +337,7 @@ function estimateRestartMinutes(
   id: CapiControllerManagerId,
   qps: ModelValue | null,
   {clusters, machines}: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ) {
   if (!reconcilesClusters(id)) return null;
 
@@ -375,7 +374,7 @@ function estimateApiCalls(
   id: CapiControllerManagerId,
   reconcilers: readonly ReconcilerRateAndConcurrency[],
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ) {
   const {constant, rule} = context;
   const rates =
@@ -405,20 +404,15 @@ function estimateApiCalls(
   return {callsPerSecond, defaultQps, tunedQps};
 }
 
-const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiControllerId) =>
-  findControllerDefaultRow(catalog, component, "qps", capiVersions.at(-1) ?? "")
-);
-
 /**
  * Returns a controller manager's default client QPS in the newest Cluster API release, as a one-item list. That default
  * came from scale tests, so Headroom never recommends less. The list is empty for fleets in the Small scale tier and
  * for providers with their own releases.
  */
-function listNewerQpsDefaults(id: CapiControllerManagerId, context: SizingContext): ModelValue[] {
+function listNewerQpsDefaults(id: CapiControllerManagerId, context: ClusterContext): ModelValue[] {
   const component = getControllerManagerComponentId(id, context.scenario);
-  if (!component || isVersionedSeparatelyFromCapi(component) || classifyFleetScaleTier(context).id === "small")
-    return [];
-  const row = newestQps(context.catalog, component);
+  if (!component || isVersionedSeparatelyFromCapi(component) || context.fleetTier() === "small") return [];
+  const row = findControllerDefaultRow(context.catalog, component, "qps", capiVersions.at(-1) ?? "");
   return row ? [createValueCitingTableCell("capi/flag-defaults.csv", row, "value")] : [];
 }
 
@@ -426,14 +420,14 @@ function listNewerQpsDefaults(id: CapiControllerManagerId, context: SizingContex
  * Returns how many clusters, machines and machine pools the infrastructure provider reconciles per second. Its other
  * reconciles are left out, because they do not call the API server.
  */
-function computeProviderApiReconcileRate(load: ManagedMachineCountsByRole, context: SizingContext): ModelValue {
+function computeProviderApiReconcileRate(load: ManagedMachineCountsByRole, context: ClusterContext): ModelValue {
   const pools = load.pools ? [load.pools.count] : [];
   const objects = [load.clusters, load.machines, ...pools];
   const combined = sumValues("Provider clusters, machines and pools", "objects", objects);
   return computeResyncRate("Provider cluster and machine reconcile rate", combined, "infrastructure", context);
 }
 
-function computeProviderReconcileRate(load: ManagedMachineCountsByRole, context: SizingContext): ModelValue {
+function computeProviderReconcileRate(load: ManagedMachineCountsByRole, context: ClusterContext): ModelValue {
   const {counts} = context;
   const objects = sumOverClustersAndMachines(
     {label: "Provider objects", unit: "objects"},
@@ -447,7 +441,7 @@ function computeResyncRate(
   label: string,
   objects: ModelValue,
   manager: CapiControllerManagerId,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   return figure(label, "reconciles/s", resyncsPerSecondFormula, objects, syncPeriod(manager, context));
 }
@@ -477,37 +471,26 @@ export function isInfrastructureProviderComponent(component: string): boolean {
  * Returns a controller manager's sync period in minutes: the scenario's value, or controller-runtime's default if the
  * manager has no way to change it.
  */
-function syncPeriod(manager: CapiControllerManagerId, context: SizingContext): ModelValue {
+function syncPeriod(manager: CapiControllerManagerId, context: ClusterContext): ModelValue {
   const fixed = manager === "infrastructure" && getProviderMetadata(context.scenario.provider).hasFixedSyncPeriod;
   return (fixed ? getFlagDefault(manager, "sync-period-min", context) : undefined) ?? context.input("syncPeriodMin");
 }
 
-const findFlagDefaultRow = memoize(
-  (
-    {scenario, catalog}: SizingContext,
-    manager: CapiControllerManagerId,
-    setting: CapiControllerSettingId,
-    reconciler: string
-  ) => {
+const findFlagDefaultRow = cacheInPlanner(
+  ["provider", "capiVersion", "providerVersion"],
+  ({scenario, catalog}, manager: CapiControllerManagerId, setting: CapiControllerSettingId, reconciler: string) => {
     const component = getControllerManagerComponentId(manager, scenario);
     return (
       component &&
       findControllerDefaultRow(catalog, component, setting, resolveComponentVersion(component, scenario), reconciler)
     );
-  },
-  ({catalog, scenario: {provider, capiVersion, providerVersion}}, ...lookupKeys) => [
-    catalog,
-    provider,
-    capiVersion,
-    providerVersion,
-    ...lookupKeys
-  ]
+  }
 );
 
 function getFlagDefault(
   manager: CapiControllerManagerId,
   setting: CapiControllerSettingId,
-  context: SizingContext,
+  context: ClusterContext,
   reconciler = ""
 ): ModelValue | null {
   const row = findFlagDefaultRow(context, manager, setting, reconciler);
@@ -534,7 +517,7 @@ export function resolveComponentVersion(
 function getWatchedLoad(
   manager: CapiControllerManagerId,
   load: ManagedMachineCountsByRole,
-  {scenario}: SizingContext
+  {scenario}: ClusterContext
 ): ManagedMachineCountsByRole {
   const {classes, controlPlaneMachines} = scenario;
   if (manager !== "kcp") return load;
@@ -570,7 +553,7 @@ export interface ProvisioningTimeAndIpAddresses {
 
 export function estimateProvisioningTimeAndIpAddresses(
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): ProvisioningTimeAndIpAddresses {
   const machines = createExactLowLikelyHigh(load.machines);
   const {seconds, atOnce} = getMachineProvisioningSpeed(context);
@@ -598,7 +581,7 @@ export interface MachineProvisioningSpeed {
 export function getMachineProvisioningSpeed({
   scenario,
   catalog
-}: Pick<SizingContext, "scenario" | "catalog">): MachineProvisioningSpeed {
+}: Pick<ClusterContext, "scenario" | "catalog">): MachineProvisioningSpeed {
   const {provider, prismCreateSeconds, prismConcurrency} = scenario;
   const published = (id: string) => getThreePointEstimateByRowId("rollout/constants.csv", catalog.rolloutConstants, id);
   const concurrencyId = `created-at-once-${provider}`;

@@ -36,6 +36,7 @@ import {
 } from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {
+  type ClusterContext,
   countFleetMachines,
   countManagedMachines,
   createSizingContext,
@@ -47,7 +48,6 @@ import {
   type ManagedMachineCountsByRole,
   type ManagementClusterFleetShare,
   resolveCoefficientIdForCapiVersion,
-  type SizingContext,
   sumOverClustersAndMachines
 } from "../base/context.js";
 import {
@@ -150,7 +150,7 @@ type LazyDemandKey =
 export function estimateManagementClusterDemand(
   fleetShare: ManagementClusterFleetShare,
   nodes: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): TraceableManagementClusterDemand {
   const load = countManagedMachines(fleetShare, context);
   const objectLoad = keepOnlyMachinesWithMachineObject(load);
@@ -193,7 +193,7 @@ export function estimateManagementClusterDemand(
 /** Multiplies the estimated demand by the calibration factors that were measured on a running management cluster. */
 function applyCalibration<Sized extends Pick<TraceableManagementClusterDemand, MeasurableFigure>>(
   demand: Sized,
-  {scenario}: SizingContext
+  {scenario}: ClusterContext
 ): Sized {
   const measured = metricKeysMeasurableWithoutPrometheus.flatMap((key) => {
     const times = scenario.measured[key];
@@ -239,7 +239,7 @@ const shardCountFormula = defineVariadicFormula(
  */
 function estimateShards(
   {clusters, machines}: ManagedMachineCountsByRole,
-  {rule, limit}: SizingContext
+  {rule, limit}: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const byClusters = [clusters, rule("clusters-per-shard")];
   const strict = evaluateLoadMetricFormula(
@@ -338,7 +338,7 @@ export const etcdMemoryFormula = formula("({base memory} + {memory per database 
 function estimateControlPlaneDemand(
   load: ManagedMachineCountsByRole,
   nodes: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): ControlPlaneDemand {
   const {constant, rule, input} = context;
   const otherOperators = estimateTotalNonCapiOperatorApiLoad(load, context);
@@ -402,7 +402,7 @@ interface StoredSizes {
 function estimateStoredSizes(
   load: ManagedMachineCountsByRole,
   otherOperators: TotalNonCapiOperatorApiLoad | null,
-  context: SizingContext
+  context: ClusterContext
 ): StoredSizes {
   const {constant, counts, input} = context;
   const size = constant("object-size");
@@ -443,7 +443,7 @@ function estimateDatabaseSize(
   writes: LowLikelyHigh<ModelValue>,
   {logicalMB}: StoredSizes,
   otherOperators: TotalNonCapiOperatorApiLoad | null,
-  context: SizingContext
+  context: ClusterContext
 ): DatabaseSize {
   const {constant} = context;
   const base = constant("base-database");
@@ -485,7 +485,7 @@ type DatabaseSize = Pick<ControlPlaneDemand, "etcdDbMB" | "etcdCleanMB">;
 function raiseToMeasuredDatabaseSize(
   database: DatabaseSize,
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): DatabaseSize {
   const {id, sizedBy} = getPlatformWithEnabledComponents(context).row;
   if (sizedBy !== "use") return database;
@@ -502,7 +502,7 @@ function estimateSteadyWrites(
   load: ManagedMachineCountsByRole,
   nodes: ModelValue,
   otherOperators: TotalNonCapiOperatorApiLoad | null,
-  context: SizingContext
+  context: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const {constant} = context;
   // Outside upgrades, the writes are node leases, leader leases, events and machine status patches.
@@ -532,7 +532,7 @@ function estimateApiServerDemand(
   objects: LowLikelyHigh<ModelValue>,
   sizes: StoredSizes,
   otherOperators: TotalNonCapiOperatorApiLoad | null,
-  context: SizingContext
+  context: ClusterContext
 ): ApiServerDemand {
   const {constant, input} = context;
   const cachedMB = estimateCachedObjectHeap(sizes, otherOperators, context);
@@ -581,7 +581,7 @@ export const apiServerCacheHeapMBFormula = defineVariadicFormula(
 function estimateCachedObjectHeap(
   {clusterApiMB, nativeMB}: StoredSizes,
   otherOperators: TotalNonCapiOperatorApiLoad | null,
-  context: SizingContext
+  context: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const {constant} = context;
   const custom = [servedVersions(context), constant("heap-per-custom-byte"), clusterApiMB];
@@ -608,7 +608,7 @@ const retainedWritesFormula = formula(
 
 function estimateWatchHistoryHeap(
   writes: LowLikelyHigh<ModelValue>,
-  context: SizingContext
+  context: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const {constant} = context;
   const terms = [writes, constant("burst-writes"), constant("history-seconds"), constant("history-share")];
@@ -618,7 +618,7 @@ function estimateWatchHistoryHeap(
     × {heap per custom resource byte}${constant("heap-per-custom-byte")} / 1000`;
 }
 
-function servedVersions({scenario: {capiVersion}, catalog}: SizingContext): ModelValue {
+function servedVersions({scenario: {capiVersion}, catalog}: ClusterContext): ModelValue {
   const row = catalog.capiVersions.find(({component, version}) => component === "capi" && version === capiVersion);
   if (!row) throw new Error(`${CAPI_VERSIONS_FILE}: ${capiVersion} is missing`);
   return createValueCitingTableCell(CAPI_VERSIONS_FILE, row, "servedVersions");
@@ -643,7 +643,7 @@ export const metricSeriesMemoryGBFormula = formula(
 function estimateMonitoringDemand(
   load: ManagedMachineCountsByRole,
   nodes: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): MonitoringDemand {
   const {constant, input} = context;
   const capiSeries = createExactLowLikelyHigh(
@@ -681,7 +681,7 @@ function estimateMonitoringDemand(
 export function estimateMetricSeriesBySource(
   capiSeries: LowLikelyHigh<ModelValue>,
   nodes: ModelValue,
-  {constant}: SizingContext
+  {constant}: ClusterContext
 ): Operand[] {
   const nodeSeries = figure("Series from management nodes", "series")`
     ${constant("series-per-management-node")} × ${nodes}`;
@@ -692,7 +692,7 @@ function estimateTotalSeries(
   load: ManagedMachineCountsByRole,
   nodes: ModelValue,
   capiSeries: LowLikelyHigh<ModelValue>,
-  context: SizingContext
+  context: ClusterContext
 ): LowLikelyHigh<ModelValue> {
   const terms = estimateMetricSeriesBySource(capiSeries, nodes, context);
   if (context.scenario.centraliseMetrics) terms.push(estimateWorkloadClusterSeries(load, context));
@@ -700,7 +700,7 @@ function estimateTotalSeries(
 }
 
 /** Estimates the total series that a management cluster's workload clusters send when metrics are centralized. */
-export function estimateWorkloadClusterSeries(load: ManagedMachineCountsByRole, context: SizingContext): Operand {
+export function estimateWorkloadClusterSeries(load: ManagedMachineCountsByRole, context: ClusterContext): Operand {
   if (context.scenario.seriesPerCluster === "auto") return estimateSeriesFromClusterSize(load, context);
   return figure("Series from workload clusters", "series")`${context.input("seriesPerCluster")} × ${load.clusters}`;
 }
@@ -711,7 +711,7 @@ const ACM_OBSERVABILITY_FILE = "upstream/acm-observability.csv";
  * Estimates the workload clusters' metric series by interpolating between Red Hat's published counts of filtered series
  * for a one-node and a six-node cluster.
  */
-function estimateSeriesFromClusterSize(load: ManagedMachineCountsByRole, context: SizingContext): Operand {
+function estimateSeriesFromClusterSize(load: ManagedMachineCountsByRole, context: ClusterContext): Operand {
   // Each control plane counts as one machine without pods, so that spreading the same machines over more clusters never
   // lowers the result.
   const {scenario, catalog, constant} = context;

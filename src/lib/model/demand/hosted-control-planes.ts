@@ -1,7 +1,7 @@
 // Sizes the workers that run hosted control planes, which are workload control planes that run as pods on the
 // management cluster.
 
-import {group, pairs} from "d3-array";
+import {pairs} from "d3-array";
 import {
   maxFormula,
   minFormula,
@@ -21,8 +21,14 @@ import {
 import type {HostedControlPlaneUsageRow} from "../../inputs/catalog/demand-schemas.js";
 import {findRowById, getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
 import {type BomLineHardware, createBomLineHardware} from "../base/bill.js";
-import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
+import {
+  type ClusterAndMachineCounts,
+  type ClusterContext,
+  countClustersInProfiles,
+  type SizingContext
+} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
 
@@ -31,7 +37,7 @@ const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
  */
 export function countHostedControlPlanes(
   {clusters}: Pick<ClusterAndMachineCounts, "clusters">,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue | null {
   const {scenario} = context;
   const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
@@ -60,7 +66,7 @@ const labels = {
  */
 export function getHostedControlPlaneRequirement(
   figure: Exclude<keyof typeof labels, "nodeVolumes">,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   return (
     getEnteredValue(figure, context) ??
@@ -68,7 +74,7 @@ export function getHostedControlPlaneRequirement(
   );
 }
 
-function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext): ModelValue | undefined {
+function getEnteredValue(figure: keyof typeof labels, {scenario}: ClusterContext): ModelValue | undefined {
   const entered = scenario.hostedFigures[figure];
   const [label, unit] = labels[figure];
   return entered === undefined ? undefined : createValueCitingScenarioField("hostedFigures", label, unit, entered);
@@ -77,17 +83,13 @@ function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext)
 function listHostedSizes({
   scenario,
   catalog
-}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedControlPlaneUsageRow[] {
-  return groupSizesByProduct(catalog.hostedFlavours).get(scenario.hostedControlPlanes) ?? [];
+}: Pick<ClusterContext, "scenario" | "catalog">): readonly HostedControlPlaneUsageRow[] {
+  return catalog.hostedFlavours.filter(({flavour}) => flavour === scenario.hostedControlPlanes);
 }
-
-const groupSizesByProduct = memoize((rows: readonly HostedControlPlaneUsageRow[]) =>
-  group(rows, (row): string => row.flavour)
-);
 
 /** Returns the vendor's data for the smallest control plane size of the selected implementation, such as HyperShift. */
 export function getSmallestHostedControlPlaneSize(
-  context: Pick<SizingContext, "scenario" | "catalog">
+  context: Pick<ClusterContext, "scenario" | "catalog">
 ): HostedControlPlaneUsageRow {
   const [first] = listHostedSizes(context);
   if (!first) throw new Error(`${HOSTED_CONTROL_PLANES_FILE}: no row for ${context.scenario.hostedControlPlanes}`);
@@ -121,7 +123,7 @@ function sumRequests(
   bound: LowPlanHighKey,
   hosted: ModelValue,
   {clusters, machines}: ClusterAndMachineCounts,
-  context: SizingContext
+  context: ClusterContext
 ) {
   const {scenario} = context;
   const [, unit] = labels[requestKey];
@@ -141,7 +143,7 @@ function sumRequests(
     ]);
     const inFleet = figure(label, unit, sumOfProductsFormula, ...terms);
     return figure(`${label} in this management cluster`, unit)`
-      {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", scenario.clusters)}
+      {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", sumClustersAndMachinesInProfiles(scenario.classes).clusters)}
       × {fleet requests}${inFleet}`;
   }
 
@@ -164,7 +166,7 @@ function sumRequests(
 
 function findSizeForWorkers(
   workers: number,
-  context: Pick<SizingContext, "scenario" | "catalog">
+  context: Pick<ClusterContext, "scenario" | "catalog">
 ): HostedControlPlaneUsageRow {
   return (
     listHostedSizes(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ??
@@ -195,7 +197,7 @@ export function detectUndersizedHostedControlPlanes(
  * Sizes a worker node for hosted control planes. If its limit on attached volumes restricts how many control planes it
  * can run, its CPU and memory are reduced to match.
  */
-const sizeHostedNode = memoize((context: SizingContext) => {
+const sizeHostedNode = memoize((context: ClusterContext) => {
   const {rule, catalog, scenario} = context;
   const row = findRowById(catalog.rolloutConstants, `node-volumes-${scenario.provider}`);
   const volumes =
@@ -240,7 +242,7 @@ const nodeCountFormula = formula(
   "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
 );
 
-export const countHostedControlPlanePods = (clusters: ModelValue, context: SizingContext): ModelValue =>
+export const countHostedControlPlanePods = (clusters: ModelValue, context: ClusterContext): ModelValue =>
   figure(
     "Hosted control plane pods",
     "pods",
@@ -265,7 +267,7 @@ export interface HostedControlPlaneResourceTotal {
  */
 export function computeHostedControlPlaneResourceTotals(
   load: ClusterAndMachineCounts,
-  context: SizingContext,
+  context: ClusterContext,
   bound: LowPlanHighKey = "plan",
   areAllUpgraded = false
 ): HostedControlPlaneResourceTotal[] {
@@ -336,7 +338,7 @@ export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneR
 /** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
 export function buildHostedControlPlaneBomLine(
   load: ClusterAndMachineCounts,
-  context: SizingContext
+  context: ClusterContext
 ): BomLineHardware | null {
   if (countHostedControlPlanes(load, context) === null) return null;
   const nodes = buildLowPlanHigh((bound) =>
@@ -368,7 +370,7 @@ export interface HostedControlPlaneEtcdFootprint {
 
 export function estimateHostedControlPlaneEtcdUsage(
   clusters: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): HostedControlPlaneEtcdFootprint {
   const objects = figure("Hosted control plane objects", "objects")`
     {pods}${countHostedControlPlanePods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;

@@ -14,7 +14,7 @@ import {
   estimateCompactorScratchDiskGB,
   estimateStoredDaysByResolution
 } from "../../inputs/tiers/thanos-blocks.js";
-import {evaluateLoadMetricFormula, type SizingContext} from "../base/context.js";
+import {type ClusterContext, evaluateLoadMetricFormula, type SizingContext} from "../base/context.js";
 
 /** The storage that Thanos needs to retain a management cluster's metrics. */
 export interface ThanosStorageDemand {
@@ -28,7 +28,7 @@ export const objectStorageTBFormula = formula(
 
 export function estimateThanosStorageDemand(
   series: LowLikelyHigh<ModelValue>,
-  context: SizingContext
+  context: ClusterContext
 ): ThanosStorageDemand {
   const {constant, rule, input} = context;
   const scrape = input("scrapeSeconds");
@@ -45,7 +45,7 @@ export function estimateThanosStorageDemand(
 /** Converts the days that are stored at each resolution to the days of raw samples that take the same space. */
 function countRawEquivalentDays(
   {raw, fiveMinute, hourly}: Record<"raw" | "fiveMinute" | "hourly", Operand>,
-  {constant, rule, input}: SizingContext
+  {constant, rule, input}: ClusterContext
 ): Operand {
   const scrape = input("scrapeSeconds");
   const share = (resolution: string) =>

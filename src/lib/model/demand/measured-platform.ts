@@ -9,7 +9,7 @@ import {
 } from "../../common/engine/value.js";
 import type {MeasuredPlatformUsageRow} from "../../inputs/catalog/platform-schemas.js";
 import type {PlatformId} from "../../inputs/catalog/vocabulary.js";
-import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, ClusterContext} from "../base/context.js";
 import {type CpuAndMemory, evaluateCpuAndMemoryFormulas} from "../base/resources.js";
 
 const PLATFORM_USAGE_FILE = "platform/use.csv";
@@ -21,7 +21,7 @@ type BenchmarkPair = readonly [lower: MeasuredPlatformUsageRow, upper: MeasuredP
 export function interpolateBenchmarkedCpuAndMemory(
   id: PlatformId,
   {clusters}: ClusterCount,
-  context: SizingContext
+  context: ClusterContext
 ): CpuAndMemory {
   const benchmarks = findNearestBenchmarks(id, clusters, context);
   return evaluateCpuAndMemoryFormulas("Platform usage", (tag, key) =>
@@ -33,13 +33,13 @@ export function interpolateBenchmarkedCpuAndMemory(
 export function interpolateBenchmarkedEtcdSizeMB(
   id: PlatformId,
   {clusters}: ClusterCount,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   const benchmarks = findNearestBenchmarks(id, clusters, context);
   return interpolate(figure("Benchmarked etcd database size", "MB"), "etcdDbMB", benchmarks, clusters);
 }
 
-function findNearestBenchmarks(id: PlatformId, clusters: ModelValue, {catalog}: SizingContext): BenchmarkPair {
+function findNearestBenchmarks(id: PlatformId, clusters: ModelValue, {catalog}: ClusterContext): BenchmarkPair {
   const rows = catalog.platformUse.filter(({platform}) => platform === id);
   const upperIndex = branchOnModelValues(
     (count) => rows.findIndex((row, index) => index > 0 && count <= row.clusters),

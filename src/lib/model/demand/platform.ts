@@ -10,12 +10,10 @@ import {
 } from "../../common/engine/common-formulas.js";
 import type {LowLikelyHigh, LowLikelyHighKey} from "../../common/engine/estimates.js";
 import {defineVariadicFormula, formula} from "../../common/engine/formula.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   createValueCitingScenarioField,
   createValueCitingTableCell,
   figure,
-  getActiveEvaluator,
   type ModelValue,
   type Operand
 } from "../../common/engine/value.js";
@@ -28,7 +26,13 @@ import type {
 } from "../../inputs/catalog/platform-schemas.js";
 import {addOnOperatorIds} from "../../inputs/catalog/vocabulary.js";
 import {listEnabledComponentIds, resolvePlatformId} from "../../inputs/scenario/platform.js";
-import {type ManagedMachineCountsByRole, type SizingContext, sumOverClustersAndMachines} from "../base/context.js";
+import {
+  type ClusterContext,
+  type ManagedMachineCountsByRole,
+  type SizingContext,
+  sumOverClustersAndMachines
+} from "../base/context.js";
+import {cacheInPlanner, type SettingsContext} from "../base/planner.js";
 import {
   applyFormulaToCpuAndMemory,
   type CpuAndMemory,
@@ -45,7 +49,7 @@ import {
 export const PLATFORMS_FILE = "platform/platforms.csv";
 const COMPONENTS_FILE = "platform/components.csv";
 
-export const getDefaultWorkerNodeSize = ({rule}: SizingContext): CpuAndMemory => ({
+export const getDefaultWorkerNodeSize = ({rule}: ClusterContext): CpuAndMemory => ({
   vcpu: rule("worker-vcpu"),
   memoryGiB: rule("worker-memory")
 });
@@ -80,23 +84,22 @@ export interface PlatformWithEnabledComponents {
 
 export {resolvePlatformId};
 
-export const getPlatformWithEnabledComponents = memoize(buildPlatform, ({scenario, catalog}) => [
-  getActiveEvaluator(),
-  catalog,
-  resolvePlatformId(scenario),
-  scenario.components,
-  scenario.tenants
-]);
+const platformSettingKeys = ["platform", "provider", "edition", "components", "tenants"] as const;
+
+export const getPlatformWithEnabledComponents = cacheInPlanner(platformSettingKeys, buildPlatform);
 
 /**
  * Returns whether the platform's benchmarked usage covers Prometheus. The benchmark does not cover the metrics that
  * workload clusters send to a central Prometheus.
  */
-export function isPrometheusInPlatformBenchmark(context: SizingContext): boolean {
+export function isPrometheusInPlatformBenchmark(context: ClusterContext): boolean {
   return getPlatformWithEnabledComponents(context).row.sizedBy === "use" && !context.scenario.centraliseMetrics;
 }
 
-function buildPlatform({scenario, catalog}: SizingContext): PlatformWithEnabledComponents {
+function buildPlatform({
+  scenario,
+  catalog
+}: SettingsContext<(typeof platformSettingKeys)[number]>): PlatformWithEnabledComponents {
   const row = getRowById(catalog.platforms, resolvePlatformId(scenario), PLATFORMS_FILE);
   const enabled = listEnabledComponentIds(scenario, row).map((componentId) => ({
     row: getRowById(catalog.components, componentId, COMPONENTS_FILE),
@@ -172,7 +175,7 @@ const growingRequestFormula = formula(
 export function estimateComponentRequests(
   component: InstalledPlatformComponent,
   load: HubLoad,
-  context: SizingContext
+  context: ClusterContext
 ): CpuAndMemory {
   const {row, count} = component;
   if (component.watchers.length) return estimateRequestsWithCaches(component, load, context, "likely");
@@ -208,7 +211,7 @@ const isGitops = (id: string) => id === "argo-cd" || id === "flux";
  * Adjusts a component's benchmarked memory per object (GiB) for the size of the user's objects. For Argo CD and Flux,
  * size means resources per application. For a custom operator, it means kB. Other components are not adjusted.
  */
-function scaleMemoryPerObject(id: string, measured: ModelValue, context: SizingContext): ModelValue {
+function scaleMemoryPerObject(id: string, measured: ModelValue, context: ClusterContext): ModelValue {
   if (id !== "own" && !isGitops(id)) return measured;
   const customOperatorRow = getRowById(context.catalog.tenants, "own", TENANTS_FILE);
 
@@ -231,7 +234,7 @@ function scaleMemoryPerObject(id: string, measured: ModelValue, context: SizingC
 export function countWatchedObjects(
   {watches}: PodMemoryPerCachedObjectRow,
   load: HubLoad,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   if (watches === "objects") return load.objects.likely;
   const secrets = sumOverClustersAndMachines({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
@@ -248,7 +251,7 @@ const memoryWithCaches = defineVariadicFormula(
 function estimateRequestsWithCaches(
   component: InstalledPlatformComponent,
   load: HubLoad,
-  context: SizingContext,
+  context: ClusterContext,
   level: LowLikelyHighKey
 ): CpuAndMemory {
   const {row, count, watchers} = component;
@@ -295,7 +298,7 @@ export function estimateComponentRequestRange(
  * Returns how many objects a platform component stores per workload cluster, or null if it stores none. Unless the
  * scenario sets the count, Argo CD and Flux store one object per application.
  */
-export function getComponentObjectCountPerCluster(id: string, context: SizingContext): ModelValue | null {
+export function getComponentObjectCountPerCluster(id: string, context: ClusterContext): ModelValue | null {
   const {scenario, input} = context;
   const entered = scenario.tenants[id];
   if (entered !== undefined)
@@ -310,7 +313,7 @@ export function getComponentObjectCountPerCluster(id: string, context: SizingCon
 export function countComponentObjects(
   {id, label}: PlatformComponentRow,
   clusters: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   const countPerCluster = getComponentObjectCountPerCluster(id, context) ?? zero(`${label} objects`, "objects");
   return figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
@@ -320,7 +323,7 @@ export function countComponentObjects(
 export function sumPlatformRequests(
   platform: PlatformWithEnabledComponents,
   load: HubLoad,
-  context: SizingContext
+  context: ClusterContext
 ): CpuAndMemory {
   const growing = platform.components
     .filter(growsWithFleet)
@@ -341,7 +344,7 @@ export function sumPlatformRequests(
  */
 export function computeCpuAndMemoryReservedForPlatform(
   load: HubLoad,
-  context: SizingContext
+  context: ClusterContext
 ): CpuAndMemory | undefined {
   const platform = getPlatformWithEnabledComponents(context);
   const {row} = platform;
@@ -383,7 +386,7 @@ export interface TotalNonCapiOperatorApiLoad {
  */
 export function estimateTotalNonCapiOperatorApiLoad(
   load: ManagedMachineCountsByRole,
-  context: SizingContext
+  context: ClusterContext
 ): TotalNonCapiOperatorApiLoad | null {
   const operators = listApiLoadPerNonCapiOperator(load, context);
   const hosted = countHostedControlPlanes(load, context);
@@ -413,7 +416,7 @@ const zero = (label: string, unit: string) => createValueCitingScenarioField("te
 /** Returns the load of each operator, other than Cluster API, that stores objects on a management cluster. */
 export function listApiLoadPerNonCapiOperator(
   {clusters}: Pick<ManagedMachineCountsByRole, "clusters">,
-  context: SizingContext
+  context: ClusterContext
 ): OperatorApiServerLoad[] {
   return addOnOperatorIds.flatMap((id) => {
     const countPerCluster = getComponentObjectCountPerCluster(id, context);
@@ -448,7 +451,7 @@ function estimateOperatorLoad(
   id: OperatorApiServerLoad["id"],
   countPerCluster: ModelValue,
   clusters: ModelValue,
-  context: SizingContext
+  context: ClusterContext
 ): OperatorApiServerLoad {
   const row: AddonOperatorApiLoadRow = getRowById(context.catalog.tenants, id, TENANTS_FILE);
   const {label} = row;
@@ -478,7 +481,7 @@ function getOperatorParameter(
   row: AddonOperatorApiLoadRow,
   column: "meanKB" | "crds" | "watchers",
   unit: string,
-  {scenario}: SizingContext
+  {scenario}: ClusterContext
 ): ModelValue {
   const entered = row.id === "own" ? scenario.ownTenant[column] : undefined;
   if (entered === undefined) return createValueCitingTableCell(TENANTS_FILE, row, column);

@@ -3,13 +3,11 @@
 import {least} from "d3-array";
 import {maxFormula, minFormula, percentOfTotalFormula} from "../../common/engine/common-formulas.js";
 import {type Formula, formula} from "../../common/engine/formula.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   branchOnModelValues,
   createValueCitingTableCell,
   type DataRowWithCitation,
   figure,
-  getActiveEvaluator,
   type ModelValue,
   type ModelValuesAsNumbers,
   type NumericColumnKey,
@@ -28,8 +26,9 @@ import {
 } from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import type {SizingContext} from "../base/context.js";
+import {createFormulaContext, type FormulaContext} from "../base/context.js";
 import type {ScalingGuideTierAndPosition} from "../base/guide.js";
+import {cacheInPlanner} from "../base/planner.js";
 
 /** A performance target or recommended setting for etcd or the API server, such as fsync latency, with its source. */
 export interface TraceablePerformanceTarget {
@@ -100,7 +99,7 @@ interface TargetCandidate {
 function buildTargets(
   tier: ScalingGuideTierId,
   row: StorageRow | undefined,
-  context: SizingContext
+  context: FormulaContext<TargetSettingKey>
 ): TraceablePerformanceTarget[] {
   const prefersUpstream = !getSizingMethodTraits(context.scenario).usesScaleTiers;
   const host: BomComponentRole = prefersUpstream || tier === "small" || tier === "medium" ? "control-plane" : "etcd";
@@ -114,7 +113,7 @@ function chooseTarget(
   role: BomComponentRole,
   [metric, unit, strictest]: MetricSpec,
   candidates: readonly TargetCandidate[],
-  {scenario}: SizingContext
+  {scenario}: FormulaContext<TargetSettingKey>
 ): TraceablePerformanceTarget {
   const decisive = candidates.find(({decides}) => decides);
   const alternatives = candidates.map(({alternative}) => alternative);
@@ -145,7 +144,7 @@ function listCandidates(
   metric: RecommendedControlPlaneSettingId,
   tier: ScalingGuideTierId,
   row: StorageRow | undefined,
-  {catalog}: SizingContext
+  {catalog}: FormulaContext<TargetSettingKey>
 ): TargetCandidate[] {
   const settings = (file: string, rows: readonly RecommendedControlPlaneSettingRow[], scope: ScalingGuideTierId) =>
     rows
@@ -218,7 +217,10 @@ function readStorageCandidates(
  * Adjusts etcd's heartbeat interval or election timeout target for the network round-trip time. The adjusted value also
  * replaces upstream's minimum in `alternatives`. Source: etcd documentation, tuning.
  */
-function adjustForRtt(target: TraceablePerformanceTarget, {rule, input}: SizingContext): TraceablePerformanceTarget {
+function adjustForRtt(
+  target: TraceablePerformanceTarget,
+  {rule, input}: FormulaContext<TargetSettingKey>
+): TraceablePerformanceTarget {
   const {metric, source} = target;
   if (metric !== "heartbeat" && metric !== "election") return target;
 
@@ -242,7 +244,7 @@ function adjustForRtt(target: TraceablePerformanceTarget, {rule, input}: SizingC
 
 function addQuotaAlarm(
   target: TraceablePerformanceTarget,
-  {catalog, rule}: SizingContext
+  {catalog, rule}: FormulaContext<TargetSettingKey>
 ): TraceablePerformanceTarget[] {
   if (target.metric !== "quota" || typeof target.value === "string") return [target];
   const row = getModelParameterRow(catalog, "quota-alarm");
@@ -290,21 +292,22 @@ export function widenPromqlRangeWindows(
   );
 }
 
-const getCachedTargets = memoize(
-  buildTargets,
-  (tier, row, {catalog, scenario}) => [getActiveEvaluator(), catalog, tier, row, scenario.basis, scenario.rttMs],
-  200
+const targetSettingKeys = ["basis", "rttMs", "capiVersion"] as const;
+type TargetSettingKey = (typeof targetSettingKeys)[number];
+
+const getCachedTargets = cacheInPlanner(targetSettingKeys, (settings, tier: ScalingGuideTierId, rowIndex: number) =>
+  buildTargets(tier, settings.catalog.storagePerformance[rowIndex], createFormulaContext(settings))
 );
 
 /** Returns the etcd and API server performance targets for a scale tier and a workload cluster count. */
 export function selectPerformanceTargets(
   tier: ScalingGuideTierAndPosition["tier"],
   clusters: ModelValue,
-  context: SizingContext
+  context: FormulaContext<TargetSettingKey>
 ): readonly TraceablePerformanceTarget[] {
-  const row = branchOnModelValues(
-    (count) => context.catalog.storagePerformance.findLast((row) => row.clustersFrom <= count),
+  const rowIndex = branchOnModelValues(
+    (count) => context.catalog.storagePerformance.findLastIndex((row) => row.clustersFrom <= count),
     clusters
   );
-  return getCachedTargets(tier, row, context);
+  return getCachedTargets(context, tier, rowIndex);
 }

@@ -1,8 +1,7 @@
 // Evaluates one management cluster. The checks run in stages from fastest to slowest, so that a search can stop early.
 
 import {memoize} from "../../common/engine/memoize.js";
-import {figure, lazy, type ModelValue} from "../../common/engine/value.js";
-import {classifyFleetScaleTier} from "../base/guide.js";
+import {defineLazyProperties, figure, lazy, type ModelValue} from "../../common/engine/value.js";
 import {type CapacityLimitUsage, utilizationFormula} from "../base/limits.js";
 import type {ClusterDemand} from "../design/demand.js";
 import type {NodePool} from "../design/design.js";
@@ -10,6 +9,7 @@ import {
   checkAllCapacityLimits,
   checkCountLimits,
   checkLimitsRelievedByScaleOut,
+  checkOneLimit,
   checkUntunableLimits
 } from "./limit-usage.js";
 import {measurePools, type PoolUsage} from "./pool-usage.js";
@@ -21,14 +21,14 @@ export interface CountEvaluation {
   readonly sizeRatio: ModelValue;
 }
 
-export const evaluateCounts = memoize(({counts, layout, shards, context}: ClusterDemand): CountEvaluation => {
+export const evaluateCounts = memoize(({counts, isSharded, shards, context}: ClusterDemand): CountEvaluation => {
   const label = "Workload clusters relative to the largest benchmarked hub";
   return {
     usages: checkCountLimits({
-      layout,
+      isSharded,
       shards,
       demand: counts(),
-      fleetTier: classifyFleetScaleTier(context).id,
+      fleetTier: context.fleetTier(),
       context
     }),
     sizeRatio: figure(label, "ratio", utilizationFormula, counts().clusters, context.rule("hub-clusters"))
@@ -46,13 +46,13 @@ export interface ClusterEvaluation {
 }
 
 export const evaluateCluster = memoize((pools: readonly NodePool[], demand: ClusterDemand): ClusterEvaluation => {
-  const {layout, shards, context} = demand;
+  const {isSharded, shards, context} = demand;
   const input = () => ({
-    layout,
+    isSharded,
     shards,
     demand: demand.load(),
     rows: pools,
-    fleetTier: classifyFleetScaleTier(context).id,
+    fleetTier: context.fleetTier(),
     context
   });
   const scaleOutUsages = lazy(() => checkLimitsRelievedByScaleOut(input(), evaluateCounts(demand).usages));
@@ -64,3 +64,17 @@ export const evaluateCluster = memoize((pools: readonly NodePool[], demand: Clus
     pools: lazy(() => measurePools(pools, demand))
   };
 });
+
+/** Returns a management cluster's usage of one limit. It estimates the load and reads the pools only if the limit needs them. */
+export function evaluateOneLimit(
+  id: string,
+  getPools: () => readonly NodePool[],
+  demand: ClusterDemand
+): CapacityLimitUsage | undefined {
+  const {isSharded, shards, context} = demand;
+  const input = defineLazyProperties(
+    {isSharded, shards, fleetTier: context.fleetTier(), context},
+    {demand: demand.load, rows: getPools}
+  );
+  return checkOneLimit(id, input, demand.counts);
+}

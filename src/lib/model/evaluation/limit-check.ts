@@ -3,10 +3,9 @@
 import type {ModelValue} from "../../common/engine/value.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {BomLineHardware} from "../base/bill.js";
-import type {ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
+import type {ClusterContext, ManagedMachineCountsByRole} from "../base/context.js";
 import type {CapacityLimitUsage} from "../base/limits.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
-import type {ManagementClusterLayoutId} from "../placement/placement.js";
 
 /** The role, node count and node size of a BOM line, which are the only fields that capacity limit checks read. */
 export type NodeGroupCountAndSize = Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
@@ -15,10 +14,10 @@ export type NodeGroupCountAndSize = Pick<BomLineHardware, "role" | "hostsEtcd" |
 export interface CapacityLimitCheckInput {
   readonly demand: TraceableManagementClusterDemand;
   readonly rows: readonly NodeGroupCountAndSize[];
-  readonly layout: ManagementClusterLayoutId;
+  readonly isSharded: boolean;
   readonly fleetTier: ScalingGuideTierId;
   readonly shards: ModelValue;
-  readonly context: SizingContext;
+  readonly context: ClusterContext;
 }
 
 /** Returns a management cluster's usage of one limit, or `undefined` if the limit does not apply. */

@@ -20,9 +20,14 @@ import {
   providers
 } from "../../inputs/catalog/vocabulary.js";
 import type {FieldDefinition} from "../../inputs/scenario/field-kinds.js";
-import {type FieldKey, scenarioFields} from "../../inputs/scenario/fields.js";
+import {scenarioFields} from "../../inputs/scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import {getCapacityLimitRow, type SizingContext} from "../base/context.js";
+import {
+  type ClusterContext,
+  type ClusterSettingKey,
+  getCapacityLimitRow,
+  type ManagedMachineCountsByRole
+} from "../base/context.js";
 import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} from "../base/limits.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {etcdQuotaAlertMBFormula, type TraceableManagementClusterDemand} from "../demand/demand.js";
@@ -79,6 +84,18 @@ export function checkUntunableLimits(
   scaleOutUsages: readonly CapacityLimitUsage[]
 ): CapacityLimitUsage[] {
   return runChecks(listUntunableChecks(checkInput.context.catalog), checkInput, scaleOutUsages);
+}
+
+/** Checks one limit. A limit on counts does not read `checkInput.demand` or `checkInput.rows`. */
+export function checkOneLimit(
+  id: string,
+  checkInput: CapacityLimitCheckInput,
+  counts: () => ManagedMachineCountsByRole
+): CapacityLimitUsage | undefined {
+  const {isSharded, shards, fleetTier, context} = checkInput;
+  const countCheck = countChecks.find(([other]) => other === id)?.[1];
+  if (countCheck) return countCheck({isSharded, shards, demand: counts(), fleetTier, context});
+  return listChecks(context.catalog).find(([other]) => other === id)?.[1](checkInput);
 }
 
 /** Runs limit checks in order, except for the limits that already have a result in `known`. */
@@ -183,8 +200,8 @@ function checkPrometheusSeries({demand, rows, context}: CapacityLimitCheckInput)
   return createCapacityLimitUsage("series", seriesPerShard, context.limit("series"), "series", context);
 }
 
-function checkNamespaces({demand, layout, shards, context}: CapacityLimitCheckInput): CapacityLimitUsage {
-  const count = layout === "sharded" ? shards : demand.clusters;
+function checkNamespaces({demand, isSharded, shards, context}: CapacityLimitCheckInput): CapacityLimitUsage {
+  const count = isSharded ? shards : demand.clusters;
   return createCapacityLimitUsage(
     "namespaces",
     createExactLowLikelyHigh(count),
@@ -200,7 +217,7 @@ const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
  * Returns the node size that CPU and memory capacity limits are measured against: the largest available node under
  * calculated sizing, and the planned node otherwise.
  */
-function getNodeSizeForLimits({vcpu, memoryGiB}: NodeGroupCountAndSize, context: SizingContext): CpuAndMemory {
+function getNodeSizeForLimits({vcpu, memoryGiB}: NodeGroupCountAndSize, context: ClusterContext): CpuAndMemory {
   if (getSizingMethodTraits(context.scenario).resizesNodes) return getMaxNodeSize(context);
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
 }
@@ -470,13 +487,13 @@ function checkHostedControlPlanePods({demand, context}: CountLimitCheckInput): C
  * unset.
  */
 function createUserLimitChecks({id, field: key}: ManagementClusterLimitRow): Checks {
-  const field: FieldDefinition | undefined = scenarioFields[key as FieldKey];
+  const field: FieldDefinition | undefined = scenarioFields[key as ClusterSettingKey];
   if (field?.type !== "number" || !field.limitedMetric) return [];
   const {limitedMetric, unit} = field;
   const check: CapacityLimitCheckFunction = ({demand, context}) => {
     const {scenario, limit, input} = context;
-    if (scenario[key as FieldKey] === "none") return undefined;
-    const capacity = figure("Your limit", unit, percentOfTotalFormula, limit(id), input(key as FieldKey));
+    if (scenario[key as ClusterSettingKey] === "none") return undefined;
+    const capacity = figure("Your limit", unit, percentOfTotalFormula, limit(id), input(key as ClusterSettingKey));
     return createCapacityLimitUsage(id, toLowLikelyHigh(demand[limitedMetric]), capacity, unit, context);
   };
   return [[id, check]];

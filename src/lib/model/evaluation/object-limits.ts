@@ -17,13 +17,13 @@ import {
 } from "../../common/engine/value.js";
 import type {EtcdFootprintRow} from "../../inputs/catalog/demand-schemas.js";
 import {
+  type ClusterContext,
   computeEtcdFootprintBytes,
   computeEtcdFootprintKB,
   getCapacityLimitRow,
   getCountsByScalingUnit,
   listProviderObjectKinds,
   type ManagedMachineCountsByRole,
-  type SizingContext,
   type ValuesByScalingUnit
 } from "../base/context.js";
 import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} from "../base/limits.js";
@@ -154,7 +154,7 @@ const listResourceTypes = memoize((objectKinds: readonly EtcdFootprintRow[]): Re
  * Finds the benchmark that ran the most objects of `kind`, or returns `undefined` if there is none. `kind` is an
  * operator ID, a Kubernetes resource name, or "machine" for resource types with one object per machine.
  */
-const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
+const findLargestBenchmark = (kind: string, {catalog}: ClusterContext) =>
   catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);
 
 /**
@@ -165,7 +165,7 @@ export function checkObjectCountAgainstBenchmarkMax(
   kind: string,
   objects: ModelValue,
   subject: string,
-  context: SizingContext
+  context: ClusterContext
 ): CapacityLimitUsage | undefined {
   const row = findLargestBenchmark(kind, context);
   if (!row) return undefined;
@@ -224,7 +224,7 @@ type OperatorObjects = Pick<OperatorApiServerLoad, "id" | "label" | "objects" | 
  * Splits an operator's objects by resource type. Except for Flux, nearly all of an operator's objects have one type,
  * such as Argo CD's Application.
  */
-function splitByType(load: OperatorObjects, {rule}: SizingContext): OperatorObjects[] {
+function splitByType(load: OperatorObjects, {rule}: ClusterContext): OperatorObjects[] {
   if (load.id !== "flux") return [load];
   return Object.entries(fluxTypeShareRules).map(([label, shareRule]) => ({
     id: load.id,
@@ -256,7 +256,7 @@ export function checkTotalCustomResourceCountLimit({demand, context}: CapacityLi
  * Other layouts are assumed to use one namespace per cluster.
  */
 export function checkObjectsPerNamespaceLimit(checkInput: CapacityLimitCheckInput): CapacityLimitUsage | undefined {
-  return checkInput.layout === "sharded"
+  return checkInput.isSharded
     ? checkClosestType(checkInput, "objects-per-namespace", "bytes-per-namespace", checkInput.shards)
     : undefined;
 }

@@ -2,7 +2,6 @@
 
 import {greatest, group} from "d3-array";
 import {nonNegativeDifferenceFormula, sumFormula, sumValues} from "../../common/engine/common-formulas.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   branchOnModelValues,
   createValueCitingScenarioField,
@@ -152,10 +151,12 @@ export function checkProviderQuotas(fleet: QuotaCheckInput, catalog: Catalog): P
   return {quotas: checked.map(({quota}) => quota), unchecked: found.flatMap(({unchecked}) => unchecked ?? [])};
 }
 
-export const listProviderQuotaDefinitions = memoize(
-  (limits: Catalog["providerLimits"], provider: InfrastructureProviderId) =>
-    limits.filter((row) => row.provider === provider && row.remedy)
-);
+export function listProviderQuotaDefinitions(
+  limits: Catalog["providerLimits"],
+  provider: InfrastructureProviderId
+): Catalog["providerLimits"] {
+  return limits.filter((row) => row.provider === provider && row.remedy);
+}
 
 /** The resources that consume quotas in one region, or in all regions if `id` is "". */
 interface QuotaConsumers {

@@ -9,7 +9,7 @@ import {
   type Operand,
   toLowLikelyHigh
 } from "../../common/engine/value.js";
-import type {SizingContext} from "../base/context.js";
+import type {ClusterContext} from "../base/context.js";
 import {
   type CpuAndMemory,
   type CpuOrMemoryKey,
@@ -159,7 +159,7 @@ function sizeCompactNodeForLoad(
 function exceedsSeparateLayout(
   sizes: CpuAndMemory<Operand>,
   workerSize: CpuAndMemory,
-  context: SizingContext
+  context: ClusterContext
 ): boolean {
   const floor = getMinimumWorkerCountAndSize(context);
   const exceeds = (key: CpuOrMemoryKey) =>

@@ -13,7 +13,7 @@ import {
   type DedicatedNodesEligibleTierId,
   getBomTier
 } from "../../inputs/tiers/registry.js";
-import type {SizingContext} from "../base/context.js";
+import type {ClusterContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {isPrometheusInPlatformBenchmark} from "../demand/platform.js";
 import {computeTierShareOfOneWorkerNode, type HasDedicatedNodesByTier} from "./node-sizes.js";
@@ -31,7 +31,7 @@ export interface DedicatedNodesDecision extends BomTierEnablementDecision {
 export function decideIfTierGetsDedicatedNodes(
   tier: DedicatedNodesEligibleTierId,
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): DedicatedNodesDecision {
   const {setting, rules, isInMeasuredUsage} = getBomTier(tier)
     .switch as DedicatedNodesSettingDefinition<BomTierScenarioFieldKey>;
@@ -62,7 +62,7 @@ function hasReachedThreshold({load, threshold, isPercent}: DedicatedNodesThresho
 /** Decides whether each of etcd, observability and the controllers gets dedicated nodes in a management cluster. */
 export function decideWhichTiersGetDedicatedNodes(
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): HasDedicatedNodesByTier {
   const isDedicated = (tier: DedicatedNodesEligibleTierId) =>
     decideIfTierGetsDedicatedNodes(tier, demand, context).isOn;

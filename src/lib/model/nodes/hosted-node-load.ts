@@ -4,7 +4,7 @@
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {figure, type ModelValue, toLowPlanHigh} from "../../common/engine/value.js";
 import type {BomLineHardware} from "../base/bill.js";
-import type {SizingContext} from "../base/context.js";
+import type {ClusterContext} from "../base/context.js";
 import {type CpuAndMemory, cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
 import {getMaxNodeSize, mergeBomLinesKeepingLargerSizes} from "./node-groups.js";
 
@@ -20,7 +20,7 @@ const workersPerUnitRules = {
 export function upsizeControlPlaneForAddedWorkers(
   lines: readonly BomLineHardware[],
   hosted: BomLineHardware,
-  context: SizingContext
+  context: ClusterContext
 ): BomLineHardware[] {
   const required = computeControlPlaneSizeForWorkers(hosted, context);
   return lines.map((line) =>
@@ -31,7 +31,7 @@ export function upsizeControlPlaneForAddedWorkers(
 /** Returns the vCPU and memory (GiB) that each control plane node needs to serve the workers in `hosted`. */
 export function computeControlPlaneSizeForWorkers(
   hosted: BomLineHardware,
-  context: SizingContext
+  context: ClusterContext
 ): CpuAndMemory<LowPlanHigh<ModelValue>> {
   const maxNodeSize = getMaxNodeSize(context);
   return mapCpuAndMemory((key) =>

@@ -19,7 +19,7 @@ import type {VendorRecommendedNodeSizeRow} from "../../inputs/catalog/platform-s
 import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {BomComponentRole, PlatformId} from "../../inputs/catalog/vocabulary.js";
 import {type BomLineHardware, createBomLineHardware} from "../base/bill.js";
-import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, ClusterContext} from "../base/context.js";
 import {
   mapNodeGroupSizeFields,
   type NodeGroupSizeField,
@@ -72,7 +72,7 @@ type NodeGroupIdentity = Pick<BomLineHardware, "role" | "component" | "hostsEtcd
  */
 export function sizeNodeGroupsForEstimatedLoad(
   demand: TraceableManagementClusterDemand,
-  context: SizingContext,
+  context: ClusterContext,
   dedicated: HasDedicatedNodesByTier = decideWhichTiersGetDedicatedNodes(demand, context)
 ): BomLineHardware[] {
   const maxNodeSize = getMaxNodeSize(context);
@@ -139,7 +139,7 @@ export function sizeNodeGroupsForEstimatedLoad(
 export function upsizeScalingGuideBomToFitLoad(
   rows: readonly BomLineHardware[],
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): BomLineHardware[] {
   // A node group that hosts another tier carries both loads. The control plane hosts etcd up to the Medium scale tier.
   // The controllers run on the observability nodes in Small, and on the platform nodes in XL.
@@ -240,13 +240,13 @@ export function mergeBomLinesKeepingLargerSizes(guide: BomLineHardware, demand: 
 /**
  * Returns the assumed number of nodes in a management cluster, used to estimate its lease renewals and node metrics.
  */
-export function getAssumedManagementNodeCount(context: SizingContext): ModelValue {
+export function getAssumedManagementNodeCount(context: ClusterContext): ModelValue {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [getEtcdMemberCount(context), rule("controller-nodes")]);
 }
 
 /** Returns the largest available node: the price book's largest instance, or the largest on-premises VM. */
-export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): CpuAndMemory {
+export function getMaxNodeSize({scenario, catalog, rule}: ClusterContext): CpuAndMemory {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
   const largest = catalog.largestInstances[priceBook];
@@ -262,7 +262,7 @@ export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): CpuAnd
 export function raiseIopsTargetToDemand(
   targets: readonly TraceablePerformanceTarget[],
   demand: TraceableManagementClusterDemand,
-  {rule}: SizingContext
+  {rule}: ClusterContext
 ): TraceablePerformanceTarget[] {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
@@ -282,7 +282,7 @@ const VENDOR_SIZES_FILE = "platform/sizes.csv";
 export function hasVendorRecommendedNodeSize(
   {row}: PlatformWithEnabledComponents,
   role: BomComponentRole,
-  {catalog}: SizingContext
+  {catalog}: ClusterContext
 ): boolean {
   return row.sizedBy === "sizes" && catalog.makerSizes.some((size) => size.platform === row.id && size.role === role);
 }
@@ -293,7 +293,7 @@ export function hasVendorRecommendedNodeSize(
 export function lookUpVendorRecommendedNodeSize(
   id: PlatformId,
   {clusters, machines}: ClusterAndMachineCounts,
-  context: SizingContext
+  context: ClusterContext
 ): NodeCountAndSize<ModelValue> {
   const {catalog} = context;
   const row = branchOnModelValues(
@@ -324,7 +324,7 @@ export function lookUpVendorRecommendedNodeSize(
 export function estimatePlatformUsageFromVendorSizes(
   id: PlatformId,
   load: ClusterAndMachineCounts,
-  context: SizingContext
+  context: ClusterContext
 ): CpuAndMemory {
   const size = lookUpVendorRecommendedNodeSize(id, load, context);
   const used = formula("{utilization}% × {nodes} × {node size}");
@@ -351,7 +351,7 @@ function findVendorSizeRow(
 }
 
 /** Returns whether the platform runs on the control plane nodes, so that the cluster has no workers. */
-export function isPlatformOnControlPlane(platform: PlatformWithEnabledComponents, context: SizingContext): boolean {
+export function isPlatformOnControlPlane(platform: PlatformWithEnabledComponents, context: ClusterContext): boolean {
   return platform.row.sizedBy === "use" || hasVendorRecommendedNodeSize(platform, "control-plane", context);
 }
 

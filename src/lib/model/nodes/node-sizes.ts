@@ -27,7 +27,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import type {DedicatedNodesEligibleTierId} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware} from "../base/bill.js";
-import {keepOnlyMachinesWithMachineObject, type SizingContext} from "../base/context.js";
+import {type ClusterContext, keepOnlyMachinesWithMachineObject, type SizingContext} from "../base/context.js";
 import {type NodeGroupSizeField, nodeGroupSizeFieldLabels} from "../base/guide.js";
 import {
   applyFormulaToCpuAndMemory,
@@ -67,19 +67,19 @@ export interface NodeGroupSizingInput {
   /** The BOM tiers that run on dedicated nodes, and therefore add no load to the other node groups. */
   readonly dedicated?: Partial<HasDedicatedNodesByTier>;
   readonly demand: TraceableManagementClusterDemand;
-  readonly context: SizingContext;
+  readonly context: ClusterContext;
 }
 
 /** Records whether each of etcd, observability and the controllers runs on dedicated nodes. */
 export type HasDedicatedNodesByTier = Readonly<Record<DedicatedNodesEligibleTierId, boolean>>;
 
 /** Returns the number of etcd members: the scenario's value, or by default three, which tolerates one failure. */
-export function getEtcdMemberCount({scenario, rule, input}: SizingContext): ModelValue {
+export function getEtcdMemberCount({scenario, rule, input}: ClusterContext): ModelValue {
   return scenario.etcdMembers === "auto" ? rule("control-plane-nodes") : input("etcdMembers");
 }
 
 /** Returns the CPU and memory that pods may use on a default-size worker node, after per-node overhead and headroom. */
-function computeWorkerAllocatable({perNode}: PlatformWithEnabledComponents, context: SizingContext): CpuAndMemory {
+function computeWorkerAllocatable({perNode}: PlatformWithEnabledComponents, context: ClusterContext): CpuAndMemory {
   const standardSize = getDefaultWorkerNodeSize(context);
   const headroomPercent = context.input("headroomPercent");
   return applyFormulaToCpuAndMemory<ModelValue>(
@@ -102,7 +102,7 @@ interface TierLoad extends CpuAndMemory {
 function estimateTierLoad(
   tier: DedicatedNodesEligibleTierId,
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): TierLoad {
   switch (tier) {
     case "controllers":
@@ -136,7 +136,7 @@ function estimateTierLoad(
 export function computeTierShareOfOneWorkerNode(
   tier: DedicatedNodesEligibleTierId,
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   // The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
   // about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
@@ -168,7 +168,7 @@ type MetricsDemand = Pick<
   "series" | "prometheusMemoryGB" | "prometheusCores" | "stateMetricsMemoryGB"
 >;
 
-function allocatableOnMetricsNode(context: SizingContext): CpuAndMemory {
+function allocatableOnMetricsNode(context: ClusterContext): CpuAndMemory {
   const maxSize = {vcpu: context.rule("metrics-node-vcpu"), memoryGiB: context.rule("node-memory-cap")};
   return applyFormulaToCpuAndMemory<ModelValue>(
     "Capacity of the largest Prometheus node",
@@ -181,7 +181,7 @@ function allocatableOnMetricsNode(context: SizingContext): CpuAndMemory {
 /** Counts the dedicated Prometheus nodes: two, or more if the load exceeds two nodes of the maximum size. */
 function countPrometheusNodes(
   demand: MetricsDemand,
-  context: SizingContext,
+  context: ClusterContext,
   count = nodeCountForReplicasFormula
 ): LowLikelyHigh<ModelValue> {
   const needed = computePrometheusReplicaCapacity({demand, context});
@@ -200,7 +200,7 @@ function countPrometheusNodes(
 export function countPrometheusShards(
   demand: MetricsDemand,
   isOnDedicatedNodes: boolean,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   // With one shard per dedicated node, each node runs two shard replicas, so an odd number of nodes is fully used.
   const {limit, rule, input} = context;
@@ -370,7 +370,7 @@ export function computeApiServerCapacity({
 }
 
 /** Returns a target utilization in percent, lowered if necessary to leave the scenario's headroom. */
-function lowerTargetForHeadroom(label: string, targetPercent: ModelValue, {input}: SizingContext): ModelValue {
+function lowerTargetForHeadroom(label: string, targetPercent: ModelValue, {input}: ClusterContext): ModelValue {
   const headroomPercent = input("headroomPercent");
   return holdsForAllSamples((used, headroom) => used + headroom <= 100, targetPercent, headroomPercent)
     ? targetPercent
@@ -448,7 +448,7 @@ export function computePrometheusReplicaCapacity({
   context
 }: {
   demand: MetricsDemand;
-  context: SizingContext;
+  context: ClusterContext;
 }): CpuAndMemory<Operand> {
   const cores = demand.prometheusCores;
   const {rule, limit} = context;
@@ -557,7 +557,7 @@ export function sizeWorkersForClusterApiOnly(group: NodeGroupSizingInput): NodeC
   return dedicated.controllers ? getMinimumWorkerCountAndSize(context) : sizeControllerNodes(group);
 }
 
-export function getMinimumWorkerCountAndSize({rule}: SizingContext): NodeCountAndSize<ModelValue> {
+export function getMinimumWorkerCountAndSize({rule}: ClusterContext): NodeCountAndSize<ModelValue> {
   return {
     nodes: rule("controller-nodes"),
     vcpu: rule("node-vcpu-floor"),
@@ -652,7 +652,7 @@ export function sizePlatformWorkerNodes(
 /** Returns the likely memory (GiB) of the largest controller pod. */
 export function estimateLargestPodMemoryGiB(
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): ModelValue {
   const managers = [
     ...estimateMemoryGiBPerControllerManager(keepOnlyMachinesWithMachineObject(demand), context),
@@ -733,7 +733,7 @@ export function sizePrometheusVolumeGB<Retained extends Operand>(
   retainedGB: Retained,
   {rule}: Pick<SizingContext, "rule">
 ): FormulaResultForOperands<[Retained]>;
-export function sizePrometheusVolumeGB(retainedGB: Operand, {rule}: Pick<SizingContext, "rule">): Operand {
+export function sizePrometheusVolumeGB(retainedGB: Operand, {rule}: Pick<ClusterContext, "rule">): Operand {
   const needed = figure(
     "Disk required per Prometheus instance",
     "GB",
@@ -751,7 +751,7 @@ export function sizePrometheusVolumeGB(retainedGB: Operand, {rule}: Pick<SizingC
 export function estimateMonitoringRequests(
   {prometheus}: PlatformWithEnabledComponents,
   demand: TraceableManagementClusterDemand,
-  {rule}: SizingContext
+  {rule}: ClusterContext
 ): CpuAndMemory<Operand> {
   const replicas = rule("prometheus-replicas");
   const estimated = {

@@ -1,7 +1,7 @@
 // Decides whether a scenario's settings allow the compact topology, which has no workers.
 
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import type {SizingContext} from "../base/context.js";
+import type {ClusterContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {countHostedControlPlanes} from "../demand/hosted-control-planes.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
@@ -23,7 +23,7 @@ export type WorkerNodesRequiredReason = "guide" | "managed" | "platform" | "host
  */
 export function findSettingRequiringWorkerNodes(
   demand: TraceableManagementClusterDemand,
-  context: SizingContext
+  context: ClusterContext
 ): WorkerNodesRequiredReason | undefined {
   const {scenario} = context;
   if (getSizingMethodTraits(scenario).usesScaleTiers) return "guide";

@@ -11,7 +11,6 @@ import {
 } from "../../common/engine/apportion.js";
 import {ceilRatioFormula, sumFormula, sumValues} from "../../common/engine/common-formulas.js";
 import type {Formula} from "../../common/engine/formula.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   branchOnModelValues,
   createValueCitingScenarioField,
@@ -346,13 +345,9 @@ export function distributeFleetAcrossRegions(
   });
 }
 
-/**
- * Returns the workload clusters and machines in each region. The result is cached, because the planner needs it for
- * every management cluster count that it tries.
- */
-const getRegionLoads = memoize(({scenario, input}: SizingContext) =>
-  distributeFleetAcrossRegions(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
-);
+/** Returns the workload clusters and machines in each region. */
+const getRegionLoads = ({scenario, input}: SizingContext) =>
+  distributeFleetAcrossRegions(scenario.regions, {clusters: input("clusters"), machines: input("machines")});
 
 function getRegionShares(regions: Scenario["regions"]): ModelValue[] {
   return regions.map(({name, share}) => createValueCitingScenarioField("regions", `Fleet share in ${name}`, "", share));

@@ -1,7 +1,6 @@
 // Builds the notices about demand: exceeded limits, extrapolation beyond benchmarks, and the model's assumptions.
 
 import {extent, greatest, groups, sum} from "d3-array";
-import {memoize} from "../../common/engine/memoize.js";
 import {toNumberBranchingOnSamples} from "../../common/engine/value.js";
 import {
   formatMinutesWithoutUnit,
@@ -372,11 +371,8 @@ function checkNodeMemory({bill}: PlanWithoutNotices, clusters: readonly SizedMan
   const managementLines = bill.filter(
     ({managementCluster, role}) => managementCluster && role !== "hosted-control-planes"
   );
-  const sumRequestedGiB = memoize(
-    (cluster: SizedManagementCluster) =>
-      sum(listCpuAndMemoryByComponent(cluster), ({memoryGiB}) => toNumberBranchingOnSamples(memoryGiB.plan)),
-    ({rows}) => [rows()] // Identical management clusters share their rows.
-  );
+  const sumRequestedGiB = (cluster: SizedManagementCluster) =>
+    sum(listCpuAndMemoryByComponent(cluster), ({memoryGiB}) => toNumberBranchingOnSamples(memoryGiB.plan));
   const requestedGiB = sum(clusters, (cluster) => sumRequestedGiB(cluster));
   const availableGiB = sum(managementLines, ({total}) => toNumberBranchingOnSamples(total.memoryGiB.plan));
   return (

@@ -27,6 +27,18 @@ function serializePricing(input: ScenarioInput, catalog: Catalog): string {
   return JSON.stringify({cost, bought: provisioned});
 }
 
+describe("the caches of cloud prices", () => {
+  test("give the same results as empty caches", async () => {
+    const aws = await pricedCatalog("aws");
+    for (const setting of [...settings, {commitment: "3yr"}, {architecture: "any"}] as const) {
+      for (const clusters of [20, 21, 900]) {
+        const input = {...setting, provider: "aws", clusters} as const;
+        expect(serializePricing(input, aws), JSON.stringify(input)).toBe(serializePricing(input, {...aws}));
+      }
+    }
+  });
+});
+
 describe("the caches of on-premises prices", () => {
   test.each(["existing", "new"] as const)("give the same results as empty caches on %s hosts", (hosts) => {
     for (const setting of settings) {
@@ -52,6 +64,14 @@ describe("the caches of on-premises prices", () => {
     };
     expect(packVmsCached([vm], host).hosts).toBe(1);
     expect(packVmsCached([{...vm, diskGB: 700}], host)).toMatchObject({hosts: 3, reason: "disk"}); // 2,800 GB
+  });
+
+  test("follow a library caller that modifies its prices between calls", () => {
+    const prices = {"onprem/usd-per-kwh": 0.31};
+    const getCost = () => planWithLibrary({clusters: 20, prices}).cost?.month.plan ?? 0;
+    const before = getCost();
+    prices["onprem/usd-per-kwh"] = 0.9;
+    expect(getCost()).toBeGreaterThan(before);
   });
 
   test("are not affected when a library caller modifies a plan", () => {

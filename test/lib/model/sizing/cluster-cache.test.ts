@@ -1,6 +1,7 @@
 import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {getPlanner} from "../../../../src/lib/model/base/planner.js";
 import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
@@ -36,9 +37,23 @@ describe("the cache of sized management clusters", () => {
     const sharedCatalog = {...catalog};
     for (const fleet of fleets) {
       const input = {...setting, ...fleet};
-      // Caches are keyed by the catalog's identity, so a copy starts with empty caches.
-      expect(serializeSizing(input, sharedCatalog), JSON.stringify(fleet)).toBe(serializeSizing(input, {...catalog}));
+      const freshCatalog = structuredClone(catalog); // A deep copy also has none of the indexes of its tables.
+      expect(getPlanner(freshCatalog).isEmpty).toBe(true);
+      expect(serializeSizing(input, sharedCatalog), JSON.stringify(fleet)).toBe(serializeSizing(input, freshCatalog));
+      expect(getPlanner(freshCatalog).isEmpty).toBe(false);
     }
+  });
+
+  const getTotals = (input: ScenarioInput, tables: Catalog) => plan({clusters: 200, ...input}, tables).bill[0]?.total;
+
+  test("shares nothing between planners", () => {
+    expect(getTotals({}, {...catalog})).not.toBe(getTotals({}, {...catalog}));
+  });
+
+  test("reuses the sizing when only prices change", () => {
+    const totals = getTotals({}, catalog);
+    expect(getTotals({commitment: "3yr", discountPercent: 10}, catalog)).toBe(totals);
+    expect(getTotals({headroomPercent: 35}, catalog)).not.toBe(totals);
   });
 });
 

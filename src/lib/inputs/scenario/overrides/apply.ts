@@ -2,6 +2,7 @@
 // keyed by catalog, so plans with different overrides never share results.
 
 import {memoize} from "../../../common/engine/memoize.js";
+import {memoizeByValue} from "../../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../catalog/tables.js";
 import type {NameToNumberMap} from "../field-kinds.js";
 import type {ScenarioInput} from "../fields.js";
@@ -23,12 +24,17 @@ const MAX_CACHED_CATALOGS = 16;
  */
 export function applyOverrides(catalog: Catalog, {overrides}: Pick<ScenarioInput, "overrides">): Catalog {
   const key = overrides ? serializeOverrides(overrides) : "";
-  return key === (catalog.overridden?.key ?? "") ? catalog : deriveCatalogCached(catalog, key, overrides ?? {});
+  return key === (catalog.overridden?.key ?? "") ? catalog : getCatalogDeriver(catalog)(key, {...overrides});
 }
 
 const serializeOverrides = memoize((overrides: NameToNumberMap) => Object.entries(overrides).sort().join(";"));
 
-const deriveCatalogCached = memoize(deriveCatalog, (catalog, key) => [catalog, key], MAX_CACHED_CATALOGS);
+const getCatalogDeriver = memoize((catalog: Catalog) =>
+  memoizeByValue(
+    (key: string, overrides: NameToNumberMap) => deriveCatalog(catalog, key, overrides),
+    MAX_CACHED_CATALOGS
+  )
+);
 
 function deriveCatalog(catalog: Catalog, key: string, overrides: NameToNumberMap): Catalog {
   const original = {...catalog, ...catalog.overridden?.originalTables};
@@ -44,7 +50,9 @@ function deriveCatalog(catalog: Catalog, key: string, overrides: NameToNumberMap
     const {table} = parameter;
     const rows: readonly OverridableRow[] = changedTables[table] ?? original[table];
     originalTables[table] = original[table];
-    changedTables[table] = rows.map((row) => (row.id === parameter.row.id ? replaceCells(row, parameter, value) : row));
+    changedTables[table] = rows.map((row) =>
+      row.id === parameter.row.id ? replaceCells(row, parameter.column, value, ...parameter.replacedColumns) : row
+    );
   }
   return {...original, ...changedTables, overridden: {key, originalTables}} as Catalog;
 }
@@ -54,7 +62,12 @@ function deriveCatalog(catalog: Catalog, key: string, overrides: NameToNumberMap
  * same object, because simulations identify rows by reference.
  */
 const replaceCells = memoize(
-  (row: OverridableRow, {column, replacedColumns}: OverridableParameter, value: number): OverridableRow => {
+  (
+    row: OverridableRow,
+    column: string,
+    value: number,
+    ...replacedColumns: OverridableParameter["replacedColumns"]
+  ): OverridableRow => {
     const cells = replacedColumns.map((key) => [
       key,
       column === SCALING_GUIDE_RANGE_POSITION_COLUMN ? interpolateRange(row, key, value) : value
@@ -70,8 +83,7 @@ const replaceCells = memoize(
       }),
       overriddenDefaults: {...row.overriddenDefaults, ...Object.fromEntries(defaults)}
     };
-  },
-  (row, {column}, value) => [row, column, value]
+  }
 );
 
 /**
