@@ -43,10 +43,10 @@ class SharedSettings<Key extends FieldKey> implements SettingsContext<Key> {
 /** The caches of one catalog under one evaluator. */
 export class Planner {
   readonly #settings = new Map<readonly FieldKey[], unknown[]>();
-  readonly #caches = new Map<unknown, unknown>();
+  readonly #caches = new WeakMap<object, unknown>();
 
   get isEmpty(): boolean {
-    return this.#caches.size === 0;
+    return this.#settings.size === 0;
   }
 
   /** Returns a context with only the given settings. Scenarios that agree on them get the same object. */

@@ -1,6 +1,7 @@
 // Caches pricing results across BOM lines of the same size, and across the plans of a forecast.
 
 import {memoize} from "../../common/engine/memoize.js";
+import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import type {BomLineMachines} from "../base/bill.js";
 import {cacheInPlanner} from "../base/planner.js";
 import {type RateContext, rateSettingKeys} from "./pricing.js";
@@ -40,14 +41,15 @@ export function toAnonymousMachines(line: BomLineMachines): Required<BomLineMach
   };
 }
 
-/** Works like `cacheInPlanner()` for a calculation that reads the catalog's price book and the rate settings. */
+/** Works like `cacheInPlanner()` for a calculation that reads a price book and the rate settings. */
 export function cacheByRates<Args extends unknown[], T>(
   compute: (rates: RateContext, ...args: Args) => T
-): (rates: Omit<RateContext, "book">, ...args: Args) => T {
-  return cacheInPlanner(rateSettingKeys, ({catalog, scenario}, ...args: Args) => {
-    if (!catalog.prices) throw new Error(`price book ${scenario.priceBook} is not loaded`);
-    return compute({book: catalog.prices, scenario, catalog}, ...args);
-  });
+): (rates: RateContext, ...args: Args) => T {
+  // A price book is too large to compare by value, so each one gets its own calculation.
+  const forBook = memoize((book: PriceBook) =>
+    cacheInPlanner(rateSettingKeys, ({catalog, scenario}, ...args: Args) => compute({book, scenario, catalog}, ...args))
+  );
+  return (rates, ...args) => forBook(rates.book)(rates, ...args);
 }
 
 /** Returns a function that maps objects with equal keys to the first such object, so that `===` can compare them. */
