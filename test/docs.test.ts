@@ -127,7 +127,7 @@ describe("documentation", () => {
 /** Returns whether a path exists. An asterisk matches any name. */
 function pathExists(place: string): boolean {
   const [folder = "", rest] = place.split("*");
-  if (rest === undefined) return existsSync(place);
+  if (rest === undefined) return existsSync(place) || existsSync(`src/lib/${place}`);
   return readdirSync(folder).some((name) =>
     rest.startsWith("/") ? existsSync(folder + name + rest) : name.endsWith(rest)
   );

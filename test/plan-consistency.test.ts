@@ -149,7 +149,7 @@ describe("fleet growth", () => {
   // Each fleet grows in 20 steps. Guide sizing is excluded because the guide's own tables are not monotonic. From three
   // management clusters on, their standard size follows the machines per cluster, so a change in that ratio can lower
   // the hardware. Only the management cluster count is compared in that case.
-  test("never lowers cost or hardware when clusters or machines are added", async () => {
+  test("never lowers cost or hardware when the same management clusters get more load", async () => {
     const books = await Promise.all(
       priceBookIds.map(async (priceBook) => ({priceBook, priced: await pricedCatalog(priceBook)}))
     );
@@ -182,7 +182,11 @@ describe("fleet growth", () => {
           fleet = {clusters, machines: isProportional ? clusters * density : Math.max(clusters, larger.machines)};
           const current = planOf(fleet);
           const [managementClusters = 0] = previous;
-          const figures = isProportional || managementClusters < 3 ? current : current.slice(0, 1);
+          // Adding a management cluster can shrink the others, so only the count must not fall then.
+          const figures =
+            current[0] === managementClusters && (isProportional || managementClusters < 3)
+              ? current
+              : current.slice(0, 1);
           for (const [index, figure] of figures.entries())
             expect(figure).toBeGreaterThanOrEqual((previous[index] ?? 0) - 1e-6);
           compared++;

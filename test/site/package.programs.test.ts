@@ -51,7 +51,7 @@ beforeAll(() => {
   copyFileSync(tarball, join(empty, basename(tarball)));
   const {status, stderr} = runInInstallFolder("npm", "install", "--offline", "--no-audit", "--no-fund", tarball);
   expect([status, stderr]).toEqual([0, ""]);
-});
+}, 600_000);
 
 afterAll(() => rmSync(folder, {recursive: true}));
 

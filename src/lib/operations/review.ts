@@ -201,7 +201,9 @@ interface GrowthOutlier {
   readonly note: string;
   /** The usage at the end of the forecast, as a multiple of the current usage. */
   readonly times: number;
-  readonly limit: EvaluatedCapacityLimit;
+  readonly unit: string;
+  readonly used: number;
+  readonly capacity: number;
 }
 
 /**
@@ -238,7 +240,9 @@ function findGrowthOutliers(
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
       times: 1 + share * months,
-      limit
+      unit: limit.unit,
+      used: limit.demand,
+      capacity: limit.capacity
     };
   });
   return sort(found, ({date}) => date);
@@ -257,7 +261,7 @@ function applyObservedGrowth(
     if (!resource || (row.runsOut && row.runsOut <= resource.date)) return row;
 
     // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
-    const {unit, demand: used, capacity} = resource.limit;
+    const {unit, used, capacity} = resource;
     const shown =
       row.unit === "vCPU" ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity} : row;
     return {

@@ -138,7 +138,13 @@ describe("provider limit checks", () => {
   });
 
   test("pass for a tiny fleet and fail for a huge fleet, for every automatically checked limit", () => {
-    const largestFleet = {machines: 2_000_000, layout: "single", prismConcurrency: 1_000, ipAddresses: 1} as const;
+    const largestFleet = {
+      machines: 2_000_000,
+      layout: "single",
+      prismConcurrency: 1_000,
+      ipAddresses: 1,
+      vmManagerScope: "management-cluster"
+    } as const;
     const smallestFleet = {clusters: 1, machines: 1, prismConcurrency: 1, ipAddresses: 1e6} as const;
     const managed = {controlPlaneMachines: 0, managedControlPlane: true} as const;
     const comparedLimits = catalog.providerLimits.filter(({against}) => against);

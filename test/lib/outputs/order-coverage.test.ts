@@ -40,7 +40,7 @@ describe("the order list on existing hosts", () => {
     RETAILER,
     "clusters=300",
     "clusters=900&regions=a,b",
-    "clusters=1500&regions=a,b,c&centraliseMetrics=true"
+    "clusters=1500&regions=a,b,c&centraliseMetrics=true&layout=regional"
   ])("matches the order schedule: %s", (query) => {
     const {rows, forecast} = buildOrder(query);
     const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
@@ -52,6 +52,13 @@ describe("the order list on existing hosts", () => {
 
     const objectTB = sum(rows, ({list, unit, quantity}) => (list === "order" && unit === "TB" ? quantity : 0));
     expect(objectTB).toBeGreaterThanOrEqual(Number(reserved?.after.objectTB));
+  });
+
+  test("covers the schedule if regions peak in different months", () => {
+    const {rows, forecast} = buildOrder("clusters=1500&regions=a,b,c&centraliseMetrics=true");
+    const reserved = forecast.purchases[0]?.reserved?.after;
+    expect(sumFirstOrder(rows).vcpu).toBeGreaterThanOrEqual(Number(reserved?.vcpu));
+    expect(sumFirstOrder(rows).memoryGiB).toBeGreaterThanOrEqual(Number(reserved?.memoryGiB));
   });
 
   test("adds nothing for a fleet that does not grow", () => {

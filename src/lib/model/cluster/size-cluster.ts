@@ -1,6 +1,5 @@
 // Sizes management clusters from their shares of the fleet.
 
-import {memoize} from "../../common/engine/memoize.js";
 import {
   getModelValueCacheKey,
   isNumberEvaluatorActive,
@@ -8,14 +7,20 @@ import {
   lazy,
   type ModelValue
 } from "../../common/engine/value.js";
+import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {BomLineHardware} from "../base/bill.js";
-import {countManagedMachines, type ManagementClusterFleetShare, type SizingContext} from "../base/context.js";
 import {
-  classifyFleetScaleTier,
-  type ScalingGuideTierAndPosition,
-  selectScalingGuideTierAndPosition
-} from "../base/guide.js";
+  type ClusterContext,
+  clusterSettingKeys,
+  countManagedMachines,
+  createFormulaContext,
+  getUnitCounts,
+  type ManagementClusterFleetShare,
+  type SizingContext
+} from "../base/context.js";
+import {type ScalingGuideTierAndPosition, selectScalingGuideTierAndPosition} from "../base/guide.js";
+import {cacheInPlanner} from "../base/planner.js";
 import {
   copyDemandToIdenticalCluster,
   estimateManagementClusterDemand,
@@ -51,15 +56,18 @@ export interface SizedManagementCluster {
   readonly targets: () => readonly TraceablePerformanceTarget[];
 }
 
-type LayoutSetting = Pick<ManagementClusterPlacement, "layout" | "shards">;
+type Sharding = Pick<ClusterDemand, "isSharded" | "shards">;
+
+/** The part of a sized management cluster that does not depend on which fleet it belongs to. */
+type ClusterSizing = Omit<SizedManagementCluster, "fleetShare" | "context" | "demand">;
 
 function sizeOneCluster(
   fleetShare: ManagementClusterFleetShare,
-  {layout, shards}: LayoutSetting,
-  context: SizingContext
-): SizedManagementCluster {
+  {isSharded, shards}: Sharding,
+  context: ClusterContext
+): ClusterSizing {
   const basis = getSizingMethodImplementation(context);
-  const table = selectScalingGuideTierAndPosition(fleetShare, classifyFleetScaleTier(context).id, context);
+  const table = selectScalingGuideTierAndPosition(fleetShare, context.fleetTier(), context);
   const demand = lazy(() =>
     estimateManagementClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context)
   );
@@ -72,7 +80,7 @@ function sizeOneCluster(
   );
 
   const clusterDemand: ClusterDemand = {
-    layout,
+    isSharded,
     shards,
     context,
     counts: lazy(() => countManagedMachines(fleetShare, context)),
@@ -81,7 +89,7 @@ function sizeOneCluster(
     prescribedPools: () => (getSizingMethodTraits(context.scenario).usesScaleTiers ? rows() : undefined),
     hostingNodes
   };
-  return {fleetShare, context, table, demand, sharedDemand: demand, clusterDemand, rows, targets};
+  return {table, sharedDemand: demand, clusterDemand, rows, targets};
 }
 
 /**
@@ -91,7 +99,7 @@ function sizeOneCluster(
 function addHostingNodes(
   rows: readonly BomLineHardware[],
   hosted: BomLineHardware | undefined,
-  context: SizingContext
+  context: ClusterContext
 ): readonly BomLineHardware[] {
   if (!hosted) return rows;
   const {hasPlatform} = getSizingMethodTraits(context.scenario);
@@ -103,20 +111,32 @@ function addHostingNodes(
  */
 export function sizeManagementClusters(
   fleetShares: readonly ManagementClusterFleetShare[],
-  {layout, shards}: LayoutSetting,
+  {layout, shards}: Pick<ManagementClusterPlacement, "layout" | "shards">,
   context: SizingContext
 ): SizedManagementCluster[] {
-  const setting = {layout, shards};
-  if (fleetShares.length === 1) return fleetShares.map((fleetShare) => sizeOneCluster(fleetShare, setting, context)); // This is the common case.
+  const sharding = {isSharded: layout === "sharded", shards};
+  const isOnlyCluster = fleetShares.length === 1;
+
+  // Explanations and samples belong to one plan, so only plain numbers are worth caching.
+  const size = (share: ManagementClusterFleetShare) =>
+    isNumberEvaluatorActive()
+      ? sizeOneClusterCached(
+          context,
+          isOnlyCluster ? share : {...share, id: "", region: ""},
+          sharding,
+          context.fleetTier(),
+          context.ignoresMachineBenchmark
+        )
+      : sizeOneCluster(share, sharding, context);
 
   const result = new Array<SizedManagementCluster>(fleetShares.length);
   for (const {first, indexes} of groupEqualShares(fleetShares)) {
-    const sized = sizeOneClusterCached(labelAsRepresentative(first, indexes.length), setting, context);
+    const sized = size(labelAsRepresentative(first, indexes.length));
 
     for (const index of indexes) {
       const fleetShare = fleetShares[index] as ManagementClusterFleetShare;
-      const demand = lazy(() => copyDemandToIdenticalCluster(sized.demand(), fleetShare));
-      result[index] = {...sized, fleetShare, context, demand};
+      const demand = lazy(() => copyDemandToIdenticalCluster(sized.sharedDemand(), fleetShare));
+      result[index] = {fleetShare, context, demand, ...sized};
     }
   }
   return result;
@@ -148,50 +168,20 @@ export function listDistinctlyLoadedClusters(sized: readonly SizedManagementClus
   return sized.filter(({rows}) => !seen.has(rows) && seen.add(rows));
 }
 
-/** The maximum number of distinct scenario settings for which sized management clusters are cached. */
-const MAX_CACHED_SETTINGS = 16;
-/** The maximum number of sized management clusters that are cached for each distinct set of scenario settings. */
-const MAX_CACHED_SHARES = 500;
-
-/**
- * Sizes one management cluster, reusing the result of an earlier plan with the same load and settings. The caller must
- * overwrite `fleetShare` and `context` in the result, because they may belong to that earlier plan.
- */
-function sizeOneClusterCached(
-  fleetShare: ManagementClusterFleetShare,
-  setting: LayoutSetting,
-  context: SizingContext
-): SizedManagementCluster {
-  // Forecasts, capacity searches and layout comparisons plan many fleets that split into the same loads. Only plain
-  // numbers are reused, because explanations and samples belong to one plan.
-  return (isNumberEvaluatorActive() ? getCachedSizer(context) : sizeOneCluster)(fleetShare, setting, context);
-}
-
-/** Returns a function that sizes one management cluster. Contexts with the same settings share its cached results. */
-const getCachedSizer = memoize((context: SizingContext) =>
-  createCachedSizer(context.catalog, serializeClusterSettings(context))
+/** Forecasts, capacity searches, sweeps and layout comparisons plan many fleets that split into the same loads. */
+const sizeOneClusterCached = cacheInPlanner(
+  clusterSettingKeys,
+  (
+    settings,
+    fleetShare: ManagementClusterFleetShare,
+    sharding: Sharding,
+    tier: ScalingGuideTierId,
+    ignoresMachineBenchmark: boolean | undefined
+  ) => {
+    const fleet = {counts: getUnitCounts(settings), fleetTier: () => tier, ignoresMachineBenchmark};
+    return sizeOneCluster(fleetShare, sharding, Object.assign(createFormulaContext(settings), fleet));
+  }
 );
-
-const createCachedSizer = memoize(
-  (_catalog: SizingContext["catalog"], _settings: string) =>
-    memoize(
-      sizeOneCluster,
-      ({clusters, machines}, {layout, shards}) => [`${clusters}/${machines}/${layout === "sharded"}/${shards}`],
-      MAX_CACHED_SHARES
-    ),
-  undefined,
-  MAX_CACHED_SETTINGS
-);
-
-/** Returns a cache key for the scenario settings that affect a management cluster's size, other than its own load. */
-const serializeClusterSettings = memoize((context: SizingContext): string => {
-  // The layout and regions only decide how the fleet is divided. The fleet size matters only through its scale tier,
-  // and as the total of the cluster profiles.
-  const {scenario} = context;
-  const fleetSize = !scenario.classes.length && {clusters: 0, machines: 0};
-  const settings = {...scenario, ...fleetSize, layout: 0, managementClusters: 0, regions: 0};
-  return JSON.stringify([classifyFleetScaleTier(context).id, context.ignoresMachineBenchmark, settings]);
-});
 
 /** Labels a management cluster's counts "one of N identical management clusters" if it stands for several. */
 function labelAsRepresentative(first: ManagementClusterFleetShare, count: number): ManagementClusterFleetShare {

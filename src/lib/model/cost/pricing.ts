@@ -39,15 +39,33 @@ import type {Region} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import {getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
+import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
 import type {DesignConstraints} from "../design/design.js";
 import type {TraceableUnpricedPlan} from "../fleet/size-fleet.js";
 
-/** The price book, scenario and data catalog that are passed to every price lookup. */
-export interface PricingContext extends Pick<DesignConstraints, "serverModel" | "packing"> {
+export const rateSettingKeys = [
+  "prices",
+  "discountPercent",
+  "commitment",
+  "architecture",
+  "bareMetal",
+  "priceBook",
+  "hosts"
+] as const;
+
+/** The settings that determine what a given piece of hardware costs. */
+export type RateSettings = Pick<Scenario, (typeof rateSettingKeys)[number]>;
+
+/** Everything that pricing one node or server can read. It says nothing about the fleet. */
+export interface RateContext {
   readonly book: PriceBook;
-  readonly scenario: Scenario;
+  readonly scenario: RateSettings;
   readonly catalog: Catalog;
+}
+
+/** The price book, scenario and data catalog that are passed to every price lookup. */
+export interface PricingContext extends RateContext, Pick<DesignConstraints, "serverModel" | "packing"> {
+  readonly scenario: Scenario;
 }
 
 /**
@@ -87,7 +105,7 @@ export function findPriceTiers(
 /**
  * Returns a price in USD: the scenario's override if there is one, or else the list price less the scenario's discount.
  */
-export function getEffectivePriceUsd(row: PriceRow, {prices, discountPercent}: Scenario): number {
+export function getEffectivePriceUsd(row: PriceRow, {prices, discountPercent}: RateSettings): number {
   return Object.hasOwn(prices, row.id) ? (prices[row.id] ?? 0) : row.usd * (1 - discountPercent / 100);
 }
 
@@ -95,7 +113,7 @@ export function getEffectivePriceUsd(row: PriceRow, {prices, discountPercent}: S
  * Returns a price in USD after the scenario's override or discount, as a model value that records its source and
  * formula.
  */
-export function getEffectivePriceWithCitation(row: PriceRow, {book, scenario}: PricingContext): ModelValue {
+export function getEffectivePriceWithCitation(row: PriceRow, {book, scenario}: RateContext): ModelValue {
   const {id, item, region, unit} = row;
   if (Object.hasOwn(scenario.prices, id))
     return createValueCitingScenarioField(
@@ -113,7 +131,7 @@ export function getEffectivePriceWithCitation(row: PriceRow, {book, scenario}: P
 }
 
 /** Returns a cost assumption such as "onprem/pue": the user's override, or else the price book's most likely value. */
-export function getLikelyCostParameter(id: string, pricing: PricingContext): ModelValue {
+export function getLikelyCostParameter(id: string, pricing: RateContext): ModelValue {
   return getCostParameterEstimate("likely", id, pricing);
 }
 
@@ -122,14 +140,14 @@ export const getTrafficCostParameterRange = (name: string, pricing: PricingConte
   buildLowLikelyHigh((level) => getCostParameterEstimate(level, `traffic/${name}`, pricing));
 
 /** Returns an on-premises cost assumption such as "pue": the user's override, or else its most likely value. */
-export const getOnPremCostParameter = (name: string, pricing: PricingContext): ModelValue =>
+export const getOnPremCostParameter = (name: string, pricing: RateContext): ModelValue =>
   getLikelyCostParameter(`onprem/${name}`, pricing);
 
 /** Returns the low, likely or high estimate of a cost parameter. The scenario's override replaces all three. */
 export function getCostParameterEstimate(
   level: "low" | "likely" | "high",
   id: string,
-  {book, scenario}: Pick<PricingContext, "book" | "scenario">
+  {book, scenario}: Pick<RateContext, "book" | "scenario">
 ): ModelValue {
   const [file, row] = findCostParameterRow(id, book);
   if (Object.hasOwn(scenario.prices, id))
@@ -215,7 +233,11 @@ export const greatCircleDistanceFormula: Formula = {
  * Chooses the price book region for a region of the fleet. Returns `undefined` if the region sets a `priceRegion` that
  * is not recognized.
  */
-export const mapToPriceRegion = memoize(findPlace, ({name, priceRegion}, book) => [book, name, priceRegion]);
+export function mapToPriceRegion({name, priceRegion}: Region, book: PriceBook): FleetToPriceRegionMapping | undefined {
+  return findPlaceCached(book, name, priceRegion);
+}
+
+const findPlaceCached = memoize(findPlace);
 
 /**
  * Finds the entry that says which cloud region's prices a fleet region uses. "global" and unknown names get the entry
@@ -236,7 +258,11 @@ export function getCloudRegionToDeployIn({region, priceRegion, origin}: FleetToP
   return origin === "nearest" ? region : priceRegion;
 }
 
-function findPlace({name, priceRegion}: Region, book: PriceBook): FleetToPriceRegionMapping | undefined {
+function findPlace(
+  book: PriceBook,
+  name: string,
+  priceRegion: string | undefined
+): FleetToPriceRegionMapping | undefined {
   const at = (row: PriceRegionRow | undefined, origin: PriceRegionOrigin) =>
     row && {region: name, priceRegion: row.region, place: row.place, origin};
   const exactMatch = book.regions.find(({region}) => region === priceRegion);
@@ -414,7 +440,7 @@ export function createCostLine(
   unitPrice: LowPlanHigh<ModelValue>,
   quantity: LowPlanHigh<ModelValue>,
   provenance: PriceProvenance,
-  {scenario}: Pick<PricingContext, "scenario">,
+  {scenario}: Pick<RateContext, "scenario">,
   upfront: LowPlanHigh<ModelValue> | null = null
 ): TraceableCostLine {
   const month = figure(
@@ -515,7 +541,7 @@ export type CostAttribution = Pick<
 
 /** Returns the fields that attribute a cost to a BOM line. The cost's ID is "<BOM line ID>/<idSuffix>". */
 export function attributeCostToBomLine(
-  {id: lineId, role, region, managementCluster}: TraceableBomLine,
+  {id: lineId, role, region, managementCluster}: BomLineMachines,
   idSuffix: string,
   kind: CostCategory
 ): CostAttribution & Pick<TraceableBomLine, "role"> {
@@ -548,7 +574,7 @@ export interface TraceableBomLineHardwareNeeds
 }
 
 /** Extracts the fields of a BOM line that determine which hardware it needs. */
-export function pickBomLineHardwareNeeds(line: TraceableBomLine): TraceableBomLineHardwareNeeds {
+export function pickBomLineHardwareNeeds(line: BomLineMachines): TraceableBomLineHardwareNeeds {
   const {id, role, nodes, vcpu, memoryGiB, storageGB, iops, writeMBps, latencyMs, unsharedVcpu} = line;
   return {
     id,

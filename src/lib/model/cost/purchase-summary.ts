@@ -31,8 +31,9 @@ import type {VolumeTypeRow} from "../../inputs/catalog/price-schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
-import type {TraceableBomLine} from "../base/bill.js";
+import type {BomLineMachines, TraceableBomLine} from "../base/bill.js";
 import {
+  computeVmSizes,
   convertBomLineToVmGroup,
   createRoundedMemoryPerVmFormula,
   createRoundedVcpuPerVmFormula,
@@ -40,20 +41,20 @@ import {
   type HostCapacityAndOvercommit,
   isBareMetalNodeLine,
   isObjectStorageBomLine,
-  needsDataDisk,
-  roundUpToVmSizes
+  needsDataDisk
 } from "./host-packing.js";
 import {computeBomLineCostWeights, groupPricedBomLinesByRegion, type ServersToBuyInRegion} from "./hosts.js";
 import {formatDivisionExpression, formatGbToVolumeGiBExpression, getBomLineNodeCount} from "./instance-purchases.js";
 import {computeMinVolumeGiBForIops, getBootDiskGB, type InstanceTypesChosenForBomLine} from "./instances.js";
-import {memoizeByBomLineSize, memoizeByHostPrices} from "./price-cache.js";
+import {cacheByRates, toAnonymousMachines} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
   type CostLinesAndUnpricedItems,
   getBomLineNodeCountAndSize,
   type PlanForPricing,
   type PricingContext,
-  pickBomLineHardwareNeeds
+  pickBomLineHardwareNeeds,
+  type RateContext
 } from "./pricing.js";
 import {computeHostCapacityAndWatts, getServerModelCostParameter} from "./servers.js";
 
@@ -186,7 +187,7 @@ function describeInstances(line: TraceableBomLine, fit: InstanceTypesChosenForBo
   };
 }
 
-function describeBootDisk(item: string, minGiB: number, {catalog}: PricingContext): SystemDisk {
+function describeBootDisk(item: string, minGiB: number, {catalog}: RateContext): SystemDisk {
   return {item, sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB), getBootDiskGB(catalog))};
 }
 
@@ -254,7 +255,8 @@ function listOnPremVms(
   cost: CostLinesWithHardware,
   pricing: PricingContext
 ): ProvisionedLineValues[] {
-  const describe = getVmDescriber(pricing, cost.hosts[0]?.server);
+  const describe = (line: TraceableBomLine) =>
+    describeVmsOnServer(pricing, toAnonymousMachines(line), cost.hosts[0]?.server);
   const shares = new Map(
     cost.lines.filter(({kind}) => kind === "hosts").map(({lineId, quantity}) => [lineId, quantity])
   );
@@ -267,11 +269,10 @@ function listOnPremVms(
   });
 }
 
-/** Returns a cached function that describes a BOM line's VMs on a server model. */
-const getVmDescriber = memoizeByHostPrices((pricing, server: string | undefined) => {
-  const setting = getHostCapacityAndOvercommit(pricing, computeHostCapacityAndWatts(pricing, server));
-  return memoizeByBomLineSize((line) => describeVms(line, setting, pricing));
-});
+/** Describes a BOM line's VMs on a server model, or on the existing hosts if `server` is `undefined`. */
+const describeVmsOnServer = cacheByRates((rates, line: BomLineMachines, server: string | undefined) =>
+  describeVms(line, getHostCapacityAndOvercommit(rates, computeHostCapacityAndWatts(rates, server)), rates)
+);
 
 /** Divides a region's new servers among its BOM lines. Returns a fractional number of servers for each BOM line ID. */
 function allocateServerShares(
@@ -294,8 +295,8 @@ function allocateServerShares(
  */
 export const BARE_METAL_NODE_HARDWARE_NAME = "bare-metal node";
 
-function describeVms(line: TraceableBomLine, setting: HostCapacityAndOvercommit, pricing: PricingContext) {
-  const rounded = roundUpToVmSizes(line, pricing);
+function describeVms(line: BomLineMachines, setting: HostCapacityAndOvercommit, pricing: RateContext) {
+  const rounded = {...line, ...computeVmSizes(line, pricing.catalog)};
   const numbers = {line: pickBomLineHardwareNeeds(rounded), setting};
   const parts = buildLowPlanHigh((bound) =>
     branchOnNestedModelValues(numbers, ({line, setting}) => countVmsPerNode(line, setting, bound))

@@ -2,7 +2,7 @@
 // the global tier. Functions compute their results on first use.
 
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
-import type {ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
+import type {ClusterContext, ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
 import type {FleetDemand, TraceableManagementClusterDemand} from "../demand/demand.js";
 import type {TraceablePerformanceTarget} from "../demand/targets.js";
 import type {
@@ -12,8 +12,9 @@ import type {
 } from "../placement/placement.js";
 
 /** The demand on one management cluster. Management clusters with equal shares of the fleet have the same object. */
-export interface ClusterDemand extends Pick<ManagementClusterPlacement, "layout" | "shards"> {
-  readonly context: SizingContext;
+export interface ClusterDemand extends Pick<ManagementClusterPlacement, "shards"> {
+  readonly isSharded: boolean;
+  readonly context: ClusterContext;
   readonly counts: () => ManagedMachineCountsByRole;
   /** Returns the objects, writes, series, CPU and memory. Its ID may be that of an identical management cluster. */
   readonly load: () => TraceableManagementClusterDemand;

@@ -56,7 +56,7 @@ export function evaluateLimitsWithMeasuredUsage(
     const planned = checkAllCapacityLimits({
       demand: measuredDemand,
       rows,
-      layout,
+      isSharded: layout === "sharded",
       shards,
       fleetTier: plan.tier.id,
       context

@@ -37,10 +37,10 @@ describe("cost of prepaid capacity", () => {
         month(4, prepaid(4))
       ])
     ).toMatchObject([
-      {idle: 0, share: 80, bought: 240, renewed: 0},
-      {idle: 30, share: 80, bought: 0, renewed: 0},
-      {idle: 40, share: 80, bought: 0, renewed: 0},
-      {idle: 0, share: 40, bought: 0, renewed: 120}
+      {idle: 0, share: 80, purchased: 240, renewed: 0},
+      {idle: 30, share: 80, purchased: 0, renewed: 0},
+      {idle: 40, share: 80, purchased: 0, renewed: 0},
+      {idle: 0, share: 40, purchased: 0, renewed: 120}
     ]);
   });
 
@@ -53,7 +53,7 @@ describe("cost of prepaid capacity", () => {
     expect(bought(1)).toEqual([60, 30, 60, 0]);
     expect(bought(2)).toEqual([60, 90, 0, 0]);
     // The two initial units expire in month 3 and are renewed for $60.
-    expect(computeServerAndCommitmentCosts(growing)[3]).toMatchObject({idle: 0, share: 50, bought: 0, renewed: 60});
+    expect(computeServerAndCommitmentCosts(growing)[3]).toMatchObject({idle: 0, share: 50, purchased: 0, renewed: 60});
   });
 
   test("amortizes to exactly the prepayment, with the rounding difference in the last month", () => {

@@ -85,7 +85,7 @@ async function loadPricedCatalog(model: Model, book: "onprem" | "aws"): Promise<
 const model = await buildModel(
   "registry.ts",
   (source) =>
-    `import {logStorageTier} from "./log-storage.js";
+    `import {logStorageTier} from "../../../../test/lib/inputs/tiers/log-storage.js";
     ${source.replace("\n] as const;", ", logStorageTier$&")}`
 );
 const onprem = await loadPricedCatalog(model, "onprem");

@@ -130,7 +130,7 @@ describe("explain()", () => {
     for (const {leaf, paths} of cells.values()) {
       const edited = edit(leaf, leaf.value * 2);
       const again = plan(input, edited);
-      const found = new Map(listNumbers(again));
+      const found = new Map(listNumbers(toPlanV2(again, edited)));
       for (const path of paths) expect(evaluate(explain(again, edited, path))).toBe(found.get(canonical(path, again)));
     }
     expect(cells.size).toBeGreaterThan(30);
