@@ -101,7 +101,7 @@ describe("the Health check page", () => {
       .toMatch(/is now 140 \(up 10\).*from 650 to 1,100 MB/);
     expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
     const healthCheckTexts = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
-    const address = page.url();
+    const address = await page.evaluate(() => location.href); // page.url() omits the defaults version.
     await drop(snapshotOn(monthsAgo(0), 7, ["1234567", "89"]));
     await expect.poll(() => page.locator(".drop [role=status]").textContent()).toContain("two different clusters");
     await open(page, address.replace("pages/verification", ""));
@@ -116,10 +116,7 @@ describe("the Health check page", () => {
     );
     const dated = onOverview.filter((step) => step.startsWith("by "));
     expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
-    expect(
-      dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step))),
-      healthCheckTexts.join("; ")
-    ).toEqual([]);
+    expect(dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step)))).toEqual([]);
     expect(problems).toEqual([]);
   });
 
