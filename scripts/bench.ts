@@ -2,14 +2,12 @@
 // `npm run bench -- --against COMMIT` alternates with that commit and reports the ratios. `--quick` runs each case once.
 
 import {execFileSync} from "node:child_process";
-import {mkdtempSync, symlinkSync} from "node:fs";
-import {tmpdir} from "node:os";
-import {join, resolve} from "node:path";
 import {parseArgs} from "node:util";
 import {benchmarkCli} from "./bench/cli.js";
 import {type BenchmarkResult, type BenchmarkRun, BUDGET_COMMIT, formatBenchmarkResult} from "./bench/measurement.js";
 import {benchmarkModel} from "./bench/model.js";
 import {benchmarkSite} from "./bench/site.js";
+import {checkOut, resolveCommit} from "./checkout.js";
 
 const TIME_LIMIT_MINUTES = 15;
 
@@ -31,9 +29,7 @@ setTimeout(() => {
   process.exit(1);
 }, TIME_LIMIT_MINUTES * 60_000).unref();
 
-const commit =
-  values.against &&
-  execFileSync("git", ["rev-parse", "--verify", `${values.against}^{commit}`], {encoding: "utf8"}).trim();
+const commit = values.against && resolveCommit(values.against);
 const hasBudgets = commit?.startsWith(BUDGET_COMMIT) ?? false;
 if (!hasBudgets) console.log(`Time and heap budgets are ratios. To check them, add --against ${BUDGET_COMMIT}.`);
 
@@ -45,13 +41,3 @@ for (const [, measure] of selected)
   for await (const result of measure({roots, isQuick: values.quick}))
     console.log(formatBenchmarkResult(result, hasBudgets));
 process.exit();
-
-/** Checks out a commit in a temporary directory, which shares node_modules and is removed when the process exits. */
-function checkOut(commit: string): string {
-  const root = join(mkdtempSync(join(tmpdir(), "headroom-")), "tree");
-  execFileSync("git", ["worktree", "add", "--detach", root, commit], {stdio: "ignore"});
-  process.on("exit", () => execFileSync("git", ["worktree", "remove", "--force", root]));
-  process.on("SIGINT", () => process.exit(1));
-  symlinkSync(resolve("node_modules"), join(root, "node_modules"));
-  return root;
-}
