@@ -131,6 +131,7 @@ const monotonicValues = ({
   incomplete
 }: ModelValuesAsNumbers<FleetSizingWithCostTotals>) => [
   management.clusters,
+  totals.nodes.plan,
   totals.vcpu.plan,
   totals.memoryGiB.plan,
   ...(incomplete ? [] : [month])
@@ -186,8 +187,10 @@ describe("fleet growth", () => {
             current[0] === managementClusters && (isProportional || managementClusters < 3)
               ? current
               : current.slice(0, 1);
+          // With N+1, another number of nodes can need less in total.
+          const factor = current[1] === previous[1] ? 1 : 0.75;
           for (const [index, figure] of figures.entries())
-            expect(figure).toBeGreaterThanOrEqual((index ? 0.75 : 1) * (previous[index] ?? 0));
+            if (index !== 1) expect(figure).toBeGreaterThanOrEqual((index ? factor : 1) * (previous[index] ?? 0));
           compared++;
           previous = current;
         }

@@ -1,10 +1,15 @@
 // Generates fleets that a platform team might really plan, and prices them.
 
 import fc from "fast-check";
+import {memoize} from "../../src/lib/common/engine/memoize.js";
+import {withPriceBooks} from "../../src/lib/inputs/catalog/catalog-prices.js";
+import type {PriceBookId} from "../../src/lib/inputs/catalog/price-books.js";
+import type {Catalog} from "../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {resolvePriceBookId} from "../../src/lib/inputs/scenario/scenario.js";
+import {resolvePriceBookIds} from "../../src/lib/inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../src/lib/model/plan/plan.js";
 import {logUniformReal} from "../support/distributions.js";
+import {catalog} from "../support/library.js";
 import {catalogs} from "../support/priced.js";
 
 /** A scenario whose machine count follows its cluster count. */
@@ -15,9 +20,25 @@ export interface Fleet extends ScenarioInput {
 
 export const MAX_CLUSTERS = 15_000;
 
-export function planFleet({machinesPerCluster, ...input}: Fleet): Plan {
-  return plan({...input, machines: input.clusters * machinesPerCluster}, catalogs[resolvePriceBookId(input)]);
-}
+const getCatalogWithBooks = memoize(
+  (...ids: PriceBookId[]): Catalog =>
+    withPriceBooks(
+      catalog,
+      ids.flatMap((id) => catalogs[id].prices ?? [])
+    )
+);
+
+/** Returns the catalog with every price book that a scenario needs. */
+export const getCatalog = (input: ScenarioInput): Catalog => getCatalogWithBooks(...resolvePriceBookIds(input));
+
+export const planScenario = (input: ScenarioInput): Plan => plan(input, getCatalog(input));
+
+export const toScenario = ({machinesPerCluster, ...input}: Fleet): ScenarioInput => ({
+  ...input,
+  machines: input.clusters * machinesPerCluster
+});
+
+export const planFleet = (fleet: Fleet): Plan => planScenario(toScenario(fleet));
 
 /** Returns a plan's amortized cost in USD per month. */
 export const getMonthlyCost = ({cost}: Plan): number => cost?.month.plan ?? Number.NaN;

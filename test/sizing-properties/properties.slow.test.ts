@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {tries} from "../support/tries.js";
-import {type Fleet, realisticFleet} from "./fleets.js";
+import {type Fleet, realisticFleet, toScenario} from "./fleets.js";
 import {
   findChangesOnLock,
   findFallingUtilization,
@@ -44,7 +44,7 @@ describe("the plan for a realistic fleet", () => {
     ["has node pools whose utilization never falls with more load", findFallingUtilization],
     ["passes evaluation at its reported capacity, and fails with one more cluster", findWrongCapacities],
     ["carries its fleet in every month of a forecast", findOverloadedMonths],
-    ["has the same BOM and cost when it is locked", findChangesOnLock],
+    ["has the same BOM and cost when it is locked", (fleet: Fleet) => findChangesOnLock(toScenario(fleet))],
     ["takes every VM size from the catalog", findSizesOutsideCatalog],
     ["has a price for every BOM line", findUnpricedLines],
     ["has low ≤ plan ≤ high in every range", findUnorderedRanges],

@@ -6,6 +6,7 @@ import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
 import {computeCurrentRemainingCapacity} from "../../src/lib/analyses/growth/headroom/table.js";
 import {lockHardware} from "../../src/lib/analyses/hardware/edits.js";
 import {listPoolRows} from "../../src/lib/analyses/hardware/pool-rows.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {Design} from "../../src/lib/model/design/design.js";
 import type {Evaluation} from "../../src/lib/model/evaluation/evaluate.js";
 import {hasCapacity} from "../../src/lib/model/evaluation/violations.js";
@@ -15,7 +16,7 @@ import {findMaxSupportedWorkloadClusters} from "../../src/lib/model/plan/capacit
 import type {Plan} from "../../src/lib/model/plan/plan.js";
 import {listInfeasibilityReasons} from "../../src/lib/model/plan/violation-notices.js";
 import {catalogs} from "../support/priced.js";
-import {type Fleet, planFleet} from "./fleets.js";
+import {type Fleet, getCatalog, planFleet, planScenario} from "./fleets.js";
 
 const hasNotice = ({notices}: Plan, code: string): boolean => notices.some((notice) => notice.code === code);
 
@@ -131,9 +132,9 @@ export function findOverloadedMonths(fleet: Fleet): string[] {
 }
 
 /** Lists the BOM lines that change, in hardware or in cost, when the automatic design is locked. */
-export function findChangesOnLock(fleet: Fleet): string[] {
-  const planned = planFleet(fleet);
-  const locked = planFleet({...fleet, ...lockHardware(planned, catalogs[planned.scenario.priceBook])});
+export function findChangesOnLock(input: ScenarioInput): string[] {
+  const planned = planScenario(input);
+  const locked = planScenario({...input, ...lockHardware(planned, getCatalog(input))});
   const describe = (other: Plan) =>
     buildBom(other).lines.map(({id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, shortfall}) =>
       [id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, shortfall].join(" ")

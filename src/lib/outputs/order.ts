@@ -24,6 +24,7 @@ import type {PriceBook} from "../inputs/catalog/price-books.js";
 import type {Catalog, OperationsTables} from "../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getHostRegion} from "../model/base/host-region.js";
+import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../model/base/price-regions.js";
 import {
   type CostLineItem,
   getCostLineTermMonths,
@@ -35,8 +36,6 @@ import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {type ItemCharge, listCharges} from "../model/cost/line-items.js";
 import {
   type CostCategory,
-  findPriceRegionMapping,
-  getCloudRegionToDeployIn,
   getCostItemLabel,
   getRegionCatalog,
   userSuppliedPriceCitation

@@ -13,6 +13,7 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
+import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../../model/base/price-regions.js";
 import {
   type CostLineItem,
   commitmentTermMonths,
@@ -23,7 +24,7 @@ import {
 import {computeTotalDiskGiB} from "../../model/cost/disk-size.js";
 import {checkExistingHostCapacityByRegion, hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
 import {selectItems} from "../../model/cost/line-items.js";
-import {findPriceRegionMapping, getCloudRegionToDeployIn, getRegionCatalog} from "../../model/cost/pricing.js";
+import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import {isOnExistingHosts} from "../../model/plan/headline.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";

@@ -9,6 +9,7 @@ import {
   CANARY_ENVIRONMENT,
   findPoolSettings,
   formatPoolChoices,
+  formatPoolSelector,
   listPoolChoices,
   selectEnvironmentChoices
 } from "../../inputs/scenario/pool-choices.js";
@@ -31,14 +32,29 @@ export function editPools(planned: Plan, catalog: Catalog, edits: readonly PoolE
   const current = listPoolChoices(planned.scenario.pools);
   const edited = new Map(edits.map(([row, settings]) => [getPoolKey(row), settings]));
   const roles = new Set(edits.map(([{location}]) => location.pool));
-  const choices = listPoolRows(planned, catalog)
+  const rows = listPoolRows(planned, catalog);
+  const choices = rows
     .filter(({location}) => roles.has(location.pool))
     .map((row): PoolChoice => ({...row.location, ...getChosenSettings(row, planned), ...edited.get(getPoolKey(row))}));
 
   return formatPoolChoices([
     ...current.filter(({pool}) => !roles.has(pool)),
-    ...groups(choices, ({pool}) => pool).flatMap(([, same]) => generalize(same))
+    ...groups(choices, ({pool}) => pool).flatMap(([, same]) =>
+      generalize([...same, ...listPlacesWithoutPool(same, rows)])
+    )
   ]);
+}
+
+/**
+ * Lists the management clusters that lack a pool, as choices without settings. A setting that is written for a whole
+ * environment or fleet would add the pool to them.
+ */
+function listPlacesWithoutPool(choices: readonly PoolChoice[], rows: readonly PoolRow[]): PoolChoice[] {
+  const pool = choices[0]?.pool;
+  if (!pool || !clusterPoolRoles.includes(pool)) return [];
+
+  const places = rows.flatMap(({location, isInGlobalTier}) => (isInGlobalTier ? [] : {...location, pool}));
+  return places.filter((place) => choices.every((choice) => formatPoolSelector(choice) !== formatPoolSelector(place)));
 }
 
 /** Returns what the user chose for a pool, as it was entered. */
@@ -100,11 +116,12 @@ const planWithEnlargedPools = memoize(({scenario}: Plan, catalog: Catalog) =>
 export function lockHardware(planned: Plan, catalog: Catalog): ScenarioInput {
   const {scenario, management, cost} = planned;
   const rows = listPoolRows(planned, catalog);
+  // A choice for a pool that the plan lacks has no effect, but would add that pool to a locked cluster.
   const pools = editPools(
     planned,
     catalog,
     rows.map((row) => [row, {...row.hardware, ...omitAutomatic(getChosenSettings(row, planned))}])
-  );
+  ).filter((text) => listPoolChoices([text]).some(({pool}) => rows.some(({location}) => location.pool === pool)));
   // A managed control plane has no nodes to choose, but a locked cluster is recognized by its control plane.
   const managed = planned.poolLoads.filter(
     (load) => isProvidedByManagedService(load, planned) && clusterPoolRoles.includes(load.role)

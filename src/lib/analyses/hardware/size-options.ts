@@ -6,8 +6,9 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {NodeShape} from "../../inputs/scenario/vm-sizes.js";
 import {formatNodeShape, listCustomVmSizes, standardVmSizes} from "../../inputs/scenario/vm-sizes.js";
+import {findPriceRegion} from "../../model/base/price-regions.js";
 import {getCloudRegionOfferings} from "../../model/cost/instances.js";
-import {findPriceRegion, getRegionCatalog} from "../../model/cost/pricing.js";
+import {getRegionCatalog} from "../../model/cost/pricing.js";
 
 export interface NodeSizeOption {
   /** The size as a pool choice names it, such as "8x32" or "m6i.2xlarge". */

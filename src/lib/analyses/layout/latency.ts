@@ -16,8 +16,8 @@ import {getPriceTablePath, type PriceBook} from "../../inputs/catalog/price-book
 import type {PriceRegionRow} from "../../inputs/catalog/price-schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {greatCircleDistanceFormula, mapToPriceRegion} from "../../model/base/price-regions.js";
 import {getFleetControllerKind} from "../../model/cluster/shared-services.js";
-import {greatCircleDistanceFormula, mapToPriceRegion} from "../../model/cost/pricing.js";
 import {listRegionsAcrossEnvironments} from "../../model/placement/placement.js";
 import type {TraceablePlan} from "../../model/plan/plan.js";
 

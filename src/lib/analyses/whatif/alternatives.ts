@@ -8,9 +8,10 @@ import {type PriceBook, type PriceBookId, priceBookIds, priceBookLabels} from ".
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Region} from "../../inputs/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {findNearestByCoordinates} from "../../model/base/price-regions.js";
 import type {PlanCostBreakdown} from "../../model/cost/cost.js";
 import {convertVcpuToCores, getCpuOvercommitRatios} from "../../model/cost/host-packing.js";
-import {findNearestByCoordinates, getLikelyCostParameter, type PricingContext} from "../../model/cost/pricing.js";
+import {getLikelyCostParameter, type PricingContext} from "../../model/cost/pricing.js";
 import type {ProvisionedHardware} from "../../model/cost/purchase-summary.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 

@@ -13,6 +13,7 @@ import {
   isReplaceableByManagedControlPlane,
   type TraceableBomLine
 } from "../base/bill.js";
+import {findPriceRegion} from "../base/price-regions.js";
 import {canSplitBomRoleAcrossVms, needsDedicatedCores} from "./host-packing.js";
 import {type CloudInstanceCharge, listCloudInstanceCharges, priceCloudInstanceCharges} from "./instance-purchases.js";
 import {
@@ -34,7 +35,6 @@ import {
   type BomLineNodeCountAndSize,
   type CostLinesAndUnpricedItems,
   copyCostLineToBomLine,
-  findPriceRegion,
   findPriceTiers,
   getBomLineNodeCountAndSize,
   getRegionPricing,

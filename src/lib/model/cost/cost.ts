@@ -47,6 +47,8 @@ import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {PlanBomLine, TraceableBomLine} from "../base/bill.js";
 import {countFleetMachines, createSizingContext, getWorkloadWorkerVcpu} from "../base/context.js";
+import type {FleetToPriceRegionMapping} from "../base/price-regions.js";
+import {mapToPriceRegion} from "../base/price-regions.js";
 import {priceCloudResources} from "./cloud.js";
 import {
   computeBomLineCostWeights,
@@ -64,12 +66,10 @@ import {
   type CostCategory,
   type CostLinesAndUnpricedItems,
   createCostLine,
-  type FleetToPriceRegionMapping,
   fleetWideCostCategories,
   getCostParameterEstimate,
   getOverridablePriceIds,
   getRegionPricing,
-  mapToPriceRegion,
   type PlanForPricing,
   type PricingContext,
   selectOnPremisesPart,

@@ -22,10 +22,10 @@ import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {managedControlPlanePriceTiers} from "../../inputs/scenario/price-fields.js";
 import type {Notice} from "../base/bill.js";
 import {createNotice} from "../base/notices.js";
+import {findPriceRegion} from "../base/price-regions.js";
 import type {TraceablePlanCost} from "./cost.js";
 import type {InstanceTypesChosenForBomLine} from "./instances.js";
 import {
-  findPriceRegion,
   findPriceTiers,
   getEffectivePriceUsd,
   getOverridablePriceIds,

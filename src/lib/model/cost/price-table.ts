@@ -6,8 +6,8 @@ import type {CostAssumptionRow, PriceRow} from "../../inputs/catalog/price-schem
 import type {NameToNumberMap} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {findPriceRegion} from "../base/price-regions.js";
 import type {PlanCostBreakdown} from "./cost.js";
-import {findPriceRegion} from "./pricing.js";
 
 /** One row of the price table: a price or a cost parameter, with its provenance. */
 export interface PriceTableEntry extends Pick<PriceRow, "id" | "asOf" | "confidence" | "kind" | "source" | "note"> {

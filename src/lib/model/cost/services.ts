@@ -10,13 +10,13 @@ import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../../inpu
 import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import {countFleetMachines, createSizingContext} from "../base/context.js";
+import {findPriceRegion} from "../base/price-regions.js";
 import {estimateWorkloadClusterSeries} from "../demand/demand.js";
 import {
   attributeCostToBomLine,
   attributeCostToRegion,
   type CostCategory,
   type CostLinesAndUnpricedItems,
-  findPriceRegion,
   findPriceTiers,
   getTrafficCostParameterRange,
   type PlanForPricing,

@@ -10,13 +10,13 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
 import {exceedsPrometheusPair} from "../../inputs/tiers/thanos-receive.js";
 import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../base/context.js";
+import {findPriceRegion} from "../base/price-regions.js";
 import {estimateMetricSeriesBySource, type TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 import {listRegionsAcrossEnvironments} from "../placement/placement.js";
 import {
   attributeCostToRegion,
   type CostLinesAndUnpricedItems,
-  findPriceRegion,
   findPriceTiers,
   getRegionPricing,
   getTrafficCostParameterRange,

@@ -5,7 +5,7 @@ import {bomTiers, listBomTierRoles} from "../../inputs/tiers/registry.js";
 import type {HardwareChoice} from "../base/bill.js";
 import type {ClusterContext, SizingContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
-import {findHardwareChoice} from "./node-catalog.js";
+import {findHardwareChoice, listTypesNotSoldIn} from "./node-catalog.js";
 import type {PoolConstraint} from "./size-pool.js";
 
 /** The properties of a BOM line that Headroom sizes itself. */
@@ -16,6 +16,8 @@ export interface ClusterChoices {
   readonly pools: Readonly<Partial<Record<BomComponentRole, HardwareChoice>>>;
   /** Whether a choice that is too small is raised, as a forecast does when a pool runs out. */
   readonly canGrow: boolean;
+  /** The instance types that the management cluster's region does not sell. */
+  readonly unsoldTypes?: readonly string[];
 }
 
 export const NO_CHOICES: ClusterChoices = {pools: {}, canGrow: false};
@@ -27,24 +29,30 @@ export interface ClusterSizingInput {
   readonly choices: ClusterChoices;
 }
 
-export const getPoolConstraint = (role: BomComponentRole, {pools, canGrow}: ClusterChoices): PoolConstraint => ({
+export const getPoolConstraint = (
+  role: BomComponentRole,
+  {pools, canGrow, unsoldTypes}: ClusterChoices
+): PoolConstraint => ({
   choice: pools[role],
-  canGrow
+  canGrow,
+  unsoldTypes
 });
 
 /** Returns whether the chosen pools are the only ones that a management cluster has. */
 export const hasLockedPools = ({context, choices}: ClusterSizingInput): boolean =>
   context.scenario.lockHardware && choices.pools["control-plane"] !== undefined;
 
-/** Returns the choices for the management clusters in a region, or `NO_CHOICES` itself if there are none. */
+/** Returns the choices for the management clusters in a region. */
 export function findClusterChoices(region: string, context: SizingContext): ClusterChoices {
-  if (!context.scenario.pools.length) return NO_CHOICES;
+  const unsoldTypes = listTypesNotSoldIn(region, context);
+  const automatic = unsoldTypes.length ? {...NO_CHOICES, unsoldTypes} : NO_CHOICES;
+  if (!context.scenario.pools.length) return automatic;
 
   const chosen = clusterPoolRoles.flatMap((role) => {
     const choice = findHardwareChoice(role, region, context);
     return choice ? [[role, choice] as const] : [];
   });
-  return chosen.length ? {pools: Object.fromEntries(chosen), canGrow: false} : NO_CHOICES;
+  return chosen.length ? {...automatic, pools: Object.fromEntries(chosen)} : automatic;
 }
 
 /** The roles of the pools that a management cluster can have, in the order of the BOM. */

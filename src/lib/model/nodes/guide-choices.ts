@@ -12,7 +12,7 @@ import {clusterPoolRoles, getPoolConstraint, hasChoices, hasLockedPools} from ".
 import {getNodeCatalog} from "./node-catalog.js";
 import {buildQuorumPool} from "./node-groups.js";
 import {citeChosenCount} from "./size-pool.js";
-import {buildWorkerPool} from "./worker-pools.js";
+import {buildWorkerPool, withHostingPool} from "./worker-pools.js";
 
 /** Returns the guide's pools with the user's choices. A locked cluster has the chosen pools, whatever its scale tier. */
 export function applyChoicesToGuidePools(
@@ -26,6 +26,7 @@ export function applyChoicesToGuidePools(
 
   const input = {demand: getDemand(), context, choices};
   const rows = hasLockedPools(input) ? listLockedRows(prescribed, input) : prescribed;
+  const pools = withHostingPool(rows, input);
   return rows.map((row) => {
     const constraint = getPoolConstraint(row.role, choices);
     if (!constraint.choice && !hasCatalog) return row;
@@ -33,7 +34,7 @@ export function applyChoicesToGuidePools(
       return buildQuorumPool(
         row,
         {...row, nodes: citeChosenCount(row.component, constraint) ?? row.nodes},
-        rows,
+        pools,
         input
       );
 
@@ -42,7 +43,7 @@ export function applyChoicesToGuidePools(
     const minNodes = figure(`${row.component}: nodes`, "nodes")`
       ceil({nodes in the guide}${row.nodes} × max(1, {vCPU in the guide}${row.vcpu} / {vCPU}${size.vcpu},
       {memory in the guide}${row.memoryGiB} / {memory}${size.memoryGiB}))`;
-    return buildWorkerPool(row, rows, input, {...row, minNodes});
+    return buildWorkerPool(row, pools, input, {...row, minNodes});
   });
 }
 

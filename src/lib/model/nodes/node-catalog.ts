@@ -1,7 +1,8 @@
 // Lists the node sizes that a plan can order, and rounds a required size up to one of them.
 
-import {greatest, index, sort} from "d3-array";
+import {greatest, sort} from "d3-array";
 import type {Formula} from "../../common/engine/formula.js";
+import {memoize} from "../../common/engine/memoize.js";
 import type {Operand} from "../../common/engine/value.js";
 import {
   createValueCitingScenarioField,
@@ -10,19 +11,26 @@ import {
   toNumberFromOneSample
 } from "../../common/engine/value.js";
 import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
+import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {InstanceTypeRow} from "../../inputs/catalog/price-schemas.js";
 import type {FieldKey, Scenario} from "../../inputs/scenario/fields.js";
 import {findPoolSettings, toDiskGB} from "../../inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import type {NodeShape, VmSize} from "../../inputs/scenario/vm-sizes.js";
-import {listCustomVmSizes, parseNodeShape, standardVmSizes} from "../../inputs/scenario/vm-sizes.js";
+import {
+  hasChargebackPrices,
+  listCustomVmSizes,
+  parseNodeShape,
+  standardVmSizes
+} from "../../inputs/scenario/vm-sizes.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {ChosenNodeSize, HardwareChoice} from "../base/bill.js";
 import {nodeGroupSizeFieldLabels} from "../base/guide.js";
 import type {SettingsContext} from "../base/planner.js";
 import {cacheInPlanner} from "../base/planner.js";
+import {findPriceRegion} from "../base/price-regions.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 
@@ -32,10 +40,19 @@ export interface NodeCatalog {
   readonly sizes: readonly VmSize[] | undefined;
   /** The largest node that can be ordered. */
   readonly largest: CpuAndMemory;
+  /** The VM sizes or instance types that can be ordered, cheapest first. It is empty if nodes have no fixed sizes. */
+  readonly offers: readonly NodeOffer[];
   /** The size of a platform worker, unless a pod needs more. */
   readonly standardWorker: CpuAndMemory;
   /** Returns the cheapest size that meets a requirement, or the largest size if none does. */
   readonly roundUp: (label: string, required: CpuAndMemory<Operand>) => CpuAndMemory<Operand>;
+}
+
+/** A size that can be ordered. */
+export interface NodeOffer extends NodeShape {
+  readonly instanceType?: string;
+  /** The list price, in a unit that serves only to compare offers. */
+  readonly price: number;
 }
 
 const catalogSettingKeys = [
@@ -50,8 +67,10 @@ const catalogSettingKeys = [
 
 type CatalogContext = SettingsContext<(typeof catalogSettingKeys)[number]>;
 
-/** Without prices, sizes are ranked as if one vCPU cost as much as this much memory. */
-const GIB_PER_VCPU = 4;
+/** Without prices, one vCPU counts as this much memory. It is the ratio of the weights that allocate host cost. */
+const GIB_PER_VCPU = 7.5;
+
+const weigh = ({vcpu, memoryGiB}: NodeShape): number => GIB_PER_VCPU * vcpu + memoryGiB;
 
 export const getNodeCatalog = cacheInPlanner(catalogSettingKeys, (context): NodeCatalog => {
   const instances = listInstanceTypes(context);
@@ -64,7 +83,11 @@ export const getNodeCatalog = cacheInPlanner(catalogSettingKeys, (context): Node
 
   const largest = largestSize ? citeSize("Largest VM size", "vmSizes", largestSize) : limit;
   const roundUp = sizes ? createSizeLookup(sizes) : createIntegerRounding(limit);
-  return {sizes, largest, roundUp, standardWorker: findStandardWorker(sizes ?? instances, context)};
+  const isPriced = hasChargebackPrices(context.scenario.vmSizes);
+  const offers =
+    sizes?.map((size) => ({...size, price: isPriced ? (size.usdPerMonth ?? 0) : weigh(size)})) ?? instances;
+  const standardWorker = findStandardWorker(sizes ?? sort(instances, weigh), context);
+  return {sizes, offers, largest, roundUp, standardWorker};
 });
 
 /** Returns the largest available node: the largest VM size, or the largest allowed instance type. */
@@ -73,7 +96,7 @@ export const getMaxNodeSize = (context: CatalogContext): CpuAndMemory => getNode
 const findLargest = <Size extends NodeShape>(sizes: readonly Size[]) =>
   greatest(sizes, (a, b) => a.memoryGiB - b.memoryGiB || a.vcpu - b.vcpu);
 
-const holds = (size: NodeShape, required: NodeShape) =>
+export const holds = (size: NodeShape, required: NodeShape) =>
   size.vcpu >= required.vcpu - 1e-9 && size.memoryGiB >= required.memoryGiB - 1e-9;
 
 /** Presents a node size as a value that comes from a scenario field. */
@@ -100,7 +123,7 @@ function listOrderableSizes(limit: NodeShape, {scenario}: CatalogContext): reado
   return sort(
     sizes,
     ({usdPerMonth = 0}) => usdPerMonth,
-    ({vcpu, memoryGiB}) => GIB_PER_VCPU * vcpu + memoryGiB,
+    weigh,
     ({vcpu}) => vcpu
   );
 }
@@ -118,25 +141,46 @@ export function isInstanceTypeAllowed(
 }
 
 /**
- * Lists the allowed instance types by list price in the price book's default region, so that neither a region nor a
- * discount changes the design. The list is empty on premises and without prices.
+ * Lists the allowed instance types by list price in the price book's default region, so that neither regional prices nor
+ * a discount change the design. The list is empty on premises and without prices.
  */
-function listInstanceTypes({scenario, catalog: {prices: book}}: CatalogContext): InstanceTypeRow[] {
+function listInstanceTypes({scenario, catalog: {prices: book}}: CatalogContext): (InstanceTypeRow & NodeOffer)[] {
   if (book?.id !== scenario.priceBook) return [];
 
-  const region = book.regions.find(({isDefault}) => isDefault)?.region;
-  const prices = index(
-    book.instances.filter((row) => row.region === region && row.term === "on-demand"),
-    ({item}) => item
-  );
-  return sort(
-    book.shapes.filter((shape) => isInstanceTypeAllowed(shape, scenario)),
-    ({instance}) => prices.get(instance)?.usd
-  );
+  const prices = indexListPrices(book, book.regions.find(({isDefault}) => isDefault)?.region);
+  const offers = book.shapes
+    .filter((shape) => isInstanceTypeAllowed(shape, scenario))
+    .map((shape) => ({
+      ...shape,
+      instanceType: shape.instance,
+      price: prices.get(shape.instance) ?? Number.POSITIVE_INFINITY
+    }));
+  return sort(offers, ({price}) => price);
+}
+
+/** Returns the on-demand price of each instance type that a region sells. */
+function indexListPrices({instances}: PriceBook, region: string | undefined): ReadonlyMap<string, number> {
+  const rows = instances.filter((row) => row.term === "on-demand" && [region, "all"].includes(row.region));
+  return new Map(rows.map(({item, usd}) => [item, usd]));
+}
+
+const listUnsoldTypes = memoize((book: PriceBook, region: string | undefined): readonly string[] => {
+  const prices = indexListPrices(book, region);
+  return book.shapes.flatMap(({instance}) => (prices.has(instance) ? [] : instance));
+});
+
+/** Lists the instance types that a region of the fleet does not sell. */
+export function listTypesNotSoldIn(
+  region: string,
+  {scenario, catalog: {prices: book}}: SettingsContext<"regions" | "priceBook">
+): readonly string[] {
+  return book?.id === scenario.priceBook && book.shapes.length
+    ? listUnsoldTypes(book, findPriceRegion(region, {book, scenario}))
+    : [];
 }
 
 function findLargestAvailableNode(
-  instances: readonly InstanceTypeRow[],
+  instances: readonly (InstanceTypeRow & NodeOffer)[],
   {scenario, catalog}: CatalogContext
 ): CpuAndMemory {
   const {priceBook, instanceFamilies} = scenario;
@@ -151,7 +195,7 @@ function findLargestAvailableNode(
   return mapCpuAndMemory((key) => createValueCitingTableCell(getPriceTablePath(priceBook, "shapes"), largest, key));
 }
 
-/** Returns the size that is bought for a standard worker, so that workers are counted at the size that they have. */
+/** Returns the first of `sizes` that holds a standard worker, so that workers are counted at the size that they have. */
 function findStandardWorker(sizes: readonly NodeShape[], {scenario, catalog}: CatalogContext): CpuAndMemory {
   const preferred = {
     vcpu: getModelParameterValue(catalog, "worker-vcpu"),

@@ -35,7 +35,7 @@ import type {PoolRoles} from "./pool-pods.js";
 import {computeQuorumNodeSize, computeRequiredDisk} from "./required-size.js";
 import {buildPoolLine, chooseDisk, chooseNodeSize, citeChosenCount} from "./size-pool.js";
 import {hasVendorRecommendedNodeSize, isPlatformOnControlPlane, sizeControlPlaneWithPlatform} from "./vendor-sizes.js";
-import {buildWorkerPool, identifyWorkerPool} from "./worker-pools.js";
+import {buildWorkerPool, identifyWorkerPool, withHostingPool} from "./worker-pools.js";
 import {getZonesToSurvive} from "./zone-failure.js";
 
 /**
@@ -71,7 +71,13 @@ export function sizeNodeGroupsForEstimatedLoad(
     const workloads = platform.components.length ? label : "Cluster API";
     const allInOne = toGroup({...controlPlane, component: `Control plane, etcd and ${workloads}`});
     const size = sizeCompactClusterNodes(allInOne, platform, {nodes: chosenCount, isRequired: isLocked});
-    if (size) return [{...buildQuorumPool(allInOne.row, size, [controlPlane], input), unsharedVcpu: size.unsharedVcpu}];
+    if (size)
+      return [
+        {
+          ...buildQuorumPool(allInOne.row, size, withHostingPool([controlPlane], input), input),
+          unsharedVcpu: size.unsharedVcpu
+        }
+      ];
   }
 
   const hasPodsForWorkers =
@@ -84,7 +90,10 @@ export function sizeNodeGroupsForEstimatedLoad(
     ...dedicatedRoles,
     ...(hasWorkers ? (["platform"] as const) : [])
   ];
-  const pools = roles.map((role) => ({role}));
+  const pools = withHostingPool(
+    roles.map((role) => ({role})),
+    input
+  );
 
   return roles.map((role) => {
     if (role === "etcd") {

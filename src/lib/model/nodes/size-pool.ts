@@ -22,6 +22,7 @@ import {mapNodeGroupSizeFields, nodeGroupSizeFieldLabels} from "../base/guide.js
 import {isWithinUsableCapacity} from "../base/limits.js";
 import type {CpuAndMemory} from "../base/resources.js";
 import {applyFormulaToCpuAndMemory, cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
+import {findCheaperNodeSize} from "./cheaper-size.js";
 import {citeSize, getNodeCatalog} from "./node-catalog.js";
 import {countNodesForPlacement, listNodeSizesForLargePods} from "./pod-placement.js";
 import type {PoolLoad} from "./pool-load.js";
@@ -38,6 +39,8 @@ export interface PoolConstraint {
   readonly choice: HardwareChoice | undefined;
   /** Whether a chosen count, size or disk that is too small is raised, as a forecast does when it runs out. */
   readonly canGrow: boolean;
+  /** The instance types that the pool's region does not sell. */
+  readonly unsoldTypes?: readonly string[] | undefined;
 }
 
 export const AUTOMATIC_POOL: PoolConstraint = {choice: undefined, canGrow: false};
@@ -53,6 +56,8 @@ export interface WorkerPoolRules {
   readonly minSize: CpuAndMemory<Operand>;
   /** The size beyond which the pool adds nodes instead of enlarging them, unless one pod needs more. */
   readonly maxSize: CpuAndMemory<Operand>;
+  /** Whether another source prescribes the size, which is then kept even if another size would cost less. */
+  readonly isPrescribed?: boolean;
 }
 
 const resources = ["vcpu", "memoryGiB"] as const;
@@ -69,7 +74,7 @@ export function citeChosenCount(component: string, {choice}: PoolConstraint): Mo
 export function sizeWorkerPool(
   component: string,
   load: PoolLoad,
-  {minNodes, minSize, maxSize}: WorkerPoolRules,
+  {minNodes, minSize, maxSize, isPrescribed}: WorkerPoolRules,
   constraint: PoolConstraint,
   context: ClusterContext
 ): PoolNodes {
@@ -116,7 +121,17 @@ export function sizeWorkerPool(
   if (chosenCount !== undefined && !constraint.canGrow) return {nodes: chosenCount, ...size};
 
   const minimum = takeLargest("Minimum nodes", "nodes", [fewest, chosenCount && countNodesForReplicas(load)]);
-  return {nodes: addNodesForPlacement(label, countNodesForTotalLoad(label, load, size, minimum), load, size), ...size};
+  const fill = (nodeSize: CpuAndMemory<Operand>): PoolNodes => ({
+    nodes: addNodesForPlacement(label, countNodesForTotalLoad(label, load, nodeSize, minimum), load, nodeSize),
+    ...nodeSize
+  });
+  const usual = fill(size);
+  if (isPrescribed || chosenSize || chosenCount !== undefined) return usual;
+
+  const offers = catalog.offers.filter(({instanceType = ""}) => !constraint.unsoldTypes?.includes(instanceType));
+  const cheaper = findCheaperNodeSize(usual, {...minSize, nodes: minimum}, load, offers);
+  const field = catalog.sizes ? "vmSizes" : "instanceFamilies";
+  return cheaper ? fill(citeSize(`${component}: node size with the lowest cost`, field, cheaper)) : usual;
 }
 
 /** Adds the nodes that are lost because large pods do not fill nodes exactly. Simulations reuse one sample's result. */

@@ -63,7 +63,7 @@ export function buildWorkerPool(
   const constraint = getPoolConstraint(role, choices);
   const load = getWorkerPoolLoad(role, pools, demand, context);
   const rules = prescribed
-    ? {minNodes: prescribed.minNodes, minSize: prescribed, maxSize: prescribed}
+    ? {minNodes: prescribed.minNodes, minSize: prescribed, maxSize: prescribed, isPrescribed: true}
     : getWorkerPoolRules(role, demand, context);
   const pool = sizeWorkerPool(component, load, rules, constraint, context);
 
@@ -132,10 +132,20 @@ function sizePlatformWorkerDisk(group: NodeGroupSizingInput, {minNodes}: WorkerP
   return evaluateNodeGroupSizeFormula(group, "storageGB", maxFormula, disk, vendor.storageGB);
 }
 
+function hasHostingPool(input: ClusterSizingInput): boolean {
+  const isLockedOut = hasLockedPools(input) && !input.choices.pools["hosted-control-planes"];
+  return !isLockedOut && getHostingReference(input.demand, input.context) !== undefined;
+}
+
+/** Adds the pool for hosted control planes, if there is one, so that its pods are not also placed on another pool. */
+export function withHostingPool(pools: PoolRoles, input: ClusterSizingInput): PoolRoles {
+  return hasHostingPool(input) ? [...pools, {role: "hosted-control-planes"}] : pools;
+}
+
 /** Builds the pool for hosted control planes, or returns `undefined` if the management cluster hosts none. */
 export function buildHostingPool(input: ClusterSizingInput): BomLineHardware | undefined {
   const reference = getHostingReference(input.demand, input.context);
-  if (!reference || (hasLockedPools(input) && !input.choices.pools[reference.role])) return undefined;
+  if (!reference || !hasHostingPool(input)) return undefined;
   if (!input.choices.pools[reference.role] && !getNodeCatalog(input.context).sizes) return reference;
 
   const minNodes = input.context.rule("controller-nodes");

@@ -16,6 +16,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {describeHybridHosting} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import {summarizeMostUtilizedLimit} from "../base/limits.js";
+import {getCloudRegionToDeployIn} from "../base/price-regions.js";
 import {getFleetControllerKind} from "../cluster/shared-services.js";
 import {
   describeMonthlyReservationBilling,
@@ -28,7 +29,7 @@ import {
 } from "../cost/cost.js";
 import {hasExistingHostInventory} from "../cost/existing-hosts.js";
 import {describeRegionsUsingDefaultPrices, listPriceRegionsInUse} from "../cost/notices.js";
-import {getCloudRegionToDeployIn, getCostBreakdownEntryLabel} from "../cost/pricing.js";
+import {getCostBreakdownEntryLabel} from "../cost/pricing.js";
 import {BARE_METAL_NODE_HARDWARE_NAME, type ProvisionedHardware} from "../cost/purchase-summary.js";
 import {isFeasible} from "../evaluation/violations.js";
 import type {Plan} from "./plan.js";

@@ -3,7 +3,7 @@ import {estimateRttFromDistance, getRttBetweenRegions} from "../../../../src/lib
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
-import {greatCircleDistanceFormula} from "../../../../src/lib/model/cost/pricing.js";
+import {greatCircleDistanceFormula} from "../../../../src/lib/model/base/price-regions.js";
 import {catalog, reference} from "../../../support/library.js";
 import {numberedRegions} from "./fleets.js";
 import {catalogWithCoordinates} from "./region-coordinates.js";

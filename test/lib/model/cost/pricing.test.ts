@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import type {PriceBook} from "../../../../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {mapToPriceRegion} from "../../../../src/lib/model/cost/pricing.js";
+import {mapToPriceRegion} from "../../../../src/lib/model/base/price-regions.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";
 import {aws, azure, gcp, onprem} from "../../../support/price-books.js";

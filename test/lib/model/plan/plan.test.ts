@@ -287,8 +287,9 @@ function expectNoLessHardware({classes: _, ...input}: ScenarioInput, clusters: n
 
   // Nodes that are sized by memory have the minimum vCPU and disk, so fewer and larger ones have less of both in total.
   const hasFewerNodes = after.totals.nodes.plan < before.totals.nodes.plan;
+  const factor = after.totals.nodes.plan === before.totals.nodes.plan ? 1 : 0.75;
   for (const key of hasFewerNodes ? (["memoryGiB"] as const) : (["vcpu", "memoryGiB", "storageGB"] as const))
-    expect(after.totals[key].plan, key).toBeGreaterThanOrEqual(0.75 * before.totals[key].plan);
+    expect(after.totals[key].plan, key).toBeGreaterThanOrEqual(factor * before.totals[key].plan);
 }
 
 describe("plan() as the fleet grows", () => {

@@ -81,15 +81,19 @@ describe("node group sizing", () => {
     }
   });
 
-  test("never reduces total worker capacity by more than a step as the fleet grows", () => {
+  test("never reduces total worker capacity as the fleet grows, except by a step when the node count changes", () => {
     let previous = [0, 0];
+    let previousCounts = "";
     for (let clusters = 10; clusters <= 40_000; clusters = Math.ceil(clusters * 1.3)) {
       const {bill} = plan({clusters, machines: clusters * 10, layout: "single", platform: "cluster-api"}, catalog);
       const workers = bill.filter(({role}) => role !== "control-plane");
       const sizes = (["vcpu", "memoryGiB"] as const).map((size) =>
         workers.reduce((sum, {total}) => sum + total[size].plan, 0)
       );
-      for (const [index, size] of sizes.entries()) expect(size).toBeGreaterThanOrEqual(0.75 * (previous[index] ?? 0));
+      const counts = workers.map(({nodes}) => nodes.plan).join();
+      const factor = counts === previousCounts ? 1 : 0.75;
+      for (const [index, size] of sizes.entries()) expect(size).toBeGreaterThanOrEqual(factor * (previous[index] ?? 0));
+      previousCounts = counts;
       previous = sizes;
     }
     expect(previous[0]).toBeGreaterThan(3 * 8);

@@ -5,8 +5,8 @@ import {ascending, sum} from "d3-array";
 import {roundToCents} from "../../../common/engine/formula-compiler.js";
 import {memoize} from "../../../common/engine/memoize.js";
 import {formatNumber} from "../../../common/text/format.js";
+import {getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import {selectItems} from "../../../model/cost/line-items.js";
-import {getCloudRegionToDeployIn} from "../../../model/cost/pricing.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import type {GrowthForecast} from "../forecast.js";
 import {

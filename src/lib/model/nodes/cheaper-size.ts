@@ -1,0 +1,84 @@
+// Looks for a node size at which a worker pool costs clearly less than at its usual size, such as a memory-optimized
+// size for a load that is bound by memory.
+
+import {least, min} from "d3-array";
+import type {ModelValue} from "../../common/engine/value.js";
+import {
+  branchOnNestedModelValues,
+  evaluateAsNumbers,
+  type Operand,
+  toLowLikelyHigh
+} from "../../common/engine/value.js";
+import type {CpuAndMemory} from "../base/resources.js";
+import {mapCpuAndMemory} from "../base/resources.js";
+import type {NodeOffer} from "./node-catalog.js";
+import {holds} from "./node-catalog.js";
+import type {PoolLoad} from "./pool-load.js";
+import {countNodesForTotalLoad} from "./pool-load.js";
+
+type NodeCountAndShape = CpuAndMemory<Operand> & {readonly nodes: Operand};
+
+/** Pools within this factor of the lowest cost count as equally cheap. The usual size wins, and then fewer nodes. */
+const COST_TOLERANCE = 1.08;
+
+const resources = ["vcpu", "memoryGiB"] as const;
+const likely = (value: Operand | undefined): ModelValue | undefined =>
+  value === undefined ? undefined : toLowLikelyHigh(value).likely;
+
+/**
+ * Returns the offer that carries a pool's likely load for the least money, or `undefined` if the usual size costs about
+ * as little.
+ *
+ * @param floor The fewest nodes and the smallest size that the pool may have.
+ * @param offers The sizes that can be ordered, cheapest first.
+ */
+export function findCheaperNodeSize(
+  usual: NodeCountAndShape,
+  floor: NodeCountAndShape,
+  load: PoolLoad,
+  offers: readonly NodeOffer[]
+): NodeOffer | undefined {
+  if (offers.length < 2) return undefined;
+
+  const toLikely = <Key extends string>(values: Readonly<Record<Key, Operand | undefined>>) =>
+    Object.fromEntries(
+      Object.entries<Operand | undefined>(values).map(([key, value]) => [key, likely(value)])
+    ) as Record<Key, ModelValue>;
+  const largestPod = load.largestPod();
+  const values = {
+    usual: toLikely(usual),
+    floor: toLikely(floor),
+    largestPod: toLikely(largestPod ?? floor),
+    reserved: mapCpuAndMemory((key) => toLikely(load.reserved()[key])),
+    vendorTotal: load.vendorTotal && toLikely(load.vendorTotal),
+    minNodes: likely(load.minNodes)
+  };
+
+  return branchOnNestedModelValues(values, ({usual, floor, largestPod, reserved, vendorTotal, minNodes}) => {
+    const budget = (usual.nodes * (offers.find((offer) => holds(offer, usual))?.price ?? 0)) / COST_TOLERANCE;
+    const fewestNodes = (offer: NodeOffer) =>
+      Math.max(
+        floor.nodes,
+        ...resources.map((key) => {
+          const {perNode, sharded = 0, movable = 0} = reserved[key];
+          return offer[key] > perNode ? (sharded + movable) / (offer[key] - perNode) : Number.POSITIVE_INFINITY;
+        })
+      );
+
+    // Counting is slow, so a lower bound rules out most offers first.
+    const likelyLoad = {...load, reserved: () => reserved, vendorTotal, minNodes};
+    const pools = offers
+      .filter((offer) => holds(offer, floor) && holds(offer, largestPod) && offer.price * fewestNodes(offer) < budget)
+      .map((offer) => {
+        const nodes = Number(evaluateAsNumbers(() => countNodesForTotalLoad("Nodes", likelyLoad, offer, floor.nodes)));
+        return {offer, nodes, cost: nodes * offer.price};
+      });
+
+    const lowest = min(pools, ({cost}) => cost) ?? budget;
+    if (lowest >= budget) return undefined;
+    return least(
+      pools.filter(({cost}) => cost <= COST_TOLERANCE * lowest),
+      ({nodes}) => nodes
+    )?.offer;
+  });
+}

@@ -1,0 +1,40 @@
+// Checks the scenarios of `npm run diff` for waste, and for hardware that locking changes.
+
+import {describe, expect, test} from "vitest";
+import {coveredProviders, generateScenarios, listChoices} from "../../scripts/diff/scenarios.js";
+import {validateScenario} from "../../src/lib/inputs/scenario/file.js";
+import {catalog} from "../support/library.js";
+import {findChangesOnLock} from "./violations.js";
+import {findCheaperPools, findCheaperServiceSizes, findMisplacedPods} from "./waste.js";
+
+const scenarios = generateScenarios();
+
+describe("the generated scenarios", () => {
+  test("are valid", () => {
+    for (const scenario of scenarios) expect(() => validateScenario({...scenario}, catalog)).not.toThrow();
+  });
+
+  test.each(coveredProviders)("have every value of every choice on %s", (provider) => {
+    const isCovered = ([key, value]: ReturnType<typeof listChoices>[number]) =>
+      scenarios.some(
+        (scenario) =>
+          scenario[key] === value && (["provider", "priceBook"].includes(key) || scenario.provider === provider)
+      );
+    expect(listChoices().length).toBeGreaterThan(100);
+    expect(listChoices().filter((choice) => !isCovered(choice))).toEqual([]);
+  });
+});
+
+describe("the plan for a generated scenario", () => {
+  test.each([
+    ["places every pod exactly once", findMisplacedPods],
+    ["has no automatic pool that a pool costing 10% less could replace", findCheaperPools],
+    ["has no global service that a size costing 10% less could run", findCheaperServiceSizes],
+    ["has the same BOM and cost when it is locked", findChangesOnLock]
+  ])("%s", (_, findViolations) => {
+    const violations = scenarios.flatMap((scenario, index) =>
+      findViolations(scenario).map((violation) => `#${index + 1}: ${violation}`)
+    );
+    expect(violations).toEqual([]);
+  });
+});
