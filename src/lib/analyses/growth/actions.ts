@@ -225,10 +225,10 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
 
   const isRunning = listExistingNodeGroups(scenario).length > 0;
   const firstPlannedMonth = findFirstMonthOnPlannedHardware(forecast);
-  // Next to hardware on premises, later cloud instances have no deadline, so only the schedule lists them.
+  // Next to hardware on premises, later cloud instances and VMs need no action, so only the schedule lists them.
   const isOnPremises = scenario.priceBook === "onprem";
   const schedule = buildOrderSchedule(forecast).filter(
-    ({month, cloudRegion}) => month >= firstPlannedMonth && !(isOnPremises && cloudRegion !== undefined)
+    ({month, kind, cloudRegion}) => month >= firstPlannedMonth && kind !== "vm" && !(isOnPremises && cloudRegion !== undefined)
   );
 
   const tasks = [

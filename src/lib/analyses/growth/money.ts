@@ -6,6 +6,7 @@ import {formatCount} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal, sumOneTimeCosts} from "../../model/cost/cost.js";
+import {isChargebackLine} from "../../model/cost/hosts.js";
 import type {Plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {formatForecastDate} from "./dates.js";
@@ -60,6 +61,8 @@ export interface ForecastCostTotals {
   readonly isOnHosts: boolean;
   /** It is present if the plan also rents cloud instances. */
   readonly isHybrid?: true;
+  /** It is present if the plan pays chargeback prices for its VMs. */
+  readonly hasChargeback?: true;
   readonly lacksLicences: boolean;
   /** Whether the plan buys servers but omits their networking cost, because the user has not entered it. */
   readonly lacksNetwork: boolean;
@@ -110,6 +113,7 @@ export function summarizeForecastCosts(
     servers: countServers(first.newAssets),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     ...(first.plan.scenario.priceBook === "onprem" && first.plan.cost.priceBooks && {isHybrid: true}),
+    ...(first.plan.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicenseCosts(first.plan.cost),
     forGrowth: first.plan.cost.hosts.length && countServers(listHardwareBoughtForGrowth(first))

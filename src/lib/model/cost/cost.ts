@@ -51,6 +51,7 @@ import {priceCloudResources} from "./cloud.js";
 import {
   computeBomLineCostWeights,
   groupPricedBomLinesByRegion,
+  isChargebackLine,
   priceExternalObjectStorage,
   priceNewServers,
   priceVmsOnExistingHosts,
@@ -221,6 +222,8 @@ interface LinePayments {
   readonly eachMonth: LowPlanHigh<ModelValue>;
 }
 
+const includesDepreciation = (line: TraceableCostLine) => line.kind === "hosts" && !isChargebackLine(line);
+
 const costWithoutDepreciation = formula("{amortized monthly cost} × (1 − {depreciation share}), to the cent");
 
 /**
@@ -231,9 +234,11 @@ export function splitPayments(
   lines: readonly TraceableCostLine[],
   pricing: PricingContext
 ): Record<keyof LinePayments, TraceableCostLine[]> {
-  const depreciationShare = lines.some(({kind}) => kind === "hosts") ? computeDepreciationShareOfHostCost(pricing) : 0;
-  const monthly = ({kind, month}: TraceableCostLine) =>
-    kind === "hosts" ? figure("Monthly (OpEx)", "USD/month", costWithoutDepreciation, month, depreciationShare) : month;
+  const depreciationShare = lines.some(includesDepreciation) ? computeDepreciationShareOfHostCost(pricing) : 0;
+  const monthly = (line: TraceableCostLine) =>
+    includesDepreciation(line)
+      ? figure("Monthly (OpEx)", "USD/month", costWithoutDepreciation, line.month, depreciationShare)
+      : line.month;
   return {
     atStart: lines.filter(({upfront}) => upfront).map((line) => ({...line, month: line.upfront ?? line.month})),
     eachMonth: lines.filter(({upfront}) => !upfront).map((line) => ({...line, month: monthly(line)}))

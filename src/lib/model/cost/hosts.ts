@@ -441,6 +441,10 @@ export function priceVmsOnExistingHosts(plan: PlanForPricing, pricing: PricingCo
 export const countHostEquivalents = (line: TraceableBomLine, pricing: PricingContext): LowPlanHigh<ModelValue> =>
   priceMachinesOnHosts(pricing, toAnonymousMachines(roundUpToVmSizes(line, pricing))).quantity;
 
+/** Returns whether a cost line is a monthly charge for VMs, as opposed to a share of hosts that the user owns. */
+export const isChargebackLine = ({kind, priceId}: Pick<TraceableCostLine, "kind" | "priceId">): boolean =>
+  kind === "hosts" && priceId === "";
+
 /** Prices a BOM line's VMs at the chargeback price of the user's cheapest VM size that holds them. */
 function priceChargeback(line: TraceableBomLine, pricing: PricingContext): TraceableCostLine {
   const sizes = sort(listCustomVmSizes(pricing.scenario.vmSizes), ({usdPerMonth}) => usdPerMonth);

@@ -46,6 +46,7 @@ import {
   computeBomLineCostWeights,
   countHostEquivalents,
   groupPricedBomLinesByRegion,
+  isChargebackLine,
   type ServersToBuyInRegion
 } from "./hosts.js";
 import {formatDivisionExpression, formatGbToVolumeGiBExpression, getBomLineNodeCount} from "./instance-purchases.js";
@@ -273,10 +274,10 @@ function listOnPremVms(
   const shares = new Map(
     cost.lines
       .filter(({kind}) => kind === "hosts")
-      .map(({lineId, quantity, priceId}) => [
-        lineId,
+      .map((line) => [
+        line.lineId,
         // A chargeback line counts VMs instead of hosts.
-        priceId ? quantity : countHostEquivalents(getRowById(plan.bill, lineId ?? "", "bill"), pricing)
+        isChargebackLine(line) ? countHostEquivalents(getRowById(plan.bill, line.lineId ?? "", "bill"), pricing) : line.quantity
       ])
   );
   return groupPricedBomLinesByRegion(plan, cost, pricing).flatMap(({region, lines}) => {

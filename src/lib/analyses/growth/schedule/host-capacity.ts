@@ -6,7 +6,7 @@ import {toNumberFromOneSample} from "../../../common/engine/value.js";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
 import {computeTotalDiskGiB} from "../../../model/cost/disk-size.js";
-import {getHostCostAllocationWeights} from "../../../model/cost/hosts.js";
+import {getHostCostAllocationWeights, isChargebackLine} from "../../../model/cost/hosts.js";
 import {selectItems} from "../../../model/cost/line-items.js";
 import {createPricingContext} from "../../../model/cost/pricing.js";
 import type {Plan} from "../../../model/plan/plan.js";
@@ -60,7 +60,8 @@ function computeUnitPrices(region: string, {lineItems, scenario}: Plan, catalog:
     ({required}) => getHostRegion(required.region, scenario) === region
   );
   const buckets = items.filter(({required}) => required.objectTB);
-  const pools = items.filter(({machines}) => machines);
+  // VMs with chargeback prices have rows of their own, so the capacity that they run on adds no payment.
+  const pools = items.filter(({machines, charges}) => machines && !charges.some(({line}) => isChargebackLine(line)));
   const sumMonthly = (selected: typeof items) => sum(selected, ({cost}) => cost?.eachMonth.plan);
 
   const allocation = getHostCostAllocationWeights(pricing);

@@ -4,12 +4,16 @@
 export const capacityKinds = ["vcpu", "memoryGiB", "diskGiB", "objectTB"] as const;
 export type CapacityKind = (typeof capacityKinds)[number];
 
-/** `node` is a node of a running management cluster, and `service` is billed by the hour, like a load balancer. */
+/**
+ * `node` is a node of a running management cluster, `vm` has a chargeback price, and `service` is billed by the hour,
+ * like a load balancer.
+ */
 export type OrderItemKind =
   | CapacityKind
   | "server"
   | "drives"
   | "instance"
+  | "vm"
   | "volume"
   | "service"
   | "commitment"

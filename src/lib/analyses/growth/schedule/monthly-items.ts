@@ -16,6 +16,7 @@ import {
   rentsInstances,
   type ServerOrCloudCommitment
 } from "../inventory.js";
+import {listChargebackHoldings} from "./chargeback-vms.js";
 import {listCloudHoldings} from "./cloud-resources.js";
 import {listCapacityHoldings} from "./host-capacity.js";
 import {getProductKey, type Holding, listHoldingChanges, type OrderItem, type Product} from "./item.js";
@@ -44,7 +45,7 @@ function listHoldingsByMonth({months, orders, catalog}: GrowthForecast): Holding
     // A fleet that lists its hosts grows into them, so it has no reservation to enlarge.
     const growsIntoHosts = month > 0 && inventory?.isReserved && !inventory.countedResources.length;
     if (inventory && !growsIntoHosts) holdings = listCapacityHoldings(inventory, plan, catalog);
-    return plan.cost?.priceBooks ? [...holdings, ...listCloudHoldings(plan)] : holdings;
+    return [...listChargebackHoldings(plan), ...holdings, ...(plan.cost?.priceBooks ? listCloudHoldings(plan) : [])];
   });
 }
 
