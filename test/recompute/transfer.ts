@@ -36,6 +36,8 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
     const near = tables.continentOf(here) === tables.continentOf(there) ? "transfer/region" : "transfer/continent";
     return priceTransfer(from, here, from === to ? "transfer/zone" : near, gib, tables);
   };
+  const charge = (region: string, item: string, gib: Bounds<number>): Entry =>
+    priceTransfer(region, tables.priceRegionOf(region), item, gib, tables);
   const controller = (clusters: number) =>
     mapBounds((bound) => (clusters * controllerMB[bound] * HOURS) / 1000 / GB_PER_GIB);
   const samples = (series: Bounds<number>, bytes: Bounds<number>, part = 1) =>
@@ -71,6 +73,9 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
         const disk = mapBounds((bound) => total(demands.map((demand) => demand.prometheusDiskGB[likely(bound)])));
         const hasOwnBucket = bill.some((line) => line.objectTB && line.region === name);
         if (!hasOwnBucket) entries.push(send(name, first.name, samples(series, sampleBytes)));
+        // Only Google Cloud reaches a bucket in another region without NAT.
+        if (!hasOwnBucket && tables.priceBook !== "gcp")
+          entries.push(charge(name, "transfer/nat", samples(series, sampleBytes)));
         entries.push(
           send(
             name,
@@ -95,25 +100,26 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
       const managed = routes.filter(({managedFrom}) => managedFrom === manager);
       const here = countClusters(managed.filter((route) => route.name === name));
       if (manager !== name) entries.push(send(name, manager, controller(here)));
-      const part = (here / (countClusters(managed) || 1)) * (manager === name ? IN_OTHER_ZONES : 1);
+      if (!scenario.centraliseMetrics) continue;
+
       const bytes = traffic("bytes-per-remote-write", scenario);
-      // Above 5 million series, agents send one copy to Thanos Receive, which replicates it across zones.
+      const ofManager = here / (countClusters(managed) || 1);
+      const stored = (part: number) => samples(seriesIn(plan, manager).written, bytes, ofManager * part);
+      // Above 5 million series, agents send one copy to Thanos Receive, which replicates it.
       const usesReceive = plan.demand.managementClusters.some(
         ({region, series}) => region === manager && series.likely * scenario.seriesChurn > 5e6
       );
-      const copies = usesReceive ? 1 / REPLICAS : 1;
-      const ofManager = here / (countClusters(managed) || 1);
-      if (scenario.centraliseMetrics)
-        entries.push(send(name, manager, samples(seriesIn(plan, manager).written, bytes, part * copies)));
-      if (scenario.centraliseMetrics && usesReceive)
-        entries.push(
-          send(manager, manager, samples(seriesIn(plan, manager).written, bytes, ofManager * IN_OTHER_ZONES))
-        );
-      const paysForNat = scenario.remoteWritePath === "nat" && ["aws", "azure", "gcp"].includes(tables.priceBook);
-      if (scenario.centraliseMetrics && paysForNat) {
-        const sent = samples(seriesIn(plan, manager).written, bytes, ofManager * copies);
-        entries.push(priceTransfer(name, tables.priceRegionOf(name), "transfer/nat", sent, tables));
-      }
+      const sent = (part = 1) => stored(usesReceive ? part / REPLICAS : part);
+      entries.push(
+        send(name, manager, sent(manager === name ? IN_OTHER_ZONES : 1)),
+        charge(manager, "transfer/load-balancer", sent()),
+        send(manager, manager, stored(IN_OTHER_ZONES))
+      );
+      if (scenario.remoteWritePath !== "nat") continue;
+
+      entries.push(charge(name, "transfer/nat", sent()));
+      // A public address is billed as if it were in another zone.
+      if (manager === name) entries.push(send(name, name, sent(1 - IN_OTHER_ZONES)));
     }
     return entries;
   });

@@ -12,7 +12,7 @@ import {
   getTrafficCostParameterRange,
   type PricingContext
 } from "../../model/cost/pricing.js";
-import {type Flow, listFlows} from "../../model/cost/traffic.js";
+import {type Flow, getFlowKind, listFlows} from "../../model/cost/traffic.js";
 import {findNumericPerformanceTarget} from "../../model/demand/targets.js";
 import {listRegionsAcrossEnvironments} from "../../model/placement/placement.js";
 import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
@@ -49,7 +49,7 @@ export function traceNetworkRows(plan: TraceablePlan, catalog: Catalog): Traceab
   // With NAT routing, the flows include each region's whole remote write traffic, and not only what leaves a zone.
   const flows = listFlows(plan, {...pricing, scenario: {...plan.scenario, remoteWritePath: "nat"}});
   const remoteWrite = flows.filter((flow) => getFlowKind(flow) === "nat-write");
-  const others = flows.filter((flow) => !remoteWrite.includes(flow));
+  const others = flows.filter(({surcharge}) => !surcharge);
   const betweenRegions = others.filter(({from, to}) => from !== to);
   const betweenZones = others.filter(
     ({from, to}) => from === to && getRegionPricing(from, pricing).book.id !== "onprem"
@@ -88,8 +88,6 @@ const trafficByFlowKind: Readonly<Record<string, Omit<Rate, "mbps">>> = {
   "zone-replication": {name: "metrics replication", peak: "remote-write"},
   scrapes: {name: "scrapes", peak: "other"}
 };
-
-const getFlowKind = ({id}: Flow): string => id.split("/")[1] ?? id;
 
 function toRate(flow: Flow): Rate {
   const kind = getFlowKind(flow);

@@ -228,7 +228,8 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
   // Next to hardware on premises, later cloud instances and VMs need no action, so only the schedule lists them.
   const isOnPremises = scenario.priceBook === "onprem";
   const schedule = buildOrderSchedule(forecast).filter(
-    ({month, kind, cloudRegion}) => month >= firstPlannedMonth && kind !== "vm" && !(isOnPremises && cloudRegion !== undefined)
+    ({month, kind, cloudRegion}) =>
+      month >= firstPlannedMonth && kind !== "vm" && !(isOnPremises && cloudRegion !== undefined)
   );
 
   const tasks = [

@@ -33,6 +33,7 @@ import {
   type TraceableCostLine
 } from "./pricing.js";
 import {listServerModels, serverModelIdBySizeSetting} from "./servers.js";
+import {getFlowKind} from "./traffic.js";
 
 interface PriceCheckInput {
   readonly plan: PlanForPricing;
@@ -94,8 +95,8 @@ export const priceWarningAndNoteCodes = Object.keys(checks).filter(
 
 /** Reports the NAT gateway charges that sending Prometheus remote write traffic over a private network would avoid. */
 function checkNatProcessing({cost, catalog}: PriceCheckInput) {
-  const usd = sum(cost.lines, ({item, month}) =>
-    item === "transfer/nat" ? toNumberBranchingOnSamples(month.plan) : 0
+  const usd = sum(cost.lines, (line) =>
+    line.kind === "transfer" && getFlowKind(line) === "nat-write" ? toNumberBranchingOnSamples(line.month.plan) : 0
   );
   return usd >= 1 && createNotice(catalog, "remote-write-nat", {usd: Math.round(usd)});
 }

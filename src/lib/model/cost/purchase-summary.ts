@@ -277,7 +277,9 @@ function listOnPremVms(
       .map((line) => [
         line.lineId,
         // A chargeback line counts VMs instead of hosts.
-        isChargebackLine(line) ? countHostEquivalents(getRowById(plan.bill, line.lineId ?? "", "bill"), pricing) : line.quantity
+        isChargebackLine(line)
+          ? countHostEquivalents(getRowById(plan.bill, line.lineId ?? "", "bill"), pricing)
+          : line.quantity
       ])
   );
   return groupPricedBomLinesByRegion(plan, cost, pricing).flatMap(({region, lines}) => {

@@ -7,6 +7,7 @@ import {branchOnModelValues, figure, type ModelValue, type Operand, toLowPlanHig
 import type {MessageParams} from "../../common/text/message-template.js";
 import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
 import {exceedsPrometheusPair} from "../../inputs/tiers/thanos-receive.js";
 import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../base/context.js";
@@ -37,7 +38,11 @@ export interface Flow {
   readonly from: string;
   readonly to: string;
   readonly gib: LowPlanHigh<ModelValue>;
+  /** The price of a charge that does not depend on distance, such as NAT processing. Its traffic crosses no boundary. */
+  readonly surcharge?: SurchargeItem | undefined;
 }
+
+type SurchargeItem = "transfer/nat" | "transfer/load-balancer" | "transfer/zone";
 
 /** A region and the management clusters that run in it. */
 interface RegionContext extends PricingContext {
@@ -55,7 +60,15 @@ interface RegionContext extends PricingContext {
  */
 type Traffic = readonly [kind: string, gib: Operand, to?: string, from?: string];
 
-const NAT_FLOW = "nat-write";
+const surchargeByFlowKind: Readonly<Record<string, SurchargeItem>> = {
+  "nat-write": "transfer/nat",
+  "nat-upload": "transfer/nat",
+  "balancer-write": "transfer/load-balancer",
+  "public-write": "transfer/zone"
+};
+
+/** Returns the kind of traffic in the ID of a flow or of its cost line, such as "upload" in region2/upload. */
+export const getFlowKind = ({id}: Pick<Flow, "id">): string => id.split("/")[1] ?? id;
 
 /** Lists the plan's billable network traffic between zones and between regions. */
 export function listFlows(plan: PlanForPricing, pricing: PricingContext): Flow[] {
@@ -68,12 +81,10 @@ export function listFlows(plan: PlanForPricing, pricing: PricingContext): Flow[]
     const managementTraffic = site.managementClusters.length
       ? [...listGlobalTierTraffic(site), ...listCrossZoneTraffic(site)]
       : [];
-    return [...managementTraffic, ...listWorkloadTraffic(site)].map(([kind, gib, to = region, from = region]) => ({
-      id: `region${index + 1}/${kind}`,
-      from,
-      to,
-      gib: toLowPlanHigh(gib)
-    }));
+    return [...managementTraffic, ...listWorkloadTraffic(site)].map(([kind, gib, to = region, from = region]) => {
+      const id = `region${index + 1}/${kind}`;
+      return {id, from, to, gib: toLowPlanHigh(gib), surcharge: surchargeByFlowKind[getFlowKind({id})]};
+    });
   });
 
   return flows.filter(({gib}) => branchOnModelValues((amount) => amount > 0, gib.high));
@@ -85,7 +96,8 @@ const findManagementClusters = (name: string, {demand}: PlanForPricing) =>
 /**
  * Lists a region's traffic with the fleet-wide services, which run in the scenario's first region: metrics uploads,
  * Thanos queries, fleet controller watches, and repository and image pulls. Only raw samples are uploaded. The first
- * region pays only for cross-zone queries, because uploads within a region are free.
+ * region pays only for cross-zone queries. Uploads within a region are free, which on AWS requires the S3 gateway
+ * endpoint of the generated configuration.
  */
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managementClusters, catalog} = site;
@@ -104,6 +116,7 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
       site
     );
     if (!hasOwnBucket) traffic.push(["upload", blocks, first]);
+    if (!hasOwnBucket && uploadsThroughNat(site)) traffic.push(["nat-upload", blocks]);
     traffic.push(["queries", queries, first]);
   }
 
@@ -116,6 +129,17 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
     ["controller", computeWatchTraffic("Fleet controller traffic", clusters, site), first],
     ["sync", pulls, region, first]
   ];
+}
+
+/**
+ * Returns whether a region reaches the first region's bucket through its NAT gateways. An S3 gateway endpoint serves
+ * only its own region, but Private Google Access serves all of Cloud Storage.
+ */
+function uploadsThroughNat(site: RegionContext): boolean {
+  const {region, first} = site;
+  const pricing = getRegionPricing(region, site);
+  if (pricing !== getRegionPricing(first, site)) return true;
+  return pricing.book.id !== "gcp" && !areZonesOf(findPriceRegion(region, pricing) ?? "", region, first);
 }
 
 /** Lists a region's cross-zone traffic. Every etcd follower is assumed to be in a different zone than the leader. */
@@ -176,18 +200,22 @@ function listWorkloadTraffic(site: RegionContext): Traffic[] {
       ? figure("Samples sent to Thanos Receive per month", "GiB")`
         {all copies}${allCopies} / {replicas}${site.context.rule("prometheus-replicas")}`
       : allCopies;
-    const replication: Traffic[] = usesReceive
-      ? [[`zone-replication${idSuffix}`, computeCrossZoneGiB(allCopies, site), to, to]]
-      : [];
 
+    const traffic = [...watches];
     // Each workload cluster has its own network by default, so every sample leaves through that network's NAT gateway.
-    const nat: Traffic[] = scenario.remoteWritePath === "nat" ? [[`${NAT_FLOW}${idSuffix}`, written]] : [];
-    return [
-      ...watches,
-      ...nat,
-      ...replication,
-      to === region ? ["zone-write", computeCrossZoneGiB(written, site)] : [`remote-write${idSuffix}`, written, to]
-    ];
+    const isPublic = scenario.remoteWritePath === "nat";
+    if (isPublic) traffic.push([`nat-write${idSuffix}`, written]);
+    // Requests stay in the load balancer's zone until the last hop, which leads to a specific ingester or Prometheus pod.
+    traffic.push(
+      [`balancer-write${idSuffix}`, written, to, to],
+      [`zone-replication${idSuffix}`, computeCrossZoneGiB(allCopies, site), to, to]
+    );
+    if (to !== region) return [...traffic, [`remote-write${idSuffix}`, written, to]];
+
+    traffic.push(["zone-write", computeCrossZoneGiB(written, site)]);
+    // Traffic to a public address pays the cross-zone rate even if it stays in its zone.
+    if (isPublic) traffic.push(["public-write", computeSameZoneGiB(written, site)]);
+    return traffic;
   });
 }
 
@@ -210,6 +238,10 @@ function sumScrapedSeries(managers: readonly TraceableManagementClusterDemand[],
  */
 const computeCrossZoneGiB = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${getManagementLayoutParameter("sites", catalog).likely} − 1) / {zones}`;
+
+/** Returns the GiB of traffic that stay in their zone, under the same assumption. */
+const computeSameZoneGiB = (gib: Operand, {catalog}: RegionContext) => figure("Traffic within a zone", "GiB")`
+  {GiB}${gib} / {zones}${getManagementLayoutParameter("sites", catalog).likely}`;
 
 /** Returns the GiB per month needed to send `series` Prometheus series from every replica, at `bytes` per sample. */
 const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
@@ -235,7 +267,7 @@ export function priceDataTransfer(plan: PlanForPricing, pricing: PricingContext)
 function priceFlow(flow: Flow, fleetPricing: PricingContext): CostLinesAndUnpricedItems {
   const pricing = getRegionPricing(flow.from, fleetPricing);
   if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
-  if (flow.id.includes(NAT_FLOW)) return priceNatProcessing(flow, pricing);
+  if (flow.surcharge) return priceSurcharge(flow, flow.surcharge, pricing);
 
   const {book} = pricing;
   const from = findPriceRegion(flow.from, pricing);
@@ -250,6 +282,16 @@ function priceFlow(flow: Flow, fleetPricing: PricingContext): CostLinesAndUnpric
   const tiers = findPriceTiers(book, from, item);
   if (!tiers.length) return {lines: [], unpriced: [reportUnpricedFlow(flow, {place: from, item}, "prices", pricing)]};
 
+  return priceVolume(flow, tiers, pricing);
+}
+
+/** Prices a charge that does not depend on distance. It is free if the price book has no price for it. */
+function priceSurcharge(flow: Flow, item: SurchargeItem, pricing: PricingContext): CostLinesAndUnpricedItems {
+  const region = findPriceRegion(flow.from, pricing);
+  return priceVolume(flow, region === undefined ? [] : findPriceTiers(pricing.book, region, item), pricing);
+}
+
+function priceVolume(flow: Flow, tiers: readonly PriceRow[], pricing: PricingContext): CostLinesAndUnpricedItems {
   // Some providers charge both the sender and the receiver for cross-zone traffic.
   const isBilledTwice = tiers[0]?.unit === "USD/GiB at each end";
   const gib = isBilledTwice
@@ -257,16 +299,6 @@ function priceFlow(flow: Flow, fleetPricing: PricingContext): CostLinesAndUnpric
     : flow.gib;
   return {
     lines: priceTieredUsage(tiers, attributeCostToRegion(flow.id, "transfer", flow.from), gib, pricing),
-    unpriced: []
-  };
-}
-
-/** Prices the traffic that passes through NAT gateways. It is free if the price book has no NAT processing price. */
-function priceNatProcessing({id, from, gib}: Flow, pricing: PricingContext): CostLinesAndUnpricedItems {
-  const region = findPriceRegion(from, pricing);
-  const tiers = region === undefined ? [] : findPriceTiers(pricing.book, region, "transfer/nat");
-  return {
-    lines: priceTieredUsage(tiers, attributeCostToRegion(id, "transfer", from), gib, pricing),
     unpriced: []
   };
 }
@@ -286,7 +318,7 @@ function reportUnpricedFlow(
  * does not make two regions one, because every unrecognized name uses the default prices.
  */
 function getTransferItem(flow: Flow, from: string, to: string, {book}: PricingContext): TransferItem {
-  if (flow.from === flow.to || (isZoneOf(from, flow.from) && isZoneOf(from, flow.to))) return "transfer/zone";
+  if (flow.from === flow.to || areZonesOf(from, flow.from, flow.to)) return "transfer/zone";
   const findContinent = (name: string) => book.regions.find(({region}) => region === name)?.continent;
   return findContinent(from) === findContinent(to) ? "transfer/region" : "transfer/continent";
 }
@@ -296,7 +328,7 @@ function getEgressItem(priceRegion: string, {book}: PricingContext): TransferIte
   return findPriceTiers(book, priceRegion, "transfer/internet").length ? "transfer/internet" : "transfer/continent";
 }
 
-/** Returns whether a name is a zone of a cloud region, such as us-east-1a, us-central1-b or eastus2-1. */
-function isZoneOf(cloudRegion: string, name: string): boolean {
-  return name.startsWith(cloudRegion) && /^(-?[a-z]|-\d)$/.test(name.slice(cloudRegion.length));
+/** Returns whether all names are zones of a cloud region, such as us-east-1a, us-central1-b or eastus2-1. */
+function areZonesOf(cloudRegion: string, ...names: string[]): boolean {
+  return names.every((name) => name.startsWith(cloudRegion) && /^(-?[a-z]|-\d)$/.test(name.slice(cloudRegion.length)));
 }

@@ -19,17 +19,19 @@ describe("the network table", () => {
   const rows = listNetworkRows(planned, aws);
   const sumBilledGiB = (...items: string[]) =>
     sum(planned.cost?.lines ?? [], ({item, quantity}) => (items.includes(item) ? quantity.plan : 0));
+  const sumFlowGiB = (flow: string) =>
+    sum(planned.cost?.lines ?? [], ({id, quantity}) => (id.endsWith(flow) ? quantity.plan : 0));
   const sumGiB = (kind: string) => toGiBPerMonth(sum(rows, (row) => (row.kind === kind ? row.averageMbps : 0)));
 
   test("carries the traffic that is billed between regions and between zones", () => {
     expect(sumGiB("regions")).toBeCloseTo(sumBilledGiB("transfer/region", "transfer/continent"), 2);
-    // AWS bills both ends of traffic between zones.
-    expect(2 * sumGiB("zones")).toBeCloseTo(sumBilledGiB("transfer/zone"), 2);
+    // AWS bills both ends of traffic between zones, and the same rate within a zone for a public address.
+    expect(2 * sumGiB("zones")).toBeCloseTo(sumBilledGiB("transfer/zone") - sumFlowGiB("public-write"), 2);
   });
 
-  test("carries what passes the NAT gateways, plus 2 MB/h per cluster for the controllers", () => {
+  test("carries the remote write that passes the NAT gateways, plus 2 MB/h per cluster for the controllers", () => {
     const controllersGiB = (1_800 * 2e6 * 730) / 2 ** 30;
-    expect(sumGiB("workload-clusters")).toBeCloseTo(sumBilledGiB("transfer/nat") + controllersGiB, 2);
+    expect(sumGiB("workload-clusters")).toBeCloseTo(sumFlowGiB("nat-write") + controllersGiB, 2);
     expect(1_800 * sumGiB("workload-cluster")).toBeCloseTo(sumGiB("workload-clusters"), 2);
   });
 

@@ -11,7 +11,7 @@ import {priceDataTransfer} from "../../../../src/lib/model/cost/traffic.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 
-const [_onprem, aws, _gcp, _azure] = await Promise.all([
+const [_onprem, aws, gcp, azure] = await Promise.all([
   loadPriceBook("onprem", readDataFile),
   loadPriceBook("aws", readDataFile),
   loadPriceBook("gcp", readDataFile),
@@ -140,5 +140,68 @@ describe("traffic between regions that share a price region", () => {
     ["us-east-1a", "us-east-1b", "transfer/zone"]
   ])("between %s and %s is %s", (first, second, item) => {
     expect(findLine(transfer(between(first, second), aws).lines, "region2/remote-write").item).toBe(item);
+  });
+});
+
+describe("the total price of remote write", () => {
+  const fleet = (seriesPerCluster: number): ScenarioInput => ({
+    clusters: 300,
+    managementClusters: 1,
+    centraliseMetrics: true,
+    seriesPerCluster
+  });
+  const usdPerGiB = (input: ScenarioInput, book: PriceBook) => {
+    const writes = transfer(input, book).lines.filter(({id}) => /-write|-replication/.test(id));
+    const oneCopyGiB = (((300 * Number(input.seriesPerCluster)) / 30) * SECONDS_PER_MONTH * 50) / GIB;
+    return sum(writes, ({month}) => month.plan) / oneCopyGiB;
+  };
+
+  // The list prices per GiB for NAT, a load balancer and a zone crossing, which AWS bills at both ends.
+  describe.each([
+    ["AWS", aws, 0.045, 0.006, 0.02],
+    ["Google Cloud", gcp, 0.045, 0.008, 0.01],
+    ["Azure", azure, 0.045, 0.005, 0]
+  ])("on %s", (_, book, nat, balancer, zone) => {
+    const lastHop = (2 / 3) * zone;
+
+    test("covers NAT, the public address, the load balancer and two copies to the ingesters", () => {
+      expect(usdPerGiB(fleet(20_000), book)).toBeCloseTo(nat + zone + balancer + 2 * lastHop, 5);
+    });
+
+    test("omits NAT and traffic within a zone on a private network", () => {
+      const input = {...fleet(20_000), remoteWritePath: "private"} as const;
+      expect(usdPerGiB(input, book)).toBeCloseTo((2 / 3) * zone + balancer + 2 * lastHop, 5);
+    });
+
+    test("covers the whole path twice for a Prometheus pair", () => {
+      expect(usdPerGiB(fleet(5_000), book)).toBeCloseTo(2 * (nat + zone + balancer + lastHop), 4);
+    });
+  });
+});
+
+describe("NAT processing for metrics uploads", () => {
+  const listNatUploads = (input: ScenarioInput, book: PriceBook) =>
+    transfer(input, book).lines.filter(({id}) => id.endsWith("/nat-upload"));
+  const named = (...names: string[]): ScenarioInput => ({...xl, regions: names.map((name) => ({name, share: 0.5}))});
+
+  test.each([
+    ["AWS", aws],
+    ["Azure", azure]
+  ])("is charged outside the bucket's region on %s", (_, book) => {
+    const {quantity} = findLine(transfer(named("us", "eu"), book).lines, "region2/upload");
+    expect(listNatUploads(named("us", "eu"), book)).toMatchObject([{region: "eu", quantity, unitPrice: {plan: 0.045}}]);
+  });
+
+  test.each<[string, ScenarioInput, PriceBook]>([
+    ["on Google Cloud", named("us", "eu"), gcp],
+    ["in a region with its own bucket", {...named("us", "eu"), residency: ["eu"]}, aws],
+    ["between zones of the bucket's region", named("us-east-1a", "us-east-1b"), aws]
+  ])("is free %s", (_, input, book) => {
+    expect(listNatUploads(input, book)).toEqual([]);
+  });
+
+  test("is not part of the saving that a private network offers", () => {
+    const {notices} = plan({...xl, provider: "aws", remoteWritePath: "private"}, {...catalog, prices: aws});
+    expect(notices.map(({code}) => code)).not.toContain("remote-write-nat");
   });
 });
