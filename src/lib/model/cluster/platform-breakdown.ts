@@ -56,6 +56,7 @@ import {
 } from "../demand/platform.js";
 import type {Demand} from "../design/demand.js";
 import {matchClusters, type TraceableDesign} from "../design/design.js";
+import {addReservationDifference, FIXED_RESERVATION, getKubeletReservation} from "../nodes/kubelet-reservation.js";
 import {estimateMonitoringRequests} from "../nodes/monitoring-pods.js";
 import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../nodes/pool-pods.js";
 import {
@@ -101,7 +102,7 @@ export interface PlatformResourceBreakdown {
 
 interface ClusterNodes {
   readonly demand: TraceableManagementClusterDemand;
-  readonly rows: readonly Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes">[];
+  readonly rows: readonly Pick<BomLineHardware, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">[];
 }
 
 export function buildPlatformResourceBreakdown(
@@ -380,11 +381,17 @@ function sumPerNodeRequests(
   {demand, rows, context}: ClusterWithPlatform
 ): CpuAndMemory<Operand> {
   const managementRows = rows.filter(({role}) => role !== "hosted-control-planes");
-  return multiplyByNodes(
-    `${entry.row.label} on all nodes`,
-    sumNodes(managementRows),
-    estimateComponentRequests(entry, demand, context)
-  );
+  const label = `${entry.row.label} on all nodes`;
+  const requests = estimateComponentRequests(entry, demand, context);
+  const total = multiplyByNodes(label, sumNodes(managementRows), requests);
+  const reservation = getKubeletReservation(context);
+  if (entry.row.id !== "kubelet" || reservation === FIXED_RESERVATION) return total;
+
+  const byPool = managementRows.map((pool) => {
+    const perNode = addReservationDifference(entry.row.label, requests.memoryGiB, pool, reservation);
+    return figure(`${entry.row.label} on one pool`, "GiB", productFormula, pool.nodes, perNode);
+  });
+  return {...total, memoryGiB: sumValues(label, "GiB", byPool)};
 }
 
 /**

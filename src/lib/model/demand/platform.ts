@@ -43,7 +43,7 @@ import {
 import {estimateManifestRendering, includeRenderingMemory, type ManifestRendering} from "./manifest-rendering.js";
 
 export const PLATFORMS_FILE = "platform/platforms.csv";
-const COMPONENTS_FILE = "platform/components.csv";
+export const COMPONENTS_FILE = "platform/components.csv";
 
 export const getDefaultWorkerNodeSize = ({rule}: ClusterContext): CpuAndMemory => ({
   vcpu: rule("worker-vcpu"),

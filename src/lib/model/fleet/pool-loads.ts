@@ -17,6 +17,7 @@ import {cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/re
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {findLargestManagementCluster} from "../cluster/size-cluster.js";
 import {computeServiceShare} from "../nodes/global-pools.js";
+import {addReservationDifference} from "../nodes/kubelet-reservation.js";
 import {computeLoadPerNode, getTotalRequests} from "../nodes/pool-load.js";
 import {describePoolLoad} from "../nodes/pool-pods.js";
 import type {ResolvedDesign} from "./resolve-design.js";
@@ -99,7 +100,8 @@ function estimatePoolLoad(
   const nodes = pool.nodes.plan;
   const usage = mapCpuAndMemory((key) => {
     const label = `${getBomRoleDisplayName(pool.role)}: ${cpuAndMemoryLabels[key]} per node with one node down`;
-    return toLowPlanHigh(computeLoadPerNode(label, cpuAndMemoryUnits[key], load.used()[key], nodes));
+    const used = computeLoadPerNode(label, cpuAndMemoryUnits[key], load.used()[key], nodes);
+    return toLowPlanHigh(key === "memoryGiB" ? addReservationDifference(label, used, pool, load.reservation) : used);
   });
 
   const pods = load.pods.map((pod): PodUsage => {

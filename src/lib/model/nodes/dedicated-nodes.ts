@@ -22,6 +22,7 @@ import type {CpuAndMemory} from "../base/resources.js";
 import {applyFormulaToCpuAndMemory} from "../base/resources.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getPlatformWithEnabledComponents, isPrometheusInPlatformBenchmark} from "../demand/platform.js";
+import {getKubeletReservation} from "./kubelet-reservation.js";
 import {computeWorkerAllocatable} from "./margins.js";
 import {estimateMonitoringRequests} from "./monitoring-pods.js";
 import {getEtcdMemberCount, type HasDedicatedNodesByTier} from "./node-sizes.js";
@@ -162,7 +163,7 @@ function allocatableOnMetricsNode(context: ClusterContext): CpuAndMemory {
   return applyFormulaToCpuAndMemory<ModelValue>(
     "Capacity of the largest Prometheus node",
     formula("{node size} − {per-node overhead}"),
-    maxSize,
+    getKubeletReservation(context).deductFrom(maxSize),
     getPlatformWithEnabledComponents(context).perNode
   );
 }

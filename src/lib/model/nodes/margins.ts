@@ -6,6 +6,7 @@ import type {ClusterContext} from "../base/context.js";
 import type {CpuAndMemory} from "../base/resources.js";
 import {evaluateCpuAndMemoryFormulas} from "../base/resources.js";
 import {getDefaultWorkerNodeSize, getPlatformWithEnabledComponents} from "../demand/platform.js";
+import {getKubeletReservation} from "./kubelet-reservation.js";
 import {getNodeCatalog} from "./node-catalog.js";
 
 /** Returns a target utilization in percent, lowered if necessary to leave the scenario's headroom. */
@@ -19,7 +20,7 @@ export function lowerTargetForHeadroom(label: string, targetPercent: ModelValue,
 /** Returns the CPU and memory that pods may use on a standard worker, after per-node overhead and headroom. */
 export function computeWorkerAllocatable(context: ClusterContext): CpuAndMemory {
   const {largest} = getNodeCatalog(context);
-  const size = getDefaultWorkerNodeSize(context);
+  const size = getKubeletReservation(context).deductFrom(getDefaultWorkerNodeSize(context));
   const {perNode} = getPlatformWithEnabledComponents(context);
   return evaluateCpuAndMemoryFormulas(
     "Usable capacity of a standard worker",

@@ -20,11 +20,11 @@ export interface OversizedPod extends CpuAndMemory<number> {
 }
 
 /** Returns the node size that each large pod needs, without headroom. */
-export function listNodeSizesForLargePods({pods, used}: PoolLoad): OversizedPod[] {
-  return pods.filter(isPlacedIndividually).map(({name, requests}) => ({
-    name,
-    ...mapCpuAndMemory((key) => likely(requests[key]) + likely(used()[key].perNode))
-  }));
+export function listNodeSizesForLargePods({pods, used, reservation}: PoolLoad): OversizedPod[] {
+  return pods.filter(isPlacedIndividually).map(({name, requests}) => {
+    const size = reservation.addTo(mapCpuAndMemory((key) => likely(requests[key]) + likely(used()[key].perNode)));
+    return {name, ...mapCpuAndMemory((key) => likely(size[key]))};
+  });
 }
 
 /**
@@ -35,8 +35,10 @@ export function countNodesForPlacement(load: PoolLoad, size: CpuAndMemory<number
   const replicas = sum(load.pods.filter(isPlacedIndividually), ({replicas = 1}) => likely(replicas));
   // With a node for each replica, the loss of a zone still leaves too few.
   const maxNodes = load.used().vcpu.zones === undefined ? replicas : 2 * replicas;
+  const adjusted = load.reservation.deductFrom(size);
+  const capacity = mapCpuAndMemory((key) => likely(adjusted[key]));
   let count = nodes;
-  while (count <= maxNodes && !canPlacePods(load, size, count)) count++;
+  while (count <= maxNodes && !canPlacePods(load, capacity, count)) count++;
   return count;
 }
 

@@ -9,12 +9,14 @@ import {
   figure,
   labelValueWithPlanSection,
   lazy,
-  toLowLikelyHigh
+  toLowLikelyHigh,
+  toNumberFromOneSample
 } from "../../common/engine/value.js";
 import type {PodGroup, PodScheduling} from "../../inputs/tiers/pods.js";
 import type {ClusterContext} from "../base/context.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
+import {FIXED_RESERVATION, getKubeletReservation, type KubeletReservation} from "./kubelet-reservation.js";
 import {countZoneAsOneNode, getZonesToSurvive} from "./zone-failure.js";
 
 /** The total requests of a pool's pods for one resource, by how they respond to a node failure. */
@@ -34,6 +36,8 @@ export interface PoolLoad {
   readonly pods: readonly PodGroup[];
   /** The CPU and memory that the kubelet and the DaemonSets use on each node. */
   readonly overhead: CpuAndMemory;
+  /** Corrects node sizes where the kubelet's part of `overhead` depends on them. */
+  readonly reservation: KubeletReservation;
   /** Returns the pods' requests. */
   readonly used: () => CpuAndMemory<LoadTerms>;
   /** Returns the capacity that the pods need in order to keep their headroom. */
@@ -52,6 +56,8 @@ export function createPoolLoad(contents: PoolContents, context: ClusterContext):
   const headroomPercent = context.input("headroomPercent");
   const zones = getZonesToSurvive(context);
   const {pods, overhead} = contents;
+  // A pool without overhead allows for the kubelet in its node size or its target utilization.
+  const reservation = toNumberFromOneSample(overhead.memoryGiB) ? getKubeletReservation(context) : FIXED_RESERVATION;
   const reserve = (label: string, key: CpuOrMemoryKey, requests: Operand, target: Operand | undefined) =>
     target === undefined
       ? figure(label, cpuAndMemoryUnits[key])`{requests}${requests} / (1 − {headroom}${headroomPercent}%)`
@@ -99,7 +105,7 @@ export function createPoolLoad(contents: PoolContents, context: ClusterContext):
   const largestPod = lazy(() => {
     const whole = pods.filter(isPlacedIndividually);
     if (!whole.length) return undefined;
-    return mapCpuAndMemory((key) => {
+    const required = mapCpuAndMemory((key) => {
       const unit = cpuAndMemoryUnits[key];
       const sizes = groups(whole, ({targetPercent}) => targetPercent).map(([target, same]) => {
         const largest = figure(
@@ -113,9 +119,16 @@ export function createPoolLoad(contents: PoolContents, context: ClusterContext):
       return figure(`Node ${cpuAndMemoryLabels[key]} for the largest pod`, unit)`
         {largest pod}${takeLargest("Largest pod, with headroom", unit, sizes)} + {per-node overhead}${overhead[key]}`;
     });
+    return reservation.addTo(required);
   });
 
-  return {...contents, used: lazy(() => sumTerms(sumUsed)), reserved: lazy(() => sumTerms(sumReserved)), largestPod};
+  return {
+    ...contents,
+    reservation,
+    used: lazy(() => sumTerms(sumUsed)),
+    reserved: lazy(() => sumTerms(sumReserved)),
+    largestPod
+  };
 }
 
 /** Returns whether each replica of a pod group must fit on one node. */
@@ -170,13 +183,17 @@ export function computeLoadPerNode(
 
 /** Returns the node size at which `nodes` nodes carry a pool's total load, with headroom and one node down. */
 export function computeSizeForTotalLoad(load: PoolLoad, nodes: Operand): CpuAndMemory<Operand> {
+  const getLabel = (key: CpuOrMemoryKey) => `Required ${cpuAndMemoryLabels[key]} per node`;
+  const forPods = load.reservation.addTo(
+    mapCpuAndMemory((key) => computeLoadPerNode(getLabel(key), cpuAndMemoryUnits[key], load.reserved()[key], nodes))
+  );
   return mapCpuAndMemory((key) => {
-    const label = `Required ${cpuAndMemoryLabels[key]} per node`;
+    const label = getLabel(key);
     const unit = cpuAndMemoryUnits[key];
     const forVendor =
       load.vendorTotal &&
       figure(`${label} at the vendor's sizing`, unit)`{vendor total}${load.vendorTotal[key]} / {nodes}${nodes}`;
-    return takeLargest(label, unit, [computeLoadPerNode(label, unit, load.reserved()[key], nodes), forVendor]);
+    return takeLargest(label, unit, [forPods[key], forVendor]);
   });
 }
 
@@ -187,6 +204,7 @@ export function countNodesForTotalLoad(
   size: CpuAndMemory<Operand>,
   minimum: Operand
 ): Operand {
+  const capacity = load.reservation.deductFrom(size);
   const counts = (["vcpu", "memoryGiB"] as const).flatMap((key) => {
     const name = `Nodes required for ${cpuAndMemoryLabels[key]}`;
     const forVendor =
@@ -195,7 +213,7 @@ export function countNodesForTotalLoad(
         `${name} at the vendor's sizing`,
         "nodes"
       )`ceil({vendor total}${load.vendorTotal[key]} / {node size}${size[key]})`;
-    return [countNodesForResource(name, cpuAndMemoryUnits[key], load.reserved()[key], size[key]), forVendor];
+    return [countNodesForResource(name, cpuAndMemoryUnits[key], load.reserved()[key], capacity[key]), forVendor];
   });
   return takeLargest(label, "nodes", [minimum, load.minNodes, ...counts]);
 }

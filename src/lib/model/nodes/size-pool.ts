@@ -182,10 +182,11 @@ export function sizeDiskForFullNode(
   const volumes = computeVolumesPerNode(load, pool.nodes);
   if (volumes === undefined) return rule("node-storage-floor");
 
-  const required = computeSizeForTotalLoad(load, pool.nodes);
+  const size = load.reservation.deductFrom(pool);
+  const required = load.reservation.deductFrom(computeSizeForTotalLoad(load, pool.nodes));
   const growth = mapCpuAndMemory(
     (key) => figure(`Growth until ${cpuAndMemoryLabels[key]} is full`, "ratio")`
-      ({node size}${pool[key]} − {per-node overhead}${load.overhead[key]}) / ({required size}${required[key]} − {per-node overhead}), or 0 if the total is 0`
+      ({node size}${size[key]} − {per-node overhead}${load.overhead[key]}) / ({required size}${required[key]} − {per-node overhead}), or 0 if the total is 0`
   );
   return figure(`${component}: disk`, "GB")`
     max({minimum}${rule("node-storage-floor")}, {boot disk}${rule("node-system-storage")}
