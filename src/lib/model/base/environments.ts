@@ -29,6 +29,7 @@ import {
 import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "./context.js";
 import {getRegionLoads, scaleClusterProfiles} from "./region-loads.js";
 import {selectFleetTierId} from "./scale-tier.js";
+import {reconcileRegionCounts} from "./subfleet-regions.js";
 
 /**
  * A part of the fleet that has its own management clusters and is sized separately, such as the production environment.
@@ -148,6 +149,11 @@ const buildSubfleets = memoize((context: SizingContext): SeparatelySizedSubfleet
   const loads = scenario.classes.length ? owners.map(sumProfileLoad) : divideLoadByWeight(owners, context);
   const getMemberSize = (member: SubfleetMember) =>
     scenario.classes.length ? sum(clustersByMember.get(member) ?? []) : member.weight;
+  const sizes = loads.map((load) => ({
+    clusters: load ? toNumberFromOneSample(load.clusters) : 0,
+    machines: load ? toNumberFromOneSample(load.machines) : 0
+  }));
+  const regionCounts = members.some(({regions}) => regions) ? [] : reconcileRegionCounts(sizes, scenario);
 
   return owners.flatMap(({ownedMembers, name, classes}, index) => {
     const load = loads[index];
@@ -157,6 +163,7 @@ const buildSubfleets = memoize((context: SizingContext): SeparatelySizedSubfleet
       classes,
       pools: selectEnvironmentChoices(scenario.pools, listSelectingNames(ownedMembers)),
       regions: computeRegionShares(ownedMembers, getMemberSize, scenario.regions),
+      ...regionCounts[index],
       managementClusters: "auto",
       minManagementClusters: "none",
       ...(loads.filter(Boolean).length > 1 && {upgradeFirst: "all"}), // Another subfleet is upgraded first.

@@ -56,10 +56,19 @@ export function distributeFleetAcrossRegions(
   });
 }
 
+/**
+ * Returns the regions with the shares by which workload clusters are divided. Only a subfleet has `regionClusters`,
+ * which then holds its exact counts.
+ */
+export function listRegionsByLoad({regions, regionClusters, clusters}: Scenario): Scenario["regions"] {
+  if (!regions.every(({name}) => Object.hasOwn(regionClusters, name))) return regions;
+  return regions.map((region) => ({...region, share: (regionClusters[region.name] ?? 0) / clusters}));
+}
+
 /** Returns the workload clusters and machines in each region. */
 export const getRegionLoads = ({scenario, input}: SizingContext): RegionClusterAndMachineCounts[] =>
   distributeFleetAcrossRegions(
-    scenario.regions,
+    listRegionsByLoad(scenario),
     {clusters: input("clusters"), machines: input("machines")},
     scenario.regionMachines
   );

@@ -8,7 +8,7 @@ import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import type {RegionClusterAndMachineCounts} from "../base/region-loads.js";
-import {distributeFleetAcrossRegions} from "../base/region-loads.js";
+import {distributeFleetAcrossRegions, listRegionsByLoad} from "../base/region-loads.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
 import {failsOverWithinRegion, resolveFailoverReserve} from "../placement/failover-policy.js";
 import {assignManagingRegionToEachRegion} from "../placement/managing-regions.js";
@@ -99,7 +99,7 @@ function divideFleetWithoutRegion(
     isStranded ? figure(`Fleet outside ${lost.name}`, key)`${input(key)} − ${stranded}` : input(key);
 
   const loads = distributeFleetAcrossRegions(
-    others,
+    listRegionsByLoad(scenario).filter(({name}) => name !== lost.name),
     {
       clusters: subtractStranded("clusters", lost.workloadClusters),
       machines: subtractStranded("machines", lost.machines)

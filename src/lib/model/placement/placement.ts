@@ -27,7 +27,7 @@ import type {ManagementClusterFleetShare, SizingContext} from "../base/context.j
 import type {ScalingGuideRecommendedLayout} from "../base/guide.js";
 import {scaleProfilesAlongGrowth} from "../base/profile-scaling.js";
 import type {RegionClusterAndMachineCounts} from "../base/region-loads.js";
-import {allocateToRegions, getRegionLoads, getRegionShares} from "../base/region-loads.js";
+import {allocateToRegions, getRegionLoads, getRegionShares, listRegionsByLoad} from "../base/region-loads.js";
 import {failsOverWithinRegion, resolveFailoverReserve} from "./failover-policy.js";
 import {assignManagingRegionToEachRegion} from "./managing-regions.js";
 import {isRestoreSlowerThanMaxOutage} from "./recovery-time.js";
@@ -307,7 +307,7 @@ function countForThreshold(
   if (isSingleRegionLayout(layout)) return evenCount;
 
   const weights = scenario.regions.map(({share}) => share);
-  const loads = allocateToRegions(clusters, scenario.regions);
+  const loads = allocateToRegions(clusters, listRegionsByLoad(scenario));
   const findPeakLoad = (count: number) => {
     const counts = apportionToMinimizePeakLoad(count, weights, listRequiredRegions(scenario));
     const managers = assignManagingRegionToEachRegion(weights, counts);
