@@ -12,7 +12,7 @@ import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import type {InstanceTypeRow, PriceRow, VolumeTypeRow} from "../../inputs/catalog/price-schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../inputs/catalog/vocabulary.js";
-import {isInstanceTypeAllowed} from "../nodes/node-catalog.js";
+import {listAllowedInstanceTypes} from "../nodes/instance-families.js";
 import {findPriceTiers, getEffectivePriceUsd, type RateSettings} from "./pricing.js";
 
 /** The requirements that one node places on a cloud instance and its disks. */
@@ -234,12 +234,14 @@ export function getCloudRegionOfferings(
   onlyType?: string
 ): CloudRegionOfferings {
   const volumes = listPricedVolumes(book, region, scenario);
+  const types = onlyType
+    ? book.shapes.filter(({instance}) => instance === onlyType)
+    : listAllowedInstanceTypes(book, scenario);
   return {
     book,
     region,
     scenario,
-    offers: book.shapes
-      .filter((shape) => (onlyType ? shape.instance === onlyType : isInstanceTypeAllowed(shape, scenario)))
+    offers: types
       .flatMap((shape) => buildOffers(shape, book, region, scenario))
       .sort((a, b) => a.usdPerMonth - b.usdPerMonth || compareShapes(a.shape, b.shape)),
     volumes,

@@ -12,7 +12,7 @@ import {
 import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
 import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {InstanceTypeRow} from "../../inputs/catalog/price-schemas.js";
-import type {FieldKey, Scenario} from "../../inputs/scenario/fields.js";
+import type {FieldKey} from "../../inputs/scenario/fields.js";
 import {findPoolSettings, toDiskGB} from "../../inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import type {NodeShape, VmSize} from "../../inputs/scenario/vm-sizes.js";
@@ -25,6 +25,7 @@ import type {SettingsContext} from "../base/planner.js";
 import {cacheInPlanner} from "../base/planner.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {mapCpuAndMemory} from "../base/resources.js";
+import {listAllowedInstanceTypes} from "./instance-families.js";
 
 /** The sizes that automatic node pools are chosen from. */
 export interface NodeCatalog {
@@ -105,18 +106,6 @@ function listOrderableSizes(limit: NodeShape, {scenario}: CatalogContext): reado
   );
 }
 
-/** Returns whether the scenario's CPU architecture and instance families allow an instance type. */
-export function isInstanceTypeAllowed(
-  {architecture, family}: InstanceTypeRow,
-  scenario: Pick<Scenario, "architecture" | "instanceFamilies">
-): boolean {
-  const families = scenario.instanceFamilies.map((name) => name.toLowerCase());
-  return (
-    (scenario.architecture === "any" || scenario.architecture === architecture) &&
-    (!families.length || families.includes(family.toLowerCase()))
-  );
-}
-
 /**
  * Lists the allowed instance types by list price in the price book's default region, so that neither a region nor a
  * discount changes the design. The list is empty on premises and without prices.
@@ -129,10 +118,7 @@ function listInstanceTypes({scenario, catalog: {prices: book}}: CatalogContext):
     book.instances.filter((row) => row.region === region && row.term === "on-demand"),
     ({item}) => item
   );
-  return sort(
-    book.shapes.filter((shape) => isInstanceTypeAllowed(shape, scenario)),
-    ({instance}) => prices.get(instance)?.usd
-  );
+  return sort(listAllowedInstanceTypes(book, scenario), ({instance}) => prices.get(instance)?.usd);
 }
 
 function findLargestAvailableNode(
