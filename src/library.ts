@@ -10,16 +10,25 @@ import type {Chance, Summary} from "./lib/analyses/risk/summary.js";
 import {buildDesignReport} from "./lib/analyses/search/report.js";
 import {MAX_SWEEP_SCENARIOS} from "./lib/analyses/sweep/grid.js";
 import {memoize} from "./lib/common/engine/memoize.js";
+import {parsePartialDate} from "./lib/common/text/dates.js";
 import {formatNumber} from "./lib/common/text/format.js";
 import {withPriceBooks} from "./lib/inputs/catalog/catalog-prices.js";
-import type {PriceBookId} from "./lib/inputs/catalog/price-books.js";
+import {type PriceBookId, priceBookIds} from "./lib/inputs/catalog/price-books.js";
 import type {Catalog} from "./lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "./lib/inputs/scenario/fields.js";
 import {validateScenario} from "./lib/inputs/scenario/file.js";
 import {applyOverrides} from "./lib/inputs/scenario/overrides/apply.js";
-import {resolvePriceBookIds} from "./lib/inputs/scenario/scenario.js";
+import {
+  completeScenario,
+  type FieldValidationError,
+  formatFieldValidationError,
+  resolvePriceBookIds
+} from "./lib/inputs/scenario/scenario.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
+import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
+import {findUnknownQuotaName} from "./lib/model/plan/open-quotas.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
+import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import type {BomRow, DesignRow, ForecastRow, SweepRow} from "./lib/outputs/notebook-rows.js";
 import {toBomRows, toDesignRows, toForecastRows, toSweepRow} from "./lib/outputs/notebook-rows.js";
 import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
@@ -125,6 +134,7 @@ export function explain(scenario: ScenarioInput, path: string): Explanation {
  */
 export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRisk {
   const {input, priced} = prepareScenario(scenario);
+  validateRiskOptions(options);
   const {draws, seed, results, limits, managementClusters} = simulatePlanRisk(input, priced, {
     ...defaultSimulationSettings,
     ...options
@@ -156,6 +166,8 @@ export function bom(scenario: ScenarioInput = {}): BomRow[] {
  */
 export function forecast(scenario: ScenarioInput = {}, options: PlanOptions = {}): ForecastRow[] {
   const {input, priced} = prepareScenario(scenario);
+  if (input.mode === "milestones" && !input.milestones?.length)
+    throw new Error('milestones must have at least one entry if mode is "milestones"');
   return toForecastRows(forecastGrowth(input, priced, resolveToday(input, options)));
 }
 
@@ -196,10 +208,16 @@ export function sweep<Key extends keyof ScenarioInput>(
     combinations = combinations.flatMap((others) => values.map((value) => ({...others, [key]: value})));
   }
 
-  return combinations.map((varied) => {
-    const {input, priced} = prepareScenario({...scenario, ...varied});
-    return {...(varied as Required<Pick<ScenarioInput, Key>>), ...toSweepRow(planFleet(input, priced))};
-  });
+  // A fixed input may suit only some combinations, such as an AWS quota in a sweep over providers.
+  const points = combinations.map((varied) => ({varied, ...loadScenario({...scenario, ...varied})}));
+  const problems = points.flatMap(({input, priced}) => findUnusableInput(input, priced) ?? []);
+  const problem = problems.find(({field}) => problems.length === points.length || Object.hasOwn(axes, field));
+  if (problem) throw new Error(formatFieldValidationError(problem));
+
+  return points.map(({varied, input, priced}) => ({
+    ...(varied as Required<Pick<ScenarioInput, Key>>),
+    ...toSweepRow(planFleet(input, priced))
+  }));
 }
 
 function resolveToday(input: ScenarioInput, {today = new Date().toISOString().slice(0, 10)}: PlanOptions): string {
@@ -211,12 +229,51 @@ function validateToday(input: ScenarioInput, today: string | undefined): void {
   const field = findFieldThatSpecifiesGrowth(input);
   if (today === undefined && field)
     throw new Error(`options.today is required if ${field} is set. Use a date such as 2027-01-31.`);
-  if (today !== undefined && !/^\d{4}-\d\d-\d\d$/.test(today))
+  if (today === undefined) return;
+
+  const parsed = parsePartialDate(String(today));
+  if (!("date" in parsed) || parsed.date !== today || !/^\d{4}-\d\d-\d\d$/.test(today))
     throw new Error(`options.today must be a date such as 2027-01-31, got ${JSON.stringify(today)}`);
 }
 
+function validateRiskOptions({draws, seed}: RiskOptions): void {
+  if (draws !== undefined && !(Number.isInteger(draws) && draws >= 1))
+    throw new Error(`options.draws must be a whole number of at least 1, such as 500, got ${draws}`);
+  if (seed !== undefined && !Number.isFinite(seed))
+    throw new Error(`options.seed must be a number, such as 1, got ${seed}`);
+}
+
+interface PricedScenario {
+  readonly input: ScenarioInput;
+  readonly priced: Catalog;
+}
+
 /** Validates a scenario, and returns it with the catalog and the price book that it uses. */
-function prepareScenario(scenario: ScenarioInput): {readonly input: ScenarioInput; readonly priced: Catalog} {
+function prepareScenario(scenario: ScenarioInput): PricedScenario {
+  const loaded = loadScenario(scenario);
+  const problem = findUnusableInput(loaded.input, loaded.priced);
+  if (problem) throw new Error(formatFieldValidationError(problem));
+  return loaded;
+}
+
+/**
+ * Returns the first hardware choice, quota or price that does not exist. A saved scenario can keep the quotas and
+ * prices of another provider, so those are valid.
+ */
+function findUnusableInput(input: ScenarioInput, priced: Catalog): FieldValidationError | undefined {
+  const unknownPrice = Object.keys(input.prices ?? {}).find(
+    (id) => !priceBookIds.some((bookId) => getOverridablePriceIds(books[bookId]).has(id))
+  );
+  if (unknownPrice !== undefined)
+    return {field: "prices", message: `must use price IDs from a price book, got ${JSON.stringify(unknownPrice)}`};
+
+  return (
+    findUnknownQuotaName(completeScenario(input, priced), priced) ?? findUnusableHardwareChoice(input, input, priced)
+  );
+}
+
+/** Validates the fields of a scenario, and loads its price books. */
+function loadScenario(scenario: ScenarioInput): PricedScenario {
   const input = validateScenario(scenario, catalog);
   return {input, priced: applyOverrides(getPricedCatalog(...resolvePriceBookIds(input)), input)};
 }

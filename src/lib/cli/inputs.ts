@@ -25,9 +25,8 @@ import {completeScenario, findConflictBetweenScenarioFields, resolvePriceBookIds
 import {loadCustomPriceBook} from "../model/cost/custom-price-book.js";
 import {findSuspiciousPrices} from "../model/cost/price-table.js";
 import {getOverridablePriceIds} from "../model/cost/pricing.js";
-import {findHardwareChoiceProblems} from "../model/nodes/choice-problems.js";
 import {findUnknownQuotaName} from "../model/plan/open-quotas.js";
-import {plan} from "../model/plan/plan.js";
+import {findUnusableHardwareChoice} from "../model/plan/unusable-hardware.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
@@ -166,17 +165,8 @@ async function rejectImpossibleHardware(
   const {pools = [], instanceFamilies = []} = command.input;
   if (!pools.length && !instanceFamilies.length) return;
 
-  const catalog = await loadPricedCatalog(input);
-  const [problem] = findHardwareChoiceProblems({...completeScenario(input, catalog), pools, instanceFamilies}, catalog);
+  const problem = findUnusableHardwareChoice(command.input, input, await loadPricedCatalog(input));
   if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
-
-  const even = plan(input, catalog).bill.find(
-    ({hostsEtcd, choice}) => hostsEtcd && choice?.count && choice.count % 2 === 0
-  );
-  if (even && listPoolChoices(pools).some(({pool, count}) => pool === even.role && count === even.nodes.plan))
-    throw new Error(
-      `--pool must give ${even.role} an odd number of nodes because they run etcd, such as ${even.role}=3, got ${even.nodes.plan}`
-    );
 }
 
 /** Returns the scenario to plan, and the catalog with that scenario's price book loaded. */
