@@ -210,7 +210,8 @@ export function createValidatedTextBox(field: FieldDefinition, apply: (value: un
 
     const checked = control.value.trim() ? parseFieldText(field, control.value, "box") : {value: undefined};
     if ("value" in checked) {
-      showError(apply(checked.value));
+      const error = apply(checked.value);
+      showError(error || (checked.warning ? `${field.label} ${checked.warning}.` : ""), Boolean(error));
       return;
     }
     const problem = `${field.label} ${checked.problem || describeAllowedValues(field)}.`;

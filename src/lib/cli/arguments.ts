@@ -52,6 +52,8 @@ export interface ParsedCommand extends FlagValues {
   readonly lists?: Readonly<Partial<Record<ImportableScenarioFieldKey, string>>>;
   /** The legacy flag names on the command line, such as "own-hosts", so that errors can quote flags as typed. */
   readonly releasedNames?: readonly string[];
+  /** Messages about parts of flag values that were ignored. */
+  readonly warnings?: readonly string[];
 }
 
 /** The internal name of the repeatable --set flag, which overrides prices and model parameters. */
@@ -289,7 +291,13 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   const service = key === "provider" && findInfrastructureOptionByName(text);
   // An explicit flag overrides what a managed service implies, regardless of their order.
   if (service) return {input: {...service.input, ...input}};
-  return {input: {...input, [key]: unwrapParseResult(parseFieldText(scenarioFields[key], text))}};
+
+  const parsed = parseFieldText(scenarioFields[key], text);
+  const warning = "value" in parsed && parsed.warning && `${formatFlagAsTyped(key, command)} ${parsed.warning}.`;
+  return {
+    input: {...input, [key]: unwrapParseResult(parsed)},
+    ...(warning && {warnings: [...(command.warnings ?? []), warning]})
+  };
 }
 
 /**

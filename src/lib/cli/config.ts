@@ -37,6 +37,7 @@ import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
 import {parseFlagChoice} from "./flags.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
 import {buildScenarioFromFlagsAndFiles, type CliInvocation, readWithErrorPrefix} from "./inputs.js";
 
 /** Runs `headroom config` in the mode that --check, --diff, --out or --format json selects. */
@@ -47,6 +48,7 @@ export async function runConfigCommand(call: CliInvocation): Promise<PartialComm
   const tables = io.loadConfigTables();
   const catalog = applyOverrides(call.catalog, input);
   const fleetPlan = plan(input, command.check === undefined ? await call.loadPricedCatalog(input) : catalog);
+  printIgnoredInputs(fleetPlan, io);
   const ids = listManagementClusterDemands(fleetPlan).map(({id}) => id);
   const {managementCluster: requestedId} = command;
   const id =

@@ -2,12 +2,15 @@
 
 import {buildDesignReport} from "../analyses/search/report.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
+import {plan} from "../model/plan/plan.js";
 import {buildDesignsJson, formatDesignReport, formatDesignsCsv} from "../outputs/designs.js";
 import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
 import {type CliInvocation, loadScenarioAndPricedCatalog} from "./inputs.js";
 
 export async function runDesignsCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
+  printIgnoredInputs(plan(input, catalog), call.files);
   const report = buildDesignReport(input, catalog, call.today);
 
   const {format} = call.command;

@@ -34,6 +34,7 @@ import {formatScheduleCsv} from "../outputs/schedule.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeTriggeredFailOnConditions} from "./exit-codes.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
 import {type CliInvocation, loadScenarioAndPricedCatalog, resolveMonteCarloSettings} from "./inputs.js";
 
 /** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */
@@ -47,6 +48,7 @@ export async function runGrowCommand(call: CliInvocation): Promise<PartialComman
   const forecast = forecastGrowth(input, catalog, today);
   for (const sentence of describeUnusedFlags(command, forecast.growth)) files.log(sentence);
   const [firstMonth] = forecast.months;
+  if (firstMonth && command.format === "csv") printIgnoredInputs(firstMonth.plan, files);
   if (firstMonth) await printWhetherExistingNodesSuffice(firstMonth.plan, catalog, files, forecast);
 
   const link = formatScenarioQuery(input, catalog);

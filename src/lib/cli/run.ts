@@ -32,6 +32,7 @@ import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeTriggeredFailOnConditions, formatFailOnResultMarkdown} from "./exit-codes.js";
 import {printWhetherExistingNodesSuffice, runGrowCommand} from "./grow.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
 import {
   buildScenarioFromFlagsAndFiles,
   type CliInvocation,
@@ -82,6 +83,7 @@ export async function runCliCommand(
   catalog: Catalog,
   files: CliEnvironment
 ): Promise<CommandResult> {
+  for (const warning of command.warnings ?? []) files.log(warning);
   return {
     output: "",
     over: "",
@@ -92,6 +94,7 @@ export async function runCliCommand(
 async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   const planned = plan(input, catalog);
+  if (call.command.format !== "table" && call.command.format !== "json") printIgnoredInputs(planned, call.files);
   await printWhetherExistingNodesSuffice(planned, catalog, call.files);
   const failure = describeTriggeredFailOnConditions([{plan: planned}], catalog, call);
   return {output: formatPlanOutput(planned, input, catalog, call), over: failure};
@@ -128,7 +131,9 @@ function formatPlanOutput(
 
 async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
-  const explanation = explainPlanValueInAnyLayout(plan(input, catalog), catalog, call.command.positionals[0] ?? "");
+  const planned = plan(input, catalog);
+  printIgnoredInputs(planned, call.files);
+  const explanation = explainPlanValueInAnyLayout(planned, catalog, call.command.positionals[0] ?? "");
   const text =
     call.command.format === "json" ? formatExplanationJson(explanation) : formatExplanationTree(explanation, catalog);
   return {output: `${text}\n`};
@@ -145,6 +150,7 @@ async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
     await printOverrideNotices(input, call, `${file}: `);
     const pricedCatalog = await call.loadPricedCatalog(input);
     const planned = plan(input, pricedCatalog);
+    printIgnoredInputs(planned, call.files, `${file}: `);
     const growthSummary = buildExportedGrowthForecast(planned.scenario, pricedCatalog, today);
     const {money} = forecastGrowth(input, pricedCatalog, today);
     plans.push({
@@ -189,6 +195,7 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   );
   const simulation = simulatePlanRisk(input, catalog, uncertainty);
   const {plan: planned, parameters, limits, seed, draws, dataVersion} = simulation.risk;
+  printIgnoredInputs(planned, call.files);
 
   const outcomeLabel = listSimulationOutcomes(simulation.risk).find((candidate) => candidate.outcome === outcome);
   if (!outcomeLabel)

@@ -36,6 +36,7 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
+import {listIgnoredInputWarnings} from "../model/plan/ignored-inputs.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
 import {toPlanV2} from "../model/plan/released-plan.js";
 import {monthlyForecastTableColumns} from "./months.js";
@@ -208,6 +209,9 @@ export function formatPaymentsCsv(forecast: GrowthForecast, catalog: Catalog, pe
   return renderCsv(columns, forecast.payments);
 }
 
+/** Lists the inputs that are ignored from the start. The forecast's own warnings cover only the later months. */
+const listIgnoredInputs = ({months: [first]}: GrowthForecast) => (first ? listIgnoredInputWarnings(first.plan) : []);
+
 /** Returns the forecast in the `headroom.growth/1` JSON format. */
 export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): object {
   const {growth, months, limits, tiers, scaleOuts, firstScaleOut, payments, money, warnings, notices} = forecast;
@@ -228,7 +232,7 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
     payments: payments.map(toReleasedPayments),
     money,
     warnings,
-    notices,
+    notices: [...notices, ...listIgnoredInputs(forecast).map(({code, message, field}) => ({code, message, field}))],
     outlook: buildHardwareAndCostForecast(forecast, catalog),
     actions: buildActionPlan(forecast, catalog),
     room: toReleasedCapacityForecast(forecastRemainingCapacity(forecast))
@@ -301,7 +305,7 @@ export function formatForecastReport(forecast: GrowthForecast, catalog: Catalog,
     formatPaymentsByYear(forecast),
     formatTitledSection(
       "Warnings",
-      formatNoticeList(listForecastWarnings(forecast), currency),
+      formatNoticeList([...listIgnoredInputs(forecast), ...listForecastWarnings(forecast)], currency),
       formatBulletList(forecast.notices.map(({message}) => message))
     )
   );

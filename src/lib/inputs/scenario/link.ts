@@ -268,7 +268,9 @@ function resolveConflicts(input: ScenarioInput, problems: readonly string[], cat
   if (!problem) return {input, problems};
   const key = problem.field;
   const {[key]: _, ...rest} = input;
-  const fallback = completeScenario(rest, catalog)[key];
+  const remaining = completeScenario(rest, catalog);
+  // The global tier runs in the first region by default.
+  const fallback = key === "globalRegion" ? remaining.regions[0]?.name : remaining[key];
   const fallbackText =
     key === "classes" ? "a single cluster size" : typeof fallback === "object" ? "the default" : fallback;
   return resolveConflicts(
@@ -310,7 +312,8 @@ export function parseQueryParameters<Key extends string>(
     const checked = parse(key, text);
     const value = "value" in checked ? checked.value : checked.nearest;
     if (value !== undefined) input[key] = value;
-    return "problem" in checked ? `${prefix}${key} ${checked.problem}. Using ${value ?? "the default"} instead` : [];
+    if ("problem" in checked) return `${prefix}${key} ${checked.problem}. Using ${value ?? "the default"} instead`;
+    return checked.warning ? `${prefix}${key} ${checked.warning}` : [];
   });
   return {input, problems};
 }

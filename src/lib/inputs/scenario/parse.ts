@@ -32,8 +32,13 @@ import {
 } from "./field-kinds.js";
 import {type MilestonesParseResult, parseMilestones, validateMilestones} from "./milestones.js";
 
-/** A valid field value, or an error message. For an out-of-range number, `nearest` is the closest valid value. */
-export type FieldValidationResult = {readonly value: unknown} | {readonly problem: string; readonly nearest?: number};
+/**
+ * A valid field value, or an error message. `warning` says which part of the text the value omits. For an out-of-range
+ * number, `nearest` is the closest valid value.
+ */
+export type FieldValidationResult =
+  | {readonly value: unknown; readonly warning?: string}
+  | {readonly problem: string; readonly nearest?: number};
 
 /**
  * Where a field's text came from: a URL (written by a program), an input box (typed by a person) or a flag (either).
@@ -324,7 +329,13 @@ function readAmounts(
     if ("problem" in parsed) return {problem: `${parsed.problem} for ${JSON.stringify(name)}`};
     amounts.push([name, parsed.value]);
   }
-  return {value: Object.fromEntries(amounts)};
+
+  const value = Object.fromEntries(amounts);
+  const replaced = amounts.filter(([name, amount]) => amount !== value[name]);
+  if (!replaced.length) return {value};
+  const used = new Set(replaced.map(([name]) => `${name}:${value[name]}`));
+  const ignored = replaced.map(([name, amount]) => `${name}:${amount}`);
+  return {value, warning: `repeats a name. Using ${formatList([...used])} instead of ${formatList(ignored)}`};
 }
 
 /** The allowed range of one entry in a name:number field. */

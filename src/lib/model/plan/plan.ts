@@ -25,6 +25,7 @@ import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js"
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
 import {resolveDesign} from "../fleet/resolve-design.js";
 import {summarizeDesign} from "../fleet/size-fleet.js";
+import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {buildPlanNotices, sortWarningsFirst} from "./notices.js";
 import {buildPoolNotices} from "./pool-notices.js";
 import type {Plan, TraceablePlan} from "./values.js";
@@ -89,6 +90,7 @@ function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, ca
   return sortWarningsFirst([
     ...notices,
     ...buildPoolNotices(planned, catalog),
+    ...buildOverriddenSettingNotices(planned, catalog),
     ...(cost && catalog.prices ? buildPriceWarningsAndNotes(planned, cost, catalog.prices, catalog) : [])
   ]);
 }

@@ -7,8 +7,9 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
 import type {PoolChoice} from "../../inputs/scenario/pool-choices.js";
-import {formatPoolChoice, listPoolChoices} from "../../inputs/scenario/pool-choices.js";
+import {CANARY_ENVIRONMENT, formatPoolChoice, listPoolChoices} from "../../inputs/scenario/pool-choices.js";
 import type {Notice} from "../base/bill.js";
+import {hasCanaryCluster, listEnvironmentsOfSubfleet} from "../base/environments.js";
 import {createNotice} from "../base/notices.js";
 import type {PoolViolation} from "../evaluation/violations.js";
 import {isBlockingPool} from "../evaluation/violations.js";
@@ -63,14 +64,22 @@ export function buildPoolNotices(plan: PlanWithPools, catalog: Catalog): Notice[
   const ignored = findHardwareChoiceProblems(plan.scenario, catalog).map(({field, message}) =>
     createNotice(catalog, "hardware-ignored", {setting: scenarioFields[field].label, problem: message}, {field})
   );
-  const hasPool = ({pool, environment, region}: PoolChoice) =>
+  const hasPool = ({pool, environment = "", region}: PoolChoice) =>
     plan.poolLoads.some(
-      (load) => load.role === pool && (!region || load.region === region) && (!environment || load.environment !== "")
+      (load) =>
+        load.role === pool &&
+        (!region || load.region === region) &&
+        listEnvironmentsOfSubfleet(load.environment, plan.scenario).includes(environment)
     );
-  const unused = ignored.length ? [] : listPoolChoices(plan.scenario.pools).filter((choice) => !hasPool(choice));
+  const hasInvalidChoice = ignored.some(({field}) => field === "pools");
+  const unused = hasInvalidChoice ? [] : listPoolChoices(plan.scenario.pools).filter((choice) => !hasPool(choice));
+  const lacksCanary =
+    !hasCanaryCluster(plan.scenario) && unused.some(({environment}) => environment === CANARY_ENVIRONMENT);
   return [
     ...describeUndersizedPools(plan, catalog),
     ...ignored,
-    ...(unused.length ? [createNotice(catalog, "pool-unused", {choices: unused.map(formatPoolChoice)})] : [])
+    ...(unused.length
+      ? [createNotice(catalog, "pool-unused", {choices: unused.map(formatPoolChoice), lacksCanary})]
+      : [])
   ];
 }
