@@ -19,7 +19,8 @@ import {pairClustersWithDemand} from "../../src/lib/model/fleet/design-bill.js";
 import {estimateDemand} from "../../src/lib/model/fleet/resolve-design.js";
 import {clusterPoolRoles} from "../../src/lib/model/nodes/cluster-choices.js";
 import {getHostingReference} from "../../src/lib/model/nodes/hosted-node-load.js";
-import {getNodeCatalog, holds, isInstanceTypeAllowed} from "../../src/lib/model/nodes/node-catalog.js";
+import {listAllowedInstanceTypes} from "../../src/lib/model/nodes/instance-families.js";
+import {getNodeCatalog, holds} from "../../src/lib/model/nodes/node-catalog.js";
 import {findEtcdHardwareClass} from "../../src/lib/model/nodes/node-sizes.js";
 import {getWorkerPoolLoad} from "../../src/lib/model/nodes/pool-pods.js";
 import {
@@ -108,8 +109,7 @@ function findFloor(pool: NodePool, pools: readonly NodePool[], {context, load}: 
 function listOrderableShapes({context}: Pick<ClusterDemand, "context">): readonly NodeShape[] {
   const {scenario, catalog} = context;
   const book = [catalog.prices, ...(catalog.otherPrices ?? [])].find((prices) => prices?.id === scenario.priceBook);
-  const shapes =
-    getNodeCatalog(context).sizes ?? book?.shapes.filter((shape) => isInstanceTypeAllowed(shape, scenario));
+  const shapes = getNodeCatalog(context).sizes ?? (book && listAllowedInstanceTypes(book, scenario));
   return [...new Map(shapes?.map((shape) => [formatNodeShape(shape), shape])).values()];
 }
 

@@ -14,7 +14,7 @@ import {getModelParameterValue} from "../../inputs/catalog/lookup.js";
 import type {PriceBook} from "../../inputs/catalog/price-books.js";
 import {getPriceTablePath} from "../../inputs/catalog/price-books.js";
 import type {InstanceTypeRow} from "../../inputs/catalog/price-schemas.js";
-import type {FieldKey, Scenario} from "../../inputs/scenario/fields.js";
+import type {FieldKey} from "../../inputs/scenario/fields.js";
 import {findPoolSettings, toDiskGB} from "../../inputs/scenario/pool-choices.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import type {NodeShape, VmSize} from "../../inputs/scenario/vm-sizes.js";
@@ -33,6 +33,7 @@ import {cacheInPlanner} from "../base/planner.js";
 import {findPriceRegion} from "../base/price-regions.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {mapCpuAndMemory} from "../base/resources.js";
+import {listAllowedInstanceTypes} from "./instance-families.js";
 
 /** The sizes that automatic node pools are chosen from. */
 export interface NodeCatalog {
@@ -128,18 +129,6 @@ function listOrderableSizes(limit: NodeShape, {scenario}: CatalogContext): reado
   );
 }
 
-/** Returns whether the scenario's CPU architecture and instance families allow an instance type. */
-export function isInstanceTypeAllowed(
-  {architecture, family}: InstanceTypeRow,
-  scenario: Pick<Scenario, "architecture" | "instanceFamilies">
-): boolean {
-  const families = scenario.instanceFamilies.map((name) => name.toLowerCase());
-  return (
-    (scenario.architecture === "any" || scenario.architecture === architecture) &&
-    (!families.length || families.includes(family.toLowerCase()))
-  );
-}
-
 /**
  * Lists the allowed instance types by list price in the price book's default region, so that neither regional prices nor
  * a discount change the design. The list is empty on premises and without prices.
@@ -148,13 +137,11 @@ function listInstanceTypes({scenario, catalog: {prices: book}}: CatalogContext):
   if (book?.id !== scenario.priceBook) return [];
 
   const prices = indexListPrices(book, book.regions.find(({isDefault}) => isDefault)?.region);
-  const offers = book.shapes
-    .filter((shape) => isInstanceTypeAllowed(shape, scenario))
-    .map((shape) => ({
-      ...shape,
-      instanceType: shape.instance,
-      price: prices.get(shape.instance) ?? Number.POSITIVE_INFINITY
-    }));
+  const offers = listAllowedInstanceTypes(book, scenario).map((shape) => ({
+    ...shape,
+    instanceType: shape.instance,
+    price: prices.get(shape.instance) ?? Number.POSITIVE_INFINITY
+  }));
   return sort(offers, ({price}) => price);
 }
 
