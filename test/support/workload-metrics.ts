@@ -72,19 +72,23 @@ export async function startProxy(
   const port = await reserveFreePort();
   const objects = parseAllDocuments(manifest).map((document) => document.toJS());
   const conf: string = objects.find(({kind}) => kind === "ConfigMap").data["nginx.conf"];
+  // The test may run as root, for which nginx's default path would work.
+  if (!conf.includes("pid /tmp/")) throw new Error("nginx-unprivileged can write its PID file only to /tmp");
+
   const local = conf
-    .replace(/resolver .*;/, "") // There is no cluster DNS in this test.
-    .replace(/access_log .*;/, "access_log off;")
+    .replace("pid /tmp/", `pid ${folder}/`)
+    .replace("/dev/stdout", join(folder, "access.log"))
     .replaceAll("/etc/nginx/tls", tls)
-    .replace(/set \$replica .*;/, "set $replica 127.0.0.1;")
+    .replace("kube-dns.kube-system.svc.cluster.local", "127.0.0.1")
+    .replace("prometheus-management-$ordinal.prometheus-operated.monitoring.svc.cluster.local", "127.0.0.1")
     .replace(":9090", `:${backendPort}`)
-    .replace(/server thanos-router.*;/, `server 127.0.0.1:${backendPort};`)
+    .replace("thanos-router.monitoring.svc.cluster.local:19291", `127.0.0.1:${backendPort}`)
     .replace("listen 8443", `listen 127.0.0.1:${port}`);
-  writeFileSync(
-    join(folder, "nginx.conf"),
-    `daemon off;\npid ${folder}/nginx.pid;\nerror_log ${folder}/error.log;\n${local}`
-  );
-  await startServer(workspace, "nginx", ["-c", join(folder, "nginx.conf")], () => isPortInUse(port));
+  writeFileSync(join(folder, "nginx.conf"), local);
+
+  // The image also starts nginx in the foreground, and logs to standard error.
+  const args = ["-c", join(folder, "nginx.conf"), "-g", "daemon off;", "-e", "stderr"];
+  await startServer(workspace, "nginx", args, () => isPortInUse(port));
   return port;
 }
 
