@@ -8,9 +8,11 @@ file=${1:-$(dirname "$0")/thanos.yaml}
 kubectl=${KUBECTL:-kubectl}
 monitoring=("$kubectl" -n monitoring)
 
-# Each StatefulSet is summarized as NAME REPLICAS SIZE. Reading the file also validates it before anything changes.
+# Each StatefulSet is summarized as NAME REPLICAS SIZE SERVICE. Reading the file also validates it before anything
+# changes.
 summary='{{if eq .kind "StatefulSet"}}{{.metadata.name}} {{.spec.replicas}}'
-summary+=' {{(index .spec.volumeClaimTemplates 0).spec.resources.requests.storage}}{{"\n"}}{{end}}'
+summary+=' {{(index .spec.volumeClaimTemplates 0).spec.resources.requests.storage}}'
+summary+=' {{.spec.serviceName}}{{"\n"}}{{end}}'
 planned=$("$kubectl" create --dry-run=client -f "$file" -o go-template="$summary")
 
 # gigabytes SIZE: prints a size such as 500G or 2T in whole GB.
@@ -38,19 +40,22 @@ expand_claims() {
 }
 
 # Expand all volumes first, so that a failure leaves every component running.
-while read -r name replicas size; do
+while read -r name _ size _; do
   if [[ -n $name ]]; then expand_claims "$name" "$size"; fi
 done <<<"$planned"
 
-while read -r name replicas size; do
+while read -r name replicas size service; do
   if [[ -z $name ]]; then continue; fi
   running=$("${monitoring[@]}" get statefulset "$name" --ignore-not-found -o go-template="$summary")
   if [[ -z $running ]]; then continue; fi
-  read -r _ running_replicas running_size <<<"$running"
+  read -r _ running_replicas running_size running_service <<<"$running"
   if [[ $name == thanos-compact && $running_replicas != "$replicas" ]]; then
     # The streams are divided again, and two compactors must never share a stream, so the old pods stop first.
     "${monitoring[@]}" delete statefulset "$name" --cascade=foreground --timeout=10m
-  elif [[ $(gigabytes "$running_size") != "$(gigabytes "$size")" ]]; then
+  elif [[ $name == thanos-ingester* && $running_service != "$service" ]]; then
+    # A pod gets its DNS name only when it is created, so these pods cannot be adopted. Their volumes are kept.
+    "${monitoring[@]}" delete statefulset "$name" --cascade=foreground --timeout=20m
+  elif [[ $(gigabytes "$running_size") != "$(gigabytes "$size")" || $running_service != "$service" ]]; then
     # The pods keep running, and the new StatefulSet adopts them.
     "${monitoring[@]}" delete statefulset "$name" --cascade=orphan --timeout=10m
   fi

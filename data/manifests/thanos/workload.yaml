@@ -10,8 +10,6 @@ metadata:
     app.kubernetes.io/name: ((name))
 spec:
   replicas: ((replicas))
-  ((if disk)):
-    serviceName: ((name))
   ((if holdsSamples)): # The pause lets the routers reconnect to one ingester before the next one restarts.
     podManagementPolicy: Parallel
     minReadySeconds: 60
@@ -77,6 +75,7 @@ spec:
           volumeMounts: ((mounts))
       volumes: ((volumes))
   ((if disk)):
+    serviceName: ((name))
     volumeClaimTemplates:
       - metadata:
           name: data

@@ -1,7 +1,7 @@
 // Loads the tables in data/ into the catalog and checks the references between them.
 
 import {greatest} from "d3-array";
-import {parseAllDocuments} from "yaml";
+import {LineCounter, parseAllDocuments} from "yaml";
 import {z} from "zod";
 import {computeContentHash} from "../../common/text/parse.js";
 import type {ComponentFlagRow} from "./flag-schemas.js";
@@ -193,8 +193,8 @@ export function loadConfigTables(
   list: (folder: string) => string[],
   {catalog, reference}: Omit<LoadedDataTables, "operations">
 ): DeploymentConfigTables {
-  const readFolder = <T>(folder: string, parse: (text: string) => T) =>
-    Object.fromEntries(list(folder).map((path) => [path, parse(read(`${folder}/${path}`))]));
+  const readFolder = <T>(folder: string, parse: (text: string, file: string) => T) =>
+    Object.fromEntries(list(folder).map((path) => [path, parse(read(`${folder}/${path}`), `${folder}/${path}`)]));
   const files = {scripts: readFolder("scripts", String), manifests: readFolder("manifests", readManifest)};
 
   const loadedFiles: LoadedFile[] = [];
@@ -213,10 +213,16 @@ export function loadConfigTables(
   return tables;
 }
 
-function readManifest(text: string): BundledKubernetesManifest {
+/** Parses a manifest template. Throws on any YAML error, such as a duplicate key, which would drop the first value. */
+function readManifest(text: string, file: string): BundledKubernetesManifest {
+  const lines = new LineCounter();
+  const documents = parseAllDocuments(text, {lineCounter: lines, prettyErrors: false});
+  const errors = documents.flatMap((document) => document.errors);
+  throwIfValidationErrors(errors.map(({pos, message}) => `${file} line ${lines.linePos(pos[0]).line}: ${message}`));
+
   const [comment = ""] = /^(#.*\n)*/.exec(text) ?? [];
   const about = comment.replaceAll(/^# ?/gm, "").trim().replaceAll("\n", " ");
-  return {about, documents: parseAllDocuments(text).map((document) => document.toJS())};
+  return {about, documents: documents.map((document) => document.toJS())};
 }
 
 /** Reports a flag whose version range is reversed or overlaps another row, or whose default is defined twice. */

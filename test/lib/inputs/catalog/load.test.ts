@@ -91,6 +91,14 @@ describe("configuration table loading", () => {
     expect(wrongFlags.every(({correction}) => correction !== "")).toBe(true);
   });
 
+  test.each([
+    ["manifests/thanos/workload.yaml", "((if disk)):\n  a: 1\n((if disk)):\n  b: 2\n---\n"],
+    ["flags/objects.yaml", "- id: a\n  objects: []\n  objects: []\n"],
+    ["providers/aws/template.yaml", "- id: a\n  note: b\n  note: c\n"]
+  ])("rejects a duplicate key in %s", (file, start) => {
+    expect(() => loadEditedTables(file, (text) => start + text)).toThrow(`${file} line 3: Map keys must be unique`);
+  });
+
   test("reports the file, row and column of an invalid cell", () => {
     const row = (cells: string) => (text: string) => `${text}${cells}\n`;
     expect(() =>
