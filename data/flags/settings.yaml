@@ -16,6 +16,7 @@
 - {id: receive-objstore-config-file, when: isIngester, component: thanos-receive, name: --objstore.config-file, value: /etc/thanos/objstore/objstore.yaml, why: "Mount path of the Secret", source: thanos}
 - {id: receive-tsdb-retention, when: isIngester, component: thanos-receive, name: --tsdb.retention, value: ((retentionDays))d, why: "Matches the plan's Prometheus retention", source: thanos}
 - {id: receive-tsdb-out-of-order-time-window, when: isIngester, component: thanos-receive, name: --tsdb.out-of-order.time-window, value: ((outageHours))h, why: "Accepts the backlog of a cluster that was offline for this long", source: thanos}
+- {id: receive-tsdb-future-window, when: isIngester, component: thanos-receive, name: --tsdb.too-far-in-future.time-window, value: 10m, why: "Otherwise one cluster with a fast clock makes the samples of all other clusters too old to accept. Prometheus has the same limit", source: thanos}
 - {id: receive-receive-hashrings-file, when: isRouter, component: thanos-receive, name: --receive.hashrings-file, value: /etc/thanos/hashring/hashrings.json, why: "Routers reload the file when it changes", source: thanos}
 - {id: receive-receive-hashrings-algorithm, when: isRouter, component: thanos-receive, name: --receive.hashrings-algorithm, value: ketama, why: "Adding an ingester moves only its share of the series", source: thanos}
 - {id: receive-receive-replication-factor, when: isRouter, component: thanos-receive, name: --receive.replication-factor, value: ((copies)), why: "Writes succeed with one ingester down. With two copies, this requires Thanos v0.37", source: thanos}
@@ -27,6 +28,7 @@
 - {id: query-frontend-complete, component: thanos-query-frontend, name: --no-query-range.partial-response, value: true, why: "Otherwise a query that exceeds the limit of a store returns incomplete data with only a warning", source: thanos}
 - {id: query-complete, component: thanos-query, name: --no-query.partial-response, value: true, why: "Otherwise a query that exceeds the limit of a store returns incomplete data with only a warning", source: thanos}
 - {id: query-replicas, component: thanos-query, name: --query.replica-label, value: prometheus_replica, why: The label that distinguishes Prometheus replicas, source: thanos}
+- {id: query-ruler-replicas, component: thanos-query, name: --query.replica-label, value: thanos_ruler_replica, why: The label that distinguishes the recorded series of Thanos Ruler replicas, source: thanos}
 - {id: query-downsampling, component: thanos-query, name: --query.auto-downsampling, value: true, why: Long-range queries use downsampled data, source: thanos}
 - {id: query-concurrency, component: thanos-query, name: --query.max-concurrent, value: ((queries)), why: "The memory in the BOM is sized for this many large queries, so further queries wait in a queue", source: headroom, explain: scenario.concurrentQueries}
 - {id: query-store-limits-request-series, component: thanos-query, name: --store.limits.request-series, value: ((maxSeries)), why: "A larger query fails instead of exhausting the memory of a pod", source: thanos}
@@ -41,7 +43,7 @@
 - {id: store-store, component: thanos-store, name: --objstore.config-file, value: /etc/thanos/objstore/objstore.yaml, why: Mount path of the Secret, source: headroom}
 - {id: store-share, when: shares, component: thanos-store, name: --selector.relabel-config-file, value: /etc/thanos/shares/$(POD_NAME)-of-((stores)).yaml, why: "Selects the blocks that each Store Gateway serves. The file name includes the replica count, so every pod restarts when the count changes", source: thanos}
 - {id: store-index, component: thanos-store, name: --index-cache-size, value: ((cacheMB))MB, why: "The share of the memory in the BOM that is intended for this cache", source: thanos}
-- {id: store-store-limits-request-series, component: thanos-store, name: --store.limits.request-series, value: ((maxSeries)), why: "A larger query fails instead of exhausting the memory of a pod", source: thanos}
+- {id: store-store-limits-request-series, component: thanos-store, name: --store.limits.request-series, value: ((maxSeries)), why: "The querier's limit times the blocks in a day and the pod churn in a block, because a gateway counts each series once per block", source: thanos}
 - {id: store-store-limits-request-samples, component: thanos-store, name: --store.limits.request-samples, value: ((maxSamples)), why: "A longer query fails instead of exhausting the memory of a pod", source: thanos}
 - {id: store-store-enable-index-header-lazy-reader, component: thanos-store, name: --store.enable-index-header-lazy-reader, value: true, why: "Only the headers that queries read are kept in memory", source: thanos}
 - {id: store-store-index-header-lazy-reader-idle-timeout, component: thanos-store, name: --store.index-header-lazy-reader-idle-timeout, value: 1h, why: "Keeps the headers of open dashboards loaded", source: thanos}

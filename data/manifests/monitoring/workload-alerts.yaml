@@ -36,6 +36,8 @@ spec:
       management_cluster: ((id))
     queryEndpoints:
       - thanos-site-query.monitoring.svc:10902
+    remoteWrite: # No querier reads the ruler's own disk, so recorded series go to the ingesters.
+      - url: http://thanos-router.monitoring.svc:19291/api/v1/receive
     alertmanagersUrl:
       - dnssrv+http://_web._tcp.alertmanager-operated.monitoring.svc.cluster.local
     ruleSelector:

@@ -17,7 +17,7 @@ import type {MetricsBucket} from "./ingestion.js";
 import {formatRegionEndpointId, listRemoteEndpoints} from "./ingestion.js";
 import type {ThanosWorkload} from "./thanos-workload.js";
 import {
-  computeQueryLimits,
+  computeStoreGatewayLimits,
   generateDataSource,
   OBJECT_STORE_MOUNT,
   renderQuerierFlags,
@@ -48,7 +48,7 @@ export function generateBucketComponents(bucket: MetricsBucket, context: ConfigG
     ...store,
     diskGB: store.diskGB ?? 100,
     flags: renderThanosFlags("store", context, {
-      ...computeQueryLimits(query.size?.memoryGiB, context),
+      ...computeStoreGatewayLimits(query.size?.memoryGiB, context),
       stores: store.replicas,
       shares,
       cacheMB: Math.max(250, Math.floor(cacheShare * (store.size?.memoryGiB ?? 0) * 1_024))

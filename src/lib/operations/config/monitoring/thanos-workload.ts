@@ -1,7 +1,8 @@
 // Renders one Thanos component as a workload with its Service, and computes the flags of every component.
 
-import {evaluateAsNumbers, toNumberFromOneSample} from "../../../common/engine/value.js";
+import {evaluateAsNumbers, toLowLikelyHigh, toNumberFromOneSample} from "../../../common/engine/value.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {estimateSeriesChurnFactor} from "../../../inputs/tiers/thanos-blocks.js";
 import {computeMaxQuerySeries} from "../../../inputs/tiers/thanos-components.js";
 import {createSizingContext} from "../../../model/base/context.js";
 import type {ConfigFile, ConfigSettingWithRationale} from "../config-file.js";
@@ -130,11 +131,18 @@ export function renderQuerierFlags(
   });
 }
 
+interface QueryLimits {
+  readonly maxSeries: number;
+  readonly maxSamples: number;
+}
+
+/** Thanos counts every chunk that a query touches as this many samples. Source: Thanos v0.42.4, pkg/store/limiter.go. */
+const SAMPLES_PER_CHUNK = 120;
+/** A query frontend splits queries by day, and the shortest blocks span 2 hours. */
+const MAX_BLOCKS_PER_DAY = 12;
+
 /** Returns the largest query of which the planned number fit in a querier's memory at once. */
-export function computeQueryLimits(
-  memoryGiB: number | undefined,
-  {plan, catalog}: ConfigGenerationInputs
-): {maxSeries: number; maxSamples: number} {
+export function computeQueryLimits(memoryGiB: number | undefined, {plan, catalog}: ConfigGenerationInputs): QueryLimits {
   const rule = (id: string) => getModelParameterRow(catalog, id).value;
   const series =
     memoryGiB === undefined
@@ -142,7 +150,22 @@ export function computeQueryLimits(
       : evaluateAsNumbers(() =>
           toNumberFromOneSample(computeMaxQuerySeries(memoryGiB, createSizingContext(plan.scenario, catalog)))
         );
-  return {maxSeries: Math.ceil(series), maxSamples: Math.ceil(series * rule("thanos-query-samples"))};
+  // The chunk at each end of the range counts in full.
+  const samplesPerSeries = rule("thanos-query-samples") + 2 * SAMPLES_PER_CHUNK;
+  return {maxSeries: Math.ceil(series), maxSamples: Math.ceil(series) * samplesPerSeries};
+}
+
+/**
+ * Returns the limits at which a store gateway admits every query that the querier admits. A gateway counts a series once
+ * per block, and includes the series of pods that did not run during the queried range.
+ */
+export function computeStoreGatewayLimits(querierGiB: number | undefined, context: ConfigGenerationInputs): QueryLimits {
+  const {maxSeries, maxSamples} = computeQueryLimits(querierGiB, context);
+  const churnFactor = evaluateAsNumbers(() => {
+    const factor = estimateSeriesChurnFactor(createSizingContext(context.plan.scenario, context.catalog));
+    return toNumberFromOneSample(toLowLikelyHigh(factor).likely);
+  });
+  return {maxSeries: Math.ceil(maxSeries * MAX_BLOCKS_PER_DAY * churnFactor), maxSamples};
 }
 
 /** Generates a Grafana data source for the query API of a Service. */
@@ -152,7 +175,12 @@ export function generateDataSource(service: string, name: string, context: Confi
     type: "prometheus",
     access: "proxy",
     url: `http://${service}.monitoring.svc:${PORTS.http}`,
-    jsonData: {prometheusType: "Thanos", timeInterval: `${Math.round(context.plan.scenario.scrapeSeconds)}s`}
+    jsonData: {
+      prometheusType: "Thanos",
+      timeInterval: `${Math.round(context.plan.scenario.scrapeSeconds)}s`,
+      // Without this parameter, the frontend does not fall back to coarser samples where finer ones have expired.
+      customQueryParameters: "max_source_resolution=auto"
+    }
   };
   const data = {[`${service}.yaml`]: toYaml({apiVersion: 1, datasources: [source]})};
   return renderManifestFile("thanos/data-source.yaml", context, {params: {service, data}});
