@@ -5,6 +5,9 @@
       ((if etcdType)):
         dataDisks:
           - {nameSuffix: etcddisk, lun: 0, diskSizeGB: ((etcdGiB)), cachingType: None, managedDisk: {storageAccountType: ((etcdType))}}
+- id: storage-class/azure # the driver defaults to Standard SSD with host caching
+  objects:
+    - ((if volumeType)): {skuName: ((volumeType)), cachingMode: None}
 - id: management-identity/azure # cluster.sh creates this identity, which can access only the metrics bucket
   objects:
     - ((if needsBucket)):

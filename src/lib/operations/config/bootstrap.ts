@@ -26,7 +26,7 @@ import {
   generateManagementClusterOverlays,
   splitCommonAndThanosNodePools
 } from "./management-overlays.js";
-import {doesPriceBookMatchProvider, isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";
+import {buildStorageClassParameters, doesPriceBookMatchProvider, isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";
 import {needsClusterTemplates} from "./providers.js";
 import {renderScriptFile} from "./template-renderer.js";
 
@@ -84,7 +84,7 @@ export function generateBootstrapFiles(context: ConfigAndAlertGenerationInputs):
     driver: storage?.driver,
     driverName: listRequiredAddons(context).find(({addon}) => addon === "csi")?.name,
     bringsDriver: storage?.comesWithCluster,
-    parameters: JSON.stringify(storage?.parameters ?? {}),
+    parameters: JSON.stringify(buildStorageClassParameters(context)),
     keysOfKind: manager?.keysOfKind,
     zones,
     beforeManagement,

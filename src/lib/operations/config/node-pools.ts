@@ -1,6 +1,6 @@
 // Converts the BOM lines of a management cluster to node pools, with the instance types and disks that were priced.
 
-import {range} from "d3-array";
+import {greatest, range} from "d3-array";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
 import {evaluateAsNumbers, toNumberFromOneSample} from "../../common/engine/value.js";
 import {formatCount, formatNumber} from "../../common/text/format.js";
@@ -179,6 +179,27 @@ function chooseDisks(
 export const doesPriceBookMatchProvider = ({plan}: ConfigGenerationInputs): boolean =>
   plan.cost?.priceBook === plan.scenario.provider;
 
+/** Returns the provider's name for a disk's priced type, or `undefined` if the plan does not use the provider's prices. */
+function toProviderDiskType(disk: NodeDisk | undefined, context: ConfigGenerationInputs): string | number | undefined {
+  const type = disk?.type;
+  if (!doesPriceBookMatchProvider(context) || !type) return undefined;
+  const {diskTypes} = resolveInfrastructureProviderTemplates(context) ?? {};
+  return diskTypes ? Object.entries(diskTypes).find(([prefix]) => type.startsWith(prefix))?.[1] : type;
+}
+
+/**
+ * Returns the parameters of the management cluster's default StorageClass. All pools share that class, so it has the
+ * volume type of the pool that requires the most IOPS.
+ */
+export function buildStorageClassParameters(context: ConfigGenerationInputs): object {
+  const pools = listNodePools(context).filter((pool) => isWorkerPool(pool) && pool.dataDisk);
+  const busiest = greatest(pools, ({requiredIops}) => requiredIops ?? 0);
+  const [priced] = renderObjectsIfTemplateExists(context.tables, `storage-class/${context.plan.scenario.provider}`, {
+    volumeType: toProviderDiskType(busiest?.dataDisk, context)
+  });
+  return {...resolveInfrastructureProviderTemplates(context)?.storage?.parameters, ...priced};
+}
+
 /**
  * Returns the fields that set a node pool's machine size and disks in the provider's machine template, or `undefined`
  * if Headroom has none for the provider. `instanceType` can be a literal or a `${VARIABLE}` reference.
@@ -189,11 +210,6 @@ export function buildPoolMachineTemplateFields(
   context: ConfigGenerationInputs
 ): object | undefined {
   const isPriced = doesPriceBookMatchProvider(context);
-  const {diskTypes} = resolveInfrastructureProviderTemplates(context) ?? {};
-  const toProviderType = ({type}: Partial<NodeDisk> = {}) => {
-    if (!isPriced || !type) return undefined;
-    return diskTypes ? Object.entries(diskTypes).find(([prefix]) => type.startsWith(prefix))?.[1] : type;
-  };
   // The price book names a flexible shape with its cores and memory, as in VM.Standard.E5.Flex.2.16.
   const [, flexibleShape, cores] = (isPriced && /^(.*\.Flex)\.(\d+)\./.exec(pool.instanceType ?? "")) || [];
   const etcdDisk = isWorkerPool(pool) ? undefined : pool.dataDisk;
@@ -202,10 +218,10 @@ export function buildPoolMachineTemplateFields(
     instanceType,
     flexibleShape,
     rootGiB: pool.rootDisk.sizeGiB,
-    rootType: toProviderType(pool.rootDisk),
+    rootType: toProviderDiskType(pool.rootDisk, context),
     rootIops: isPriced ? pool.rootDisk.iops : undefined,
     etcdGiB: etcdDisk?.sizeGiB,
-    etcdType: toProviderType(etcdDisk)
+    etcdType: toProviderDiskType(etcdDisk, context)
   });
   return (
     fields && {

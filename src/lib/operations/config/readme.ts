@@ -107,6 +107,7 @@ function buildPrerequisiteParams(
     isTuned:
       !isInstaller &&
       (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
+    hasAwsRoles: paths.has("clusters/aws-iam.sh"),
     isSmall: isFleetTooSmallToNeedTuning(context),
     smallFleet: getDeploymentConfigParameterValue(context, "small-fleet"),
     nodePools: formatNodePoolTable(isInstaller ? listInstallerNodePools(context) : listNodePools(context)),
