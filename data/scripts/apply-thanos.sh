@@ -28,8 +28,9 @@ gigabytes() {
 # expand_claims NAME SIZE: expands the volumes of a StatefulSet. Volumes cannot shrink.
 expand_claims() {
   local claims claim current
-  claims=$("${monitoring[@]}" get persistentvolumeclaims --selector "app.kubernetes.io/name=$1" -o name)
+  claims=$("${monitoring[@]}" get persistentvolumeclaims -o name)
   for claim in $claims; do
+    if [[ ! $claim =~ /data-$1-[0-9]+$ ]]; then continue; fi
     current=$("${monitoring[@]}" get "$claim" -o jsonpath='{.spec.resources.requests.storage}')
     if (($(gigabytes "$current") >= $(gigabytes "$2"))); then continue; fi
     if ! "${monitoring[@]}" patch "$claim" -p "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"$2\"}}}}"; then
@@ -43,6 +44,11 @@ expand_claims() {
 while read -r name _ size _; do
   if [[ -n $name ]]; then expand_claims "$name" "$size"; fi
 done <<<"$planned"
+
+ingesters=
+if [[ $planned == *thanos-ingester* ]]; then
+  ingesters=$("${monitoring[@]}" get statefulsets --selector app.kubernetes.io/name=thanos-ingester -o name)
+fi
 
 while read -r name replicas size service; do
   if [[ -z $name ]]; then continue; fi
@@ -61,4 +67,16 @@ while read -r name replicas size service; do
   fi
 done <<<"$planned"
 
-"$kubectl" apply --server-side --force-conflicts -f "$file"
+apply=("$kubectl" apply --server-side --force-conflicts -f "$file")
+for name in $ingesters; do
+  name=${name#*/}
+  if ! grep -q "^$name " <<<"$planned"; then
+    # The plan has added or dropped zones. The old ingesters upload their samples and free their nodes.
+    "${monitoring[@]}" delete statefulset "$name" --cascade=foreground --timeout=20m
+  elif [[ $name != thanos-ingester ]]; then
+    # Writes stall if two zones restart an ingester at once, so the zones are updated one at a time.
+    "${apply[@]}" --selector "headroom/zone=${name#thanos-ingester-}"
+    "${monitoring[@]}" rollout status "statefulset/$name" --timeout=60m
+  fi
+done
+"${apply[@]}"

@@ -105,7 +105,8 @@ if [[ ! -e $agent ]]; then exit; fi
 
 ((if hasReceive)) if [[ $entry == monitoring/remote-write.yaml ]]; then # the ingesters must be ready before they get traffic
 ((if hasReceive))   ./apply-thanos.sh "$site/thanos-receive.yaml"
-((if hasReceive))   "${monitoring[@]}" rollout status statefulset/thanos-ingester --timeout=60m
+((if hasReceive))   ingesters=(((ingesterSets)))
+((if hasReceive))   for name in "${ingesters[@]}"; do "${monitoring[@]}" rollout status "statefulset/$name" --timeout=60m; done
 ((if hasReceive)) fi
 
 echo "Setting up the remote write endpoint and a client certificate per workload cluster"

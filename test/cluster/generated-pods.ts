@@ -47,7 +47,7 @@ function listObjectPods({kind, metadata, spec}: Parsed): GeneratedPod[] {
 
   const pod = spec.template.spec;
   // A patch has no labels, but its anti-affinity selects those of the upstream Deployment.
-  const [term] = pod.affinity?.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution ?? [];
+  const [term] = pod.affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
   const labels = spec.template.metadata?.labels ?? {
     ...term?.podAffinityTerm.labelSelector.matchLabels,
     "pod-template-hash": "1"

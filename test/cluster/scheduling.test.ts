@@ -59,7 +59,7 @@ const findBusiestNodes = (nodes: readonly SimulatedNode[], placements: readonly 
   );
 
 /** The plan gives these workloads a spare replica instead of a spare node. A compactor can wait for a new node. */
-const STAYS_ON_ITS_NODE = /^(prometheus|thanos-(ingester|store|compact|query))-\d/;
+const STAYS_ON_ITS_NODE = /^(prometheus|thanos-(ingester(-zone-\d)?|store|compact|query))-\d/;
 
 /** Lists the pending pods that the plan has room for after a failure. In a two-node pool, a standby controller waits. */
 const listStranded = (placements: readonly Placement[]) =>
@@ -118,6 +118,17 @@ describe.skipIf(inject("leftOut"))("kube-scheduler", () => {
     const {nodes} = await deploy({...presets.Large, survive: "zone"});
     const after = await scheduler.removeNodes(nodes.filter(({zone}) => zone === 0));
     expect(listStranded(after)).toEqual([]);
+  });
+
+  test("gives each StatefulSet of ingesters its own zone, and every zone an nginx pod and a router", async () => {
+    const {placements} = await deploy({...presets.XL, survive: "zone"});
+    expect(listPending(placements)).toEqual([]);
+
+    const listZones = (workload: string) =>
+      [...new Set(placements.filter(({pod}) => pod.workload === workload).map(({node}) => node?.zone))].sort();
+    expect([1, 2, 3].flatMap((zone) => listZones(`thanos-ingester-zone-${zone}`)).sort()).toEqual([0, 1, 2]);
+    expect(listZones("remote-write")).toEqual([0, 1, 2]);
+    expect(listZones("thanos-router")).toEqual([0, 1, 2]);
   });
 
   test("leaves a pod pending if the plan says that it fits on no node", async () => {

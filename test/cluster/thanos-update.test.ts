@@ -14,9 +14,9 @@ import {startControlPlane} from "./control-plane.js";
 const run = promisify(execFile);
 
 /** Generates the built-in objects of a fleet's global tier and Thanos Receive. The test cluster has no operators. */
-function generate(clusters: number) {
+function generate(clusters: number, survive: "none" | "zone" = "none") {
   const files = generateThanosFiles(
-    fleetContextFor({clusters, machines: 25 * clusters, provider: "aws", centraliseMetrics: true})
+    fleetContextFor({clusters, machines: 25 * clusters, provider: "aws", centraliseMetrics: true, survive})
   );
   const objects = ["thanos.yaml", "thanos-receive.yaml"]
     .flatMap((name) => readObjects(files, name))
@@ -25,7 +25,7 @@ function generate(clusters: number) {
 }
 
 describe("apply-thanos.sh", () => {
-  test.skipIf(inject("leftOut"))("grows Thanos from 300 to 310 and 1,000 clusters, and keeps the compactors", () =>
+  test.skipIf(inject("leftOut"))("updates the files of 0.4.0, grows Thanos, and moves the ingesters to zones", () =>
     runInWorkspace(10, async (workspace) => {
       const kubeconfig = (await startControlPlane(workspace)).kubeconfig("admin");
       const controllers = "--controllers=garbagecollector,statefulset,serviceaccount,persistentvolume-binder";
@@ -75,6 +75,11 @@ describe("apply-thanos.sh", () => {
         return items.map(({status}: {status: {phase: string}}) => status.phase);
       }
 
+      // Release 0.4.0 omitted serviceName, which is immutable.
+      const statefulSets = generate(300).objects.filter(({kind}) => kind === "StatefulSet");
+      write("old.yaml", toYaml(...statefulSets.map((set) => ({...set, spec: {...set.spec, serviceName: undefined}}))));
+      await kubectl("apply", "--server-side", "-f", "old.yaml");
+
       const counts = [];
       for (const clusters of [300, 310, 1_000]) {
         const {objects, script} = generate(clusters);
@@ -91,11 +96,27 @@ describe("apply-thanos.sh", () => {
             parseGB(volumeClaimTemplates[0].spec.resources.requests.storage)
           );
         }
+        expect((await get("pod/thanos-ingester-0")).spec.subdomain).toBe("thanos-ingester");
         const isBound = async () => (await bindClaims()).every((phase) => phase === "Bound");
         await expect.poll(isBound, {timeout: 120_000, interval: 500}).toBe(true);
         counts.push((await get("statefulset/thanos-compact")).spec.replicas);
       }
       expect(counts[2], "the update must change the compactor count").toBeGreaterThan(counts[0]);
+
+      write("thanos.yaml", toYaml(...generate(1_000, "zone").objects));
+      await run("bash", ["apply-thanos.sh"], options);
+      const ingesters = await kubectl(
+        "get",
+        "statefulsets",
+        "-l",
+        "app.kubernetes.io/name=thanos-ingester",
+        "-o",
+        "name"
+      );
+      expect(ingesters.trim().split("\n")).toEqual(
+        [1, 2, 3].map((zone) => `statefulset.apps/thanos-ingester-zone-${zone}`)
+      );
+      expect(await get("persistentvolumeclaim/data-thanos-ingester-0")).toBeDefined();
     })
   );
 });

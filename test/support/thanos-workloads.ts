@@ -20,6 +20,16 @@ type Objects = ReturnType<typeof readObjects>;
 export const findWorkload = (objects: Objects, name: string) =>
   objects.find(({metadata, spec}) => metadata.name === name && spec?.template);
 
+/** Returns the DNS names that Kubernetes gives a StatefulSet's pods. They have none without a matching headless Service. */
+export function listPodAddresses(objects: Objects, name: string): string[] {
+  const {serviceName, replicas, template} = findWorkload(objects, name).spec;
+  const service = objects.find(({kind, metadata}) => kind === "Service" && metadata.name === serviceName);
+  const selectsPods = () =>
+    Object.entries(service.spec.selector).every(([key, value]) => template.metadata.labels[key] === value);
+  if (service?.spec.clusterIP !== "None" || !selectsPods()) return [];
+  return range(replicas).map((ordinal) => `${name}-${ordinal}.${serviceName}.monitoring.svc:10901`);
+}
+
 /** Returns the value of a flag of a workload's container. */
 export function readFlag(objects: Objects, name: string, flag: string): string | undefined {
   const args: string[] = findWorkload(objects, name).spec.template.spec.containers[0].args;
@@ -28,7 +38,9 @@ export function readFlag(objects: Objects, name: string, flag: string): string |
 
 interface LocalOptions {
   readonly bucket: string;
-  /** Replaces the content of ConfigMap files, which name other pods by their cluster DNS names. */
+  /** Maps the cluster addresses in ConfigMap files to local ones. */
+  readonly addresses?: Readonly<Record<string, string>>;
+  /** Replaces a querier's endpoint list, in which one DNS name stands for several pods. */
   readonly files?: Readonly<Record<string, unknown>>;
   readonly editFlags?: (flags: string[]) => string[];
   readonly replicas?: number;
@@ -39,11 +51,12 @@ export async function startWorkload(
   workspace: LabWorkspace,
   objects: Objects,
   name: string,
-  {bucket, files = {}, editFlags = (flags) => flags, replicas}: LocalOptions
+  {bucket, addresses = {}, files = {}, editFlags = (flags) => flags, replicas}: LocalOptions
 ): Promise<ThanosServer[]> {
   const {spec} = findWorkload(objects, name);
   const {containers, volumes = []} = spec.template.spec;
   const [command, ...flags] = containers[0].args;
+  const substitute = (text: string) => text.replace(/[\w.-]+\.svc:\d+/g, (address) => addresses[address] ?? address);
 
   const servers = [];
   for (const pod of range(replicas ?? spec.replicas).map((ordinal) => `${name}-${ordinal}`)) {
@@ -56,7 +69,7 @@ export async function startWorkload(
           : objects.find(({kind, metadata}) => kind === "ConfigMap" && metadata.name === configMap?.name)?.data;
       mkdirSync(root + mountPath, {recursive: true});
       for (const [file, text] of Object.entries<string>(data ?? {}))
-        writeFileSync(join(root + mountPath, file), file in files ? JSON.stringify(files[file]) : text);
+        writeFileSync(join(root + mountPath, file), file in files ? JSON.stringify(files[file]) : substitute(text));
     }
     const localize = (flag: string) => flag.replace("$(POD_NAME)", pod).replace(/=(\/(etc|var)\/thanos)/, `=${root}$1`);
     servers.push(await startThanos(workspace, command, editFlags(flags.map(localize))));

@@ -1,6 +1,7 @@
 # The remote write endpoint for workload cluster metrics. Each cluster authenticates with its own client certificate,
-# can write only to its own URL path, and is limited to ((rate)) requests per second. Either replica can hold all
-# ((connections)) connections.
+# can write only to its own URL path, and is limited to ((rate)) requests per second. Any one replica can hold all
+# ((connections)) connections. ((if staysInZone: The load balancer sends requests only to nodes that run a replica, and
+# the replicas prefer different zones, so that no request crosses a zone to reach nginx.))
 
 # Certificates are valid for 5 years, because nginx loads its certificate only at startup and clusters receive theirs
 # only when metrics.sh runs. nginx does not inspect sample labels. It reads its configuration only at startup, so the
@@ -65,9 +66,16 @@ spec:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
+          labelSelector: &replicas
             matchLabels:
               app.kubernetes.io/name: remote-write
+        - ((if staysInZone)):
+            maxSkew: 1
+            topologyKey: topology.kubernetes.io/zone
+            whenUnsatisfiable: ScheduleAnyway
+            labelSelector: *replicas
+            matchLabelKeys: # A rollout must not count the pods that it replaces.
+              - pod-template-hash
       containers:
         - name: nginx
           image: nginxinc/nginx-unprivileged:1.28
@@ -107,6 +115,8 @@ metadata:
     annotations: ((annotations))
 spec:
   type: LoadBalancer
+  ((if staysInZone)):
+    externalTrafficPolicy: Local
   selector:
     app.kubernetes.io/name: remote-write
   ports:

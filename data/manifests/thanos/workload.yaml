@@ -1,13 +1,12 @@
-# ((about))
-
-# Every Thanos component has the same shape: a workload, its Service, and optionally a ConfigMap and a disruption budget.
+# The pods of a Thanos component, or those in one of its zones.
 apiVersion: apps/v1
 kind: ((kind))
 metadata:
-  name: ((name))
+  name: "((name))((if zone: -((zone))))"
   namespace: monitoring
   labels: &labels
     app.kubernetes.io/name: ((name))
+    headroom/zone: ((zone))
 spec:
   replicas: ((replicas))
   ((if holdsSamples)): # The pause lets the routers reconnect to one ingester before the next one restarts.
@@ -28,13 +27,43 @@ spec:
                   matchExpressions:
                     - key: ((nodeLabel))
                       operator: Exists
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
+        ((if !prefersOwnZone)):
+          podAntiAffinity:
+            preferredDuringSchedulingIgnoredDuringExecution:
+              - weight: 100
+                podAffinityTerm:
+                  topologyKey: kubernetes.io/hostname
+                  labelSelector:
+                    matchLabels: *labels
+            ((if zone)): # With the affinity below, each StatefulSet takes a zone of its own, whatever that zone is named.
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - topologyKey: topology.kubernetes.io/zone
+                  labelSelector:
+                    matchLabels:
+                      app.kubernetes.io/name: ((name))
+                    matchExpressions:
+                      - key: headroom/zone
+                        operator: NotIn
+                        values:
+                          - ((zone as text))
+        ((if zone)):
+          podAffinity:
+            requiredDuringSchedulingIgnoredDuringExecution:
+              - topologyKey: topology.kubernetes.io/zone
                 labelSelector:
                   matchLabels: *labels
+      ((if prefersOwnZone)): # These replace the anti-affinity, because the two together would outweigh the node affinity.
+        topologySpreadConstraints:
+          - &spread
+            maxSkew: 1
+            topologyKey: topology.kubernetes.io/zone
+            whenUnsatisfiable: ScheduleAnyway
+            labelSelector:
+              matchLabels: *labels
+            matchLabelKeys: # A rollout must not count the pods that it replaces.
+              - pod-template-hash
+          - <<: *spread
+            topologyKey: kubernetes.io/hostname
       ((if nodeLabel)):
         tolerations:
           - key: ((nodeLabel))
@@ -85,40 +114,3 @@ spec:
           resources:
             requests:
               storage: ((disk))
----
-apiVersion: v1
-kind: Service
-metadata:
-  name: ((name))
-  namespace: monitoring
-  labels: &labels
-    app.kubernetes.io/name: ((name))
-spec:
-  ((if holdsSamples)):
-    clusterIP: None
-  selector: *labels
-  ports:
-    - ((each ports)):
-        name: ((portName))
-        port: ((port))
-        targetPort: ((portName))
----
-((if configMap)):
-  apiVersion: v1
-  kind: ConfigMap
-  metadata:
-    name: ((configMap))
-    namespace: monitoring
-  data: ((configData))
----
-((if isReplicated)):
-  apiVersion: policy/v1
-  kind: PodDisruptionBudget
-  metadata:
-    name: ((name))
-    namespace: monitoring
-  spec:
-    maxUnavailable: 1
-    selector:
-      matchLabels:
-        app.kubernetes.io/name: ((name))

@@ -26,7 +26,13 @@ import {
   generateManagementClusterOverlays,
   splitCommonAndThanosNodePools
 } from "./management-overlays.js";
-import {buildStorageClassParameters, doesPriceBookMatchProvider, isWorkerPool, listNodePools, type NodePool} from "./node-pools.js";
+import {
+  buildStorageClassParameters,
+  doesPriceBookMatchProvider,
+  isWorkerPool,
+  listNodePools,
+  type NodePool
+} from "./node-pools.js";
 import {needsClusterTemplates} from "./providers.js";
 import {renderScriptFile} from "./template-renderer.js";
 

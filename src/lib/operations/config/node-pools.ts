@@ -2,9 +2,7 @@
 
 import {greatest, range} from "d3-array";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
-import {evaluateAsNumbers, toNumberFromOneSample} from "../../common/engine/value.js";
 import {formatCount, formatNumber} from "../../common/text/format.js";
-import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
 import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import {poolRoles} from "../../inputs/scenario/pool-choices.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/base/bill.js";
@@ -14,6 +12,7 @@ import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {getSystemDiskSizeParameter, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
 import {type ConfigGenerationInputs, findPlatformInstaller, listLargestManagementClusterBomLines} from "./context.js";
 import {listMetricsSites} from "./monitoring/ingestion.js";
+import {countZones} from "./monitoring/zones.js";
 import {renderObjectsIfTemplateExists} from "./template-renderer.js";
 
 interface NodeDisk {
@@ -76,8 +75,8 @@ export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
 }
 
 /** Returns the numbers of the zones that the plan assumes in each region, starting at 1. */
-export const listZoneNumbers = ({catalog}: Pick<ConfigGenerationInputs, "catalog">): number[] =>
-  range(1, evaluateAsNumbers(() => toNumberFromOneSample(getManagementLayoutParameter("sites", catalog).likely)) + 1);
+export const listZoneNumbers = (context: Pick<ConfigGenerationInputs, "catalog">): number[] =>
+  range(1, countZones(context) + 1);
 
 /** Returns the name of the shell variable that cluster.sh sets to the name of a zone. */
 export const formatZoneVariableName = (zone: number): string => `MANAGEMENT_ZONE_${zone}`;

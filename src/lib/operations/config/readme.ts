@@ -25,7 +25,13 @@ import {
 import {findProviderCredentialRequirements, resolveControllerRelease} from "./controllers/installed.js";
 import {CONTROLLER_ADMISSION_POLICY_PATH} from "./controllers/settings-policy.js";
 import {listInstallerNodePools} from "./installer-pools.js";
-import {formatRegionEndpointId, formatThanosManifestPath, listMetricsBuckets} from "./monitoring/ingestion.js";
+import {
+  formatRegionEndpointId,
+  formatThanosManifestPath,
+  listMetricsBuckets,
+  listMetricsSites
+} from "./monitoring/ingestion.js";
+import {listIngesterZones} from "./monitoring/receive.js";
 import {formatNodePoolTable, hasWorkerNodes, listNodePools, listZoneNumbers, supportsZones} from "./node-pools.js";
 import {listConfigNotices} from "./notices.js";
 import {OPTIONAL_FILE_GROUPS} from "./optional-files.js";
@@ -135,6 +141,8 @@ function buildPrerequisiteParams(
           `The metrics of ${escapeMarkdown(bucket.region)} stay in that region. Run \`./apply-thanos.sh ${formatThanosManifestPath(bucket)}\` against ${bucket.sites[0]?.id}, and set \`${formatThanosSidecarsVariableName(formatRegionEndpointId(bucket))}\` to the address of its \`thanos-sidecar-region\` Service.\n`
       ),
     hasBucketScript: paths.has("object-store/grant-access.sh"),
+    hasEndpointScript: paths.has("object-store/create-endpoint.sh"),
+    hasIngesterZones: listIngesterZones(context) && listMetricsSites(context).some(({receive}) => receive),
     thanosNodes:
       thanos.length &&
       `${thanosTotal("vcpu")} vCPU and ${thanosTotal("memoryGiB")} GiB in total, including ${largest("vcpu")} vCPU and ${largest("memoryGiB")} GiB on a single node`,

@@ -48,6 +48,7 @@ const programs = {
   *"get clusters.cluster.x-k8s.io -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
   "get --raw /apis/admissionregistration.k8s.io/v1") echo mutatingadmissionpolicies ;;
   "get nodes -o "*taints*) show taints ;;
+  "get nodes -o "*providerID*) show nodes ;;
   "get nodes --selector"*) show machines ;;
   "wait csidriver/"*|"get csidriver/"*) [[ -e $state/driver ]] ;;
   *"--selector metrics=central -o name") show clusters | sed -n "s|^$2 |cluster.cluster.x-k8s.io/|p" ;;
@@ -62,7 +63,10 @@ const programs = {
   *"get deployment "*) [[ -e $state/providers ]] || refuse "no such Deployment"; if [[ $* == *.name* ]]; then echo manager; fi ;;
   *"patch deployment"*|*"rollout status"*|*"set env"*|*" wait "*|"create namespace"*|"kustomize https:"*) ;;
   kustomize*) cat "$2/template.yaml" ;;
-  "create --dry-run=client -f "*) [[ -e $4 ]] || refuse "no file $4" ;;
+  "create --dry-run=client -f "*) [[ -e $4 ]] || refuse "no file $4"; show planned-sets ;;
+  *"get statefulsets --selector"*) show running-sets | sed -n 's|^\\(thanos-ingester[^ ]*\\).*|statefulset.apps/\\1|p' ;;
+  *"get statefulset "*) show running-sets | sed -n "/^$5 /p" ;;
+  *"get persistentvolumeclaims"*|*"delete statefulset "*) ;;
   *"create secret tls"*) [[ -s \${7#*=} && -s \${8#*=} ]] || refuse "no certificate or no key" ;;
   *"create secret generic"*/dev/stdin*) cat ;;
   *"create secret generic"*|*"get secret metrics-of-"*) ;;
@@ -108,7 +112,15 @@ esac`,
     echo "machinedeployment/$4" >"$state/pool-$4" ;;
   *) refuse "unknown: $*" ;;
 esac`,
-  ...Object.fromEntries(["aws", "govc", "openstack"].map((name) => [name, FINDS_IMAGE])),
+  aws: `case "$*" in
+  "ec2 describe-instances --instance-ids i-"*) echo vpc-1 ;;
+  "ec2 describe-route-tables "*) show route-tables ;;
+  "ec2 describe-vpc-endpoints "*) show routed-tables ;;
+  "ec2 describe-tags "*) show vpc-owner ;;
+  "ec2 create-vpc-endpoint "*) grep -o 'rtb-[0-9]*' <<<"$*" >>"$state/routed-tables"; echo vpce-1 ;;
+  *) ${FINDS_IMAGE} ;;
+esac`,
+  ...Object.fromEntries(["govc", "openstack"].map((name) => [name, FINDS_IMAGE])),
   gcloud: `case "$*" in
   "compute images list"*) ${FINDS_IMAGE} ;;
   "projects describe "*) echo "number-of-$3" ;;

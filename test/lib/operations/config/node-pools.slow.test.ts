@@ -150,3 +150,20 @@ describe("warnings about what the files leave to the user", () => {
     expect(listCodes({provider}).join()).not.toMatch(/single-zone|overlapping-networks/);
   });
 });
+
+describe("the default StorageClass", () => {
+  const readParameters = (input: ScenarioInput) => {
+    const files = generateBootstrapFiles(pricedContextFor({clusters: 300, centraliseMetrics: true, ...input}));
+    const script = files.find(({path}) => path === "management.sh")?.text ?? "";
+    return JSON.parse(/^parameters: (.*)$/m.exec(script)?.[1] ?? "");
+  };
+
+  // The parameters are from the Azure Disk CSI driver's docs/driver-parameters.md.
+  test("has the priced Premium SSD v2 on Azure, which does not support host caching", () => {
+    expect(readParameters({provider: "azure"})).toEqual({skuName: "PremiumV2_LRS", cachingMode: "None"});
+  });
+
+  test("keeps the driver's default if another price book is used", () => {
+    expect(readParameters({provider: "azure", priceBook: "aws"})).toEqual({});
+  });
+});

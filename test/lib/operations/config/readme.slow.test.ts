@@ -117,3 +117,25 @@ describe("Azure cluster identity", () => {
     expect(identity("v1.11")).toBeUndefined();
   });
 });
+
+describe("the README's cloud and zone steps", () => {
+  test("require the management tag on dedicated etcd disks on AWS only", () => {
+    const prerequisites = (provider: "aws" | "gcp") =>
+      generateReadme({provider, etcdNodes: "own"}).split("## Node pools")[0];
+    expect(prerequisites("aws")).toMatch(/`headroom-role=management`.*dedicated etcd nodes and their disks/);
+    expect(prerequisites("gcp")).not.toContain("headroom-role");
+  });
+
+  test("create an S3 gateway endpoint only for a metrics bucket on AWS", () => {
+    const script = "object-store/create-endpoint.sh";
+    expect(generateReadme({provider: "aws", centraliseMetrics: true})).toContain(script);
+    expect(generateFiles({provider: "aws", clusters: 5, machines: 50}).has(script)).toBe(false);
+    expect(generateFiles({provider: "gcp", centraliseMetrics: true}).has(script)).toBe(false);
+  });
+
+  test("require zone labels if the ingesters are divided among zones", () => {
+    const input = {clusters: 300, machines: 7_500, provider: "vsphere", centraliseMetrics: true} as const;
+    expect(generateReadme({...input, survive: "zone"})).toContain("topology.kubernetes.io/zone");
+    expect(generateReadme(input)).not.toContain("topology.kubernetes.io/zone");
+  });
+});

@@ -18,6 +18,7 @@ import {sizeReceivePods} from "../../../model/nodes/receive-pods.js";
 import {listManagementClusterDemands} from "../../../model/plan/plan.js";
 import type {ConfigGenerationInputs, ManagementClusterLocation} from "../context.js";
 import {listManagementClusterLocations} from "../context.js";
+import {countZones, hasZoneAwareIngesters, routesWithinZone} from "./zones.js";
 
 type Inputs = Pick<ConfigGenerationInputs, "plan" | "catalog">;
 
@@ -113,9 +114,7 @@ function sizePods(
   context: SizingContext
 ): Record<ReceiveComponent, PodSize> {
   const sizes = Object.entries(sizeReceivePods(demand, context)).map(([component, totals]) => {
-    // A dedicated pool runs one ingester per node.
-    const nodes = component === "ingester" ? (pool?.nodes.plan ?? 0) : 0;
-    const replicas = Math.ceil(Math.max(nodes, toNumberFromOneSample(totals.replicas)));
+    const replicas = countReplicas(component, toNumberFromOneSample(totals.replicas), pool, context);
     const perPod = (total: Operand, level: keyof LowLikelyHigh = "likely") =>
       toNumberFromOneSample(toLowLikelyHigh(total)[level]) / replicas;
     const {vcpu, memoryGiB} = totals.requests;
@@ -128,6 +127,23 @@ function sizePods(
     return [component, size];
   });
   return Object.fromEntries(sizes);
+}
+
+/** Counts a component's pods. If each zone takes an equal share of its load, each zone gets the same number of pods. */
+function countReplicas(
+  component: string,
+  minimum: number,
+  pool: PlanBomLine | undefined,
+  context: SizingContext
+): number {
+  const isIngester = component === "ingester";
+  const isPerZone = isIngester
+    ? hasZoneAwareIngesters(context.scenario)
+    : component === "router" && routesWithinZone(context.scenario);
+  const zones = isPerZone ? countZones(context) : 1;
+  // A dedicated pool runs one ingester per node.
+  const nodes = isIngester ? (pool?.nodes.plan ?? 0) : 0;
+  return zones * Math.max(Math.floor(nodes / zones), Math.ceil(minimum / zones));
 }
 
 /** Returns the suffixes of a management cluster's thanos-sidecar-* Services, which expose its recent samples. */

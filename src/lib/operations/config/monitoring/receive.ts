@@ -3,10 +3,11 @@
 import {range} from "d3-array";
 import {getDeploymentConfigParameterValue} from "../../../inputs/catalog/flags.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {isVersionAtLeast} from "../../../inputs/catalog/versions.js";
 import type {ConfigFile} from "../config-file.js";
 import {joinYamlFiles} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
-import {buildPoolPlacement} from "../node-pools.js";
+import {buildPoolPlacement, listZoneNumbers} from "../node-pools.js";
 import {renderManifestFile, renderManifestText} from "../template-renderer.js";
 import type {MetricsSite, PodSize} from "./ingestion.js";
 import {listMetricsSites, USABLE_NODE_MEMORY} from "./ingestion.js";
@@ -22,6 +23,7 @@ import {
   renderThanosFlags,
   renderThanosWorkload
 } from "./thanos-workload.js";
+import {hasZoneAwareIngesters, routesWithinZone} from "./zones.js";
 
 export const RECEIVE_FILE_NAME = "thanos-receive.yaml";
 
@@ -29,6 +31,8 @@ type Pods = NonNullable<MetricsSite["receive"]>;
 
 /** The most memory that one pod may use. */
 const MAX_POD_GIB = 64;
+/** The first version whose hashring accepts zones. Source: Thanos, CHANGELOG.md. */
+const ZONE_AWARE_THANOS_VERSION = "v0.32";
 
 /** Generates one manifest for each management cluster that runs Thanos Receive. */
 export function generateReceiveFiles(context: ConfigGenerationInputs): ConfigFile[] {
@@ -61,9 +65,8 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
     retentionDays: Math.ceil(plan.scenario.prometheusRetentionDays)
   };
 
-  const ingesters = range(pods.ingester.replicas).map(
-    (pod) => `thanos-ingester-${pod}.thanos-ingester.monitoring.svc:10901`
-  );
+  const zones = listIngesterZones(context);
+  const ingesters = listHashringEndpoints(pods.ingester.replicas, zones);
   const stores = ["dns+thanos-ingester.monitoring.svc:10901", "dns+prometheus-operated.monitoring.svc:10901"] as const;
   const endpoints = renderManifestText("thanos/endpoint-list.yaml", context, {
     local: stores.map((address) => ({address})),
@@ -75,6 +78,7 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
       command: "receive",
       about: "Stores recent samples, and uploads them to object storage.",
       ...place(pods.ingester),
+      zones,
       diskGB: Math.max(10, pods.ingester.diskGB),
       flags: renderThanosFlags("receive", context, {...params, isIngester: true, isRouter: false}),
       mounts: [OBJECT_STORE_MOUNT]
@@ -84,6 +88,7 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
       command: "receive",
       about: "Writes each series to its ingesters.",
       ...place(pods.router),
+      prefersOwnZone: routesWithinZone(plan.scenario),
       flags: renderThanosFlags("receive", context, {...params, isIngester: false, isRouter: true}),
       config: {
         folder: "hashring",
@@ -101,6 +106,23 @@ function describeWorkloads(site: MetricsSite, pods: Pods, context: ConfigGenerat
       config: {folder: "endpoints", name: "thanos-site-endpoints", data: {"endpoints.yaml": endpoints}}
     }
   ];
+}
+
+/** Names the ingesters' zones. Returns `undefined` unless the plan must survive a zone and Thanos supports zones. */
+export function listIngesterZones(context: ConfigGenerationInputs): string[] | undefined {
+  const isSupported = isVersionAtLeast(getThanosImageTag(context), ZONE_AWARE_THANOS_VERSION);
+  if (!isSupported || !hasZoneAwareIngesters(context.plan.scenario)) return undefined;
+  return listZoneNumbers(context).map((zone) => `zone-${zone}`);
+}
+
+/** Lists the ingesters as the routers address them. Routers put the copies of a series in different zones. */
+function listHashringEndpoints(replicas: number, zones: readonly string[] | undefined): (string | object)[] {
+  const listAddresses = (statefulSet: string, pods: number) =>
+    range(pods).map((pod) => `${statefulSet}-${pod}.thanos-ingester.monitoring.svc:10901`);
+  if (!zones) return listAddresses("thanos-ingester", replicas);
+  return zones.flatMap((az) =>
+    listAddresses(`thanos-ingester-${az}`, replicas / zones.length).map((address) => ({address, az}))
+  );
 }
 
 /** Generates the alerts on workload cluster metrics and, with Thanos Receive, the ruler that evaluates them. */

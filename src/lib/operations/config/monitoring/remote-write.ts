@@ -13,7 +13,8 @@ import {formatEnvsubstPlaceholder, listWorkloadClusterNamespaces} from "../conte
 import {renderManifestFile, renderManifestText, renderTextTemplate} from "../template-renderer.js";
 import type {MetricsSite} from "./ingestion.js";
 import {listMetricsSites} from "./ingestion.js";
-import {getInternalLoadBalancerAnnotations} from "./internal-load-balancer.js";
+import {getLoadBalancerAnnotations} from "./load-balancer.js";
+import {countZones, routesWithinZone} from "./zones.js";
 
 /** The labels that select a workload cluster to receive a metrics agent and a client certificate. */
 export const CENTRAL_METRICS_OPT_IN_LABELS = {
@@ -68,13 +69,15 @@ function generateProxyAndAgent(
     burst: Number(rate.value) * 10,
     receive
   });
+  const staysInZone = routesWithinZone(scenario);
   const proxy = {
-    annotations: getInternalLoadBalancerAnnotations(scenario),
+    annotations: getLoadBalancerAnnotations(scenario),
+    staysInZone,
     rate: rate.value,
     connections,
     config,
     configHash: hashText(config),
-    replicas: PROXY_REPLICAS,
+    replicas: staysInZone ? Math.max(PROXY_REPLICAS, countZones(context)) : PROXY_REPLICAS,
     cpu: "100m",
     memory: `${64 + Math.ceil(CONNECTION_MIB * connections)}Mi`
   };

@@ -5,7 +5,7 @@ import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
 import {estimateSeriesChurnFactor} from "../../../inputs/tiers/thanos-blocks.js";
 import {computeMaxQuerySeries} from "../../../inputs/tiers/thanos-components.js";
 import {createSizingContext} from "../../../model/base/context.js";
-import type {ConfigFile, ConfigSettingWithRationale} from "../config-file.js";
+import {type ConfigFile, type ConfigSettingWithRationale, createConfigFile} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {
   formatFlagArgument,
@@ -15,7 +15,8 @@ import {
   omitDefaultSettings
 } from "../flags.js";
 import type {ManifestTemplateParams} from "../template-renderer.js";
-import {renderComponentFlagSettings, renderManifestFile, toYaml} from "../template-renderer.js";
+import {renderComponentFlagSettings, renderManifestFile, renderManifestText, toYaml} from "../template-renderer.js";
+import {buildSameZoneRouting} from "./zones.js";
 
 export type ThanosCommand = "sidecar" | "receive" | "query" | "query-frontend" | "store" | "compact";
 
@@ -39,6 +40,10 @@ export interface ThanosWorkload {
   readonly mounts?: readonly Mount[];
   /** A ConfigMap to create and mount. */
   readonly config?: {readonly folder: string; readonly name: string; readonly data: object} | undefined;
+  /** The zones among which the replicas are divided evenly, with one StatefulSet per zone. */
+  readonly zones?: readonly string[] | undefined;
+  /** Whether the pods spread over the zones, and their Service prefers those in the client's zone. */
+  readonly prefersOwnZone?: boolean;
 }
 
 const PORTS = {grpc: 10901, http: 10902, "remote-write": 19291};
@@ -65,13 +70,12 @@ export function renderThanosWorkload(workload: ThanosWorkload, context: ConfigGe
     [source]: source === "secret" ? {secretName: object} : {name: object}
   }));
   const needsScratch = command === "receive" && !diskGB;
+  const about = `${workload.about}${size ? "" : " The BOM does not include this component, so set its resources yourself."}`;
   const params = {
-    about: `${workload.about}${size ? "" : " The BOM does not include this component, so set its resources yourself."}`,
     kind: diskGB ? "StatefulSet" : "Deployment",
     name,
     command,
     tag: getThanosImageTag(context),
-    replicas: workload.replicas,
     isReplicated: workload.replicas > 1 && command !== "compact",
     holdsSamples: command === "receive" && diskGB,
     nodeLabel: pool && `node-role.kubernetes.io/${pool}`,
@@ -88,9 +92,21 @@ export function renderThanosWorkload(workload: ThanosWorkload, context: ConfigGe
     ]),
     volumes: omitIfNone([...volumes, ...(needsScratch ? [{name: "data", emptyDir: {}}] : [])]),
     configMap: config?.name,
-    configData: config?.data
+    configData: config?.data,
+    prefersOwnZone: workload.prefersOwnZone
   };
-  return renderManifestFile("thanos/workload.yaml", context, {path, params, values: [...workload.flags]});
+
+  const zones = workload.zones ?? [undefined];
+  const pods = zones.map((zone) =>
+    renderManifestText("thanos/workload.yaml", context, {...params, zone, replicas: workload.replicas / zones.length})
+  );
+  const service = renderManifestText("thanos/service.yaml", context, {
+    ...params,
+    serviceAnnotations: undefined,
+    trafficDistribution: undefined,
+    ...(workload.prefersOwnZone && buildSameZoneRouting(context))
+  });
+  return createConfigFile({path, text: [...pods, service].join("---\n"), about, values: [...workload.flags]});
 }
 
 const omitIfNone = (items: object[]) => (items.length ? items : undefined);
@@ -142,7 +158,10 @@ const SAMPLES_PER_CHUNK = 120;
 const MAX_BLOCKS_PER_DAY = 12;
 
 /** Returns the largest query of which the planned number fit in a querier's memory at once. */
-export function computeQueryLimits(memoryGiB: number | undefined, {plan, catalog}: ConfigGenerationInputs): QueryLimits {
+export function computeQueryLimits(
+  memoryGiB: number | undefined,
+  {plan, catalog}: ConfigGenerationInputs
+): QueryLimits {
   const rule = (id: string) => getModelParameterRow(catalog, id).value;
   const series =
     memoryGiB === undefined
@@ -159,7 +178,10 @@ export function computeQueryLimits(memoryGiB: number | undefined, {plan, catalog
  * Returns the limits at which a store gateway admits every query that the querier admits. A gateway counts a series once
  * per block, and includes the series of pods that did not run during the queried range.
  */
-export function computeStoreGatewayLimits(querierGiB: number | undefined, context: ConfigGenerationInputs): QueryLimits {
+export function computeStoreGatewayLimits(
+  querierGiB: number | undefined,
+  context: ConfigGenerationInputs
+): QueryLimits {
   const {maxSeries, maxSamples} = computeQueryLimits(querierGiB, context);
   const churnFactor = evaluateAsNumbers(() => {
     const factor = estimateSeriesChurnFactor(createSizingContext(context.plan.scenario, context.catalog));

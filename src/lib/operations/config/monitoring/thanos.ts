@@ -14,7 +14,7 @@ import {
   listMetricsBuckets,
   listMetricsSites
 } from "./ingestion.js";
-import {generateReceiveFiles, generateWorkloadAlerts} from "./receive.js";
+import {generateReceiveFiles, generateWorkloadAlerts, listIngesterZones} from "./receive.js";
 import {generateBucketComponents} from "./thanos-global.js";
 import {renderThanosFlags} from "./thanos-workload.js";
 
@@ -33,7 +33,8 @@ export function generateThanosFiles(context: ConfigAndAlertGenerationInputs): Co
     generateSetupScript(buckets, context),
     renderScriptFile("apply-thanos.sh", context),
     ...buckets.map((bucket) => generateObjectStoreSecret(bucket, context)),
-    ...generateBucketAccessScript(buckets, context)
+    ...generateBucketAccessScript(buckets, context),
+    ...(getObjectStoreConditions(context).aws ? [renderScriptFile("object-store/create-endpoint.sh", context)] : [])
   ];
 }
 
@@ -44,6 +45,9 @@ function generateSetupScript(buckets: readonly MetricsBucket[], context: ConfigA
   const params = {
     api: resolveCapiObjectApiVersion(context).version,
     hasReceive,
+    ingesterSets: (listIngesterZones(context)?.map((zone) => `thanos-ingester-${zone}`) ?? ["thanos-ingester"]).join(
+      " "
+    ),
     smallSites: hasReceive && toPattern(sites.filter(({receive}) => !receive)),
     hasResidency: buckets.length > 1,
     regionalSecrets: buckets

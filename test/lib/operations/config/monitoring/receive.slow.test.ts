@@ -1,7 +1,7 @@
 import {connect, createServer as createRelay} from "node:net";
 import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {buildGoProgram, checkGoToolchain} from "../../../../../lab/go-programs.js";
-import {openWorkspace, reserveFreePort} from "../../../../../lab/processes.js";
+import {openWorkspace, reserveFreePort, runInWorkspace} from "../../../../../lab/processes.js";
 import {
   createFolder,
   generateMetrics,
@@ -14,7 +14,7 @@ import {
 import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/remote-write.js";
 import {generateThanosFiles} from "../../../../../src/lib/operations/config/monitoring/thanos.js";
 import {fleetContextFor} from "../../../../support/fleet-context.js";
-import {readFlag, readObjects, startWorkload} from "../../../../support/thanos-workloads.js";
+import {listPodAddresses, readFlag, readObjects, startWorkload} from "../../../../support/thanos-workloads.js";
 import {createCertificateAuthority, startAgent, startProxy} from "../../../../support/workload-metrics.js";
 
 // Many concurrent queries lower the limit of each, so that a small block exceeds it.
@@ -30,6 +30,10 @@ const INTERVAL_MS = 30_000;
 // An agent sends only samples that are newer than its start, so the 90 minutes lie in the future and pass in seconds.
 const START_MS = Math.ceil(Date.now() / 7_200_000 + 0.25) * 7_200_000;
 const POLL = {timeout: 120_000, interval: 1_000};
+
+/** Maps the DNS names of a StatefulSet's pods to the processes that stand for them. */
+const mapAddresses = (objects: typeof site, name: string, pods: readonly ThanosServer[]) =>
+  Object.fromEntries(listPodAddresses(objects, name).map((address, pod) => [address, pods[pod]?.grpcAddress ?? ""]));
 
 const isSkipped = await checkGoToolchain();
 
@@ -81,12 +85,14 @@ describe.skipIf(isSkipped)("Thanos Receive with the generated flags", () => {
 
   beforeAll(async () => {
     await buildGoProgram("thanos", {report: console.log, signal: workspace.signal});
-    ingesters = await startWorkload(workspace, site, "thanos-ingester", {bucket});
-    const hashrings = [{endpoints: ingesters.map(({grpcAddress}) => grpcAddress)}];
+    // The clock limit is widened to admit these tests' future samples. The tests below run it unchanged.
+    const editFlags = (flags: string[]) =>
+      flags.map((flag) => flag.replace(/(?<=too-far-in-future.time-window=).*/, "5h"));
+    ingesters = await startWorkload(workspace, site, "thanos-ingester", {bucket, editFlags});
     const [router] = await startWorkload(workspace, site, "thanos-router", {
       bucket,
       replicas: 1,
-      files: {"hashrings.json": hashrings}
+      addresses: mapAddresses(site, "thanos-ingester", ingesters)
     });
     const backendPort = Number(new URL(router?.writeUrl ?? "").port);
     proxyPort = await startProxy(workspace, proxy?.text ?? "", backendPort, certificate("remote-write"));
@@ -127,6 +133,7 @@ describe.skipIf(isSkipped)("Thanos Receive with the generated flags", () => {
     const limit = Number(readFlag(global, "thanos-query", "--store.limits.request-series"));
     await generateMetrics(workspace, {bucket, series: limit + 1_000, intervalSeconds: 600});
 
+    // This flag only skips the 30 minutes for which a compactor ignores new blocks.
     const editFlags = (flags: string[]) => [...flags, "--consistency-delay=0s"];
     for (const compactor of await startWorkload(workspace, global, "thanos-compact", {bucket, editFlags}))
       await waitForCompaction(workspace, compactor);
@@ -147,4 +154,32 @@ describe.skipIf(isSkipped)("Thanos Receive with the generated flags", () => {
       SCRAPES * SERIES
     ]);
   });
+});
+
+describe.skipIf(isSkipped)("Thanos Receive in a plan that survives a zone", () => {
+  test("refuses samples from a fast clock, and accepts every request with one zone down", () =>
+    runInWorkspace(14, async (workspace) => {
+      const input = {clusters: 300, machines: 7_500, centraliseMetrics: true, survive: "zone"} as const;
+      const objects = readObjects(generateThanosFiles(fleetContextFor(input)), "thanos-receive.yaml");
+      const bucket = createFolder(workspace);
+      const zones = [];
+      const addresses = {};
+      for (const name of [1, 2, 3].map((zone) => `thanos-ingester-zone-${zone}`)) {
+        const pods = await startWorkload(workspace, objects, name, {bucket});
+        expect(pods.length, "a zone must be able to hold both copies of a series").toBeGreaterThan(1);
+        Object.assign(addresses, mapAddresses(objects, name, pods));
+        zones.push(pods);
+      }
+      const [router] = await startWorkload(workspace, objects, "thanos-router", {bucket, addresses, replicas: 1});
+
+      const load = {receiver: router?.writeUrl ?? "", writePath: "/api/v1/receive", series: 2_000, hours: 0.01};
+      const write = (hoursAhead: number) =>
+        generateMetrics(workspace, {...load, startMs: Math.round(Date.now() + hoursAhead * HOUR_MS)});
+      // The first request creates each ingester's database, and can fail until that is ready.
+      await expect.poll(() => write(-0.2), POLL).toBeDefined();
+      await expect(write(6)).rejects.toThrow(/409|out of bounds/);
+
+      for (const pod of zones[0] ?? []) await pod.stop();
+      await write(0);
+    }));
 });
