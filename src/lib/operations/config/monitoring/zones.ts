@@ -12,8 +12,12 @@ import {findLoadBalancerCloud} from "./load-balancer.js";
 export const countZones = ({catalog}: Pick<ConfigGenerationInputs, "catalog">): number =>
   evaluateAsNumbers(() => toNumberFromOneSample(getManagementLayoutParameter("sites", catalog).likely));
 
-/** Returns whether remote write stays in one zone from the load balancer to the router, as the AWS prices assume. */
-export const routesWithinZone = (scenario: Scenario): boolean => findLoadBalancerCloud(scenario) === "aws";
+/**
+ * Returns whether remote write stays in one zone from the load balancer to the router. The plan's cost assumes that on
+ * the clouds that charge for traffic between zones.
+ */
+export const routesWithinZone = (scenario: Scenario): boolean =>
+  ["aws", "gcp"].includes(findLoadBalancerCloud(scenario));
 
 /** Returns whether the ingesters are divided among the zones, with the copies of each series in different zones. */
 export const hasZoneAwareIngesters = ({survive}: Scenario): boolean => survive === "zone";

@@ -96,6 +96,15 @@ describe("remote write on AWS", () => {
   });
 });
 
+describe("remote write on Google Cloud", () => {
+  test("stays in one zone, because traffic between zones is billed", () => {
+    const {find} = generate({provider: "gcp"}, {kubernetes: "v1.35"});
+    expect(find("Service", "remote-write").spec.externalTrafficPolicy).toBe("Local");
+    expect(find("Service", "remote-write").metadata.annotations).toBeUndefined();
+    expect(find("Service", "thanos-router").spec.trafficDistribution).toBe("PreferSameZone");
+  });
+});
+
 describe("queries", () => {
   const {objects, find} = generate({provider: "azure"});
   const readLimit = (name: string, unit: string) => Number(readFlag(objects, name, `--store.limits.request-${unit}`));
