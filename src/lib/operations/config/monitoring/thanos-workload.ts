@@ -154,8 +154,9 @@ interface QueryLimits {
 
 /** Thanos counts every chunk that a query touches as this many samples. Source: Thanos v0.42.4, pkg/store/limiter.go. */
 const SAMPLES_PER_CHUNK = 120;
-/** A query frontend splits queries by day, and the shortest blocks span 2 hours. */
-const MAX_BLOCKS_PER_DAY = 12;
+const UNCOMPACTED_BLOCK_HOURS = 2;
+/** A query frontend splits longer queries. */
+const MAX_QUERY_HOURS = 24;
 
 /** Returns the largest query of which the planned number fit in a querier's memory at once. */
 export function computeQueryLimits(
@@ -175,19 +176,26 @@ export function computeQueryLimits(
 }
 
 /**
- * Returns the limits at which a store gateway admits every query that the querier admits. A gateway counts a series once
- * per block, and includes the series of pods that did not run during the queried range.
+ * Returns the lowest limits at which a store gateway admits the largest planned query. A gateway counts a series once
+ * per block, and includes the series of pods that did not run during the queried range. The limits have no further
+ * margin, because queriers do not enforce theirs since Thanos v0.41 (pkg/store/limiter.go ignores batched series).
  */
 export function computeStoreGatewayLimits(
   querierGiB: number | undefined,
   context: ConfigGenerationInputs
 ): QueryLimits {
+  const {plan, catalog} = context;
   const {maxSeries, maxSamples} = computeQueryLimits(querierGiB, context);
   const churnFactor = evaluateAsNumbers(() => {
-    const factor = estimateSeriesChurnFactor(createSizingContext(context.plan.scenario, context.catalog));
+    const factor = estimateSeriesChurnFactor(createSizingContext(plan.scenario, catalog));
     return toNumberFromOneSample(toLowLikelyHigh(factor).likely);
   });
-  return {maxSeries: Math.ceil(maxSeries * MAX_BLOCKS_PER_DAY * churnFactor), maxSamples};
+
+  // The query reads either recent blocks, including a partial one at each end, or up to two compacted blocks.
+  const samples = getModelParameterRow(catalog, "thanos-query-samples").value;
+  const hours = Math.min(MAX_QUERY_HOURS, (samples * plan.scenario.scrapeSeconds) / 3_600);
+  const recentBlocks = Math.ceil(hours / UNCOMPACTED_BLOCK_HOURS) + 2;
+  return {maxSeries: Math.ceil(maxSeries * Math.max(recentBlocks, 2 * churnFactor)), maxSamples};
 }
 
 /** Generates a Grafana data source for the query API of a Service. */

@@ -130,7 +130,7 @@ describe.skipIf(isSkipped)("Thanos Receive with the generated flags", () => {
     // An ingester uploads its in-order samples when it stops. Late samples stay on its volume until the next compaction.
     for (const ingester of ingesters) await ingester.stop();
     for (const ingester of ingesters) await ingester.start();
-    const limit = Number(readFlag(global, "thanos-query", "--store.limits.request-series"));
+    const limit = Number(readFlag(global, "thanos-store", "--store.limits.request-series"));
     await generateMetrics(workspace, {bucket, series: limit + 1_000, intervalSeconds: 600});
 
     // This flag only skips the 30 minutes for which a compactor ignores new blocks.
@@ -153,6 +153,22 @@ describe.skipIf(isSkipped)("Thanos Receive with the generated flags", () => {
       SCRAPES * SERIES,
       SCRAPES * SERIES
     ]);
+  });
+
+  test("answers a six-hour query of the most series from two-hour blocks", async () => {
+    const series = Number(readFlag(global, "thanos-query", "--store.limits.request-series"));
+    const recent = createFolder(workspace);
+    await generateMetrics(workspace, {bucket: recent, series, blocks: 4, intervalSeconds: 240});
+
+    await runInWorkspace(5, async (own) => {
+      const [store] = await startWorkload(own, global, "thanos-store", {bucket: recent, replicas: 1});
+      const files = {"endpoints.yaml": {endpoints: [{address: store?.grpcAddress}]}};
+      const [query] = (await startWorkload(own, global, "thanos-query", {bucket: recent, replicas: 1, files})) as [
+        ThanosServer
+      ];
+      await waitForStores(own, query, 1);
+      expect(await queryRange(query, 'count({__name__=~".+"})', 6)).toEqual([series]);
+    });
   });
 });
 

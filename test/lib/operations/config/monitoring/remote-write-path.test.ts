@@ -115,9 +115,15 @@ describe("queries", () => {
     expect(jsonData.customQueryParameters).toBe("max_source_resolution=auto");
   });
 
-  test("that the querier admits pass a store gateway, which counts each series in every block", () => {
-    // A day has 12 two-hour blocks. With 0.15 replacements per pod and day, a 14-day block has 3.1 times the series.
-    expect(readLimit("thanos-store", "series") / readLimit("thanos-query", "series")).toBeCloseTo(12 * 3.1);
+  // With 0.15 replacements per pod and day, a 14-day block has 3.1 times the active series, and a query can span two.
+  // At 60 s, 720 samples and the lookback span just over 12 hours, which touch up to 8 two-hour blocks.
+  test.each([
+    [30, 6.2],
+    [60, 8]
+  ])("at a %i s interval may count each series %d times in a store gateway", (scrapeSeconds, times) => {
+    const {objects} = generate({scrapeSeconds});
+    const readSeriesLimit = (name: string) => Number(readFlag(objects, name, "--store.limits.request-series"));
+    expect(readSeriesLimit("thanos-store") / readSeriesLimit("thanos-query")).toBeCloseTo(times);
   });
 
   test.each(["thanos-query", "thanos-store"])("can read six hours of the most series from %s", (name) => {
