@@ -1,10 +1,11 @@
 // Renders one Thanos component as a workload with its Service, and computes the flags of every component.
 
-import {evaluateAsNumbers, toNumberFromOneSample} from "../../../common/engine/value.js";
+import {evaluateAsNumbers, toLowLikelyHigh, toNumberFromOneSample} from "../../../common/engine/value.js";
 import {getModelParameterRow} from "../../../inputs/catalog/lookup.js";
+import {estimateSeriesChurnFactor} from "../../../inputs/tiers/thanos-blocks.js";
 import {computeMaxQuerySeries} from "../../../inputs/tiers/thanos-components.js";
 import {createSizingContext} from "../../../model/base/context.js";
-import type {ConfigFile, ConfigSettingWithRationale} from "../config-file.js";
+import {type ConfigFile, type ConfigSettingWithRationale, createConfigFile} from "../config-file.js";
 import type {ConfigGenerationInputs} from "../context.js";
 import {
   formatFlagArgument,
@@ -14,7 +15,8 @@ import {
   omitDefaultSettings
 } from "../flags.js";
 import type {ManifestTemplateParams} from "../template-renderer.js";
-import {renderComponentFlagSettings, renderManifestFile, toYaml} from "../template-renderer.js";
+import {renderComponentFlagSettings, renderManifestFile, renderManifestText, toYaml} from "../template-renderer.js";
+import {buildSameZoneRouting} from "./zones.js";
 
 export type ThanosCommand = "sidecar" | "receive" | "query" | "query-frontend" | "store" | "compact";
 
@@ -38,6 +40,10 @@ export interface ThanosWorkload {
   readonly mounts?: readonly Mount[];
   /** A ConfigMap to create and mount. */
   readonly config?: {readonly folder: string; readonly name: string; readonly data: object} | undefined;
+  /** The zones among which the replicas are divided evenly, with one StatefulSet per zone. */
+  readonly zones?: readonly string[] | undefined;
+  /** Whether the pods spread over the zones, and their Service prefers those in the client's zone. */
+  readonly prefersOwnZone?: boolean;
 }
 
 const PORTS = {grpc: 10901, http: 10902, "remote-write": 19291};
@@ -64,13 +70,12 @@ export function renderThanosWorkload(workload: ThanosWorkload, context: ConfigGe
     [source]: source === "secret" ? {secretName: object} : {name: object}
   }));
   const needsScratch = command === "receive" && !diskGB;
+  const about = `${workload.about}${size ? "" : " The BOM does not include this component, so set its resources yourself."}`;
   const params = {
-    about: `${workload.about}${size ? "" : " The BOM does not include this component, so set its resources yourself."}`,
     kind: diskGB ? "StatefulSet" : "Deployment",
     name,
     command,
     tag: getThanosImageTag(context),
-    replicas: workload.replicas,
     isReplicated: workload.replicas > 1 && command !== "compact",
     holdsSamples: command === "receive" && diskGB,
     nodeLabel: pool && `node-role.kubernetes.io/${pool}`,
@@ -87,9 +92,21 @@ export function renderThanosWorkload(workload: ThanosWorkload, context: ConfigGe
     ]),
     volumes: omitIfNone([...volumes, ...(needsScratch ? [{name: "data", emptyDir: {}}] : [])]),
     configMap: config?.name,
-    configData: config?.data
+    configData: config?.data,
+    prefersOwnZone: workload.prefersOwnZone
   };
-  return renderManifestFile("thanos/workload.yaml", context, {path, params, values: [...workload.flags]});
+
+  const zones = workload.zones ?? [undefined];
+  const pods = zones.map((zone) =>
+    renderManifestText("thanos/workload.yaml", context, {...params, zone, replicas: workload.replicas / zones.length})
+  );
+  const service = renderManifestText("thanos/service.yaml", context, {
+    ...params,
+    serviceAnnotations: undefined,
+    trafficDistribution: undefined,
+    ...(workload.prefersOwnZone && buildSameZoneRouting(context))
+  });
+  return createConfigFile({path, text: [...pods, service].join("---\n"), about, values: [...workload.flags]});
 }
 
 const omitIfNone = (items: object[]) => (items.length ? items : undefined);
@@ -130,11 +147,22 @@ export function renderQuerierFlags(
   });
 }
 
+interface QueryLimits {
+  readonly maxSeries: number;
+  readonly maxSamples: number;
+}
+
+/** Thanos counts every chunk that a query touches as this many samples. Source: Thanos v0.42.4, pkg/store/limiter.go. */
+const SAMPLES_PER_CHUNK = 120;
+const UNCOMPACTED_BLOCK_HOURS = 2;
+/** A query frontend splits longer queries. */
+const MAX_QUERY_HOURS = 24;
+
 /** Returns the largest query of which the planned number fit in a querier's memory at once. */
 export function computeQueryLimits(
   memoryGiB: number | undefined,
   {plan, catalog}: ConfigGenerationInputs
-): {maxSeries: number; maxSamples: number} {
+): QueryLimits {
   const rule = (id: string) => getModelParameterRow(catalog, id).value;
   const series =
     memoryGiB === undefined
@@ -142,7 +170,32 @@ export function computeQueryLimits(
       : evaluateAsNumbers(() =>
           toNumberFromOneSample(computeMaxQuerySeries(memoryGiB, createSizingContext(plan.scenario, catalog)))
         );
-  return {maxSeries: Math.ceil(series), maxSamples: Math.ceil(series * rule("thanos-query-samples"))};
+  // The chunk at each end of the range counts in full.
+  const samplesPerSeries = rule("thanos-query-samples") + 2 * SAMPLES_PER_CHUNK;
+  return {maxSeries: Math.ceil(series), maxSamples: Math.ceil(series) * samplesPerSeries};
+}
+
+/**
+ * Returns the lowest limits at which a store gateway admits the largest planned query. A gateway counts a series once
+ * per block, and includes the series of pods that did not run during the queried range. The limits have no further
+ * margin, because queriers do not enforce theirs since Thanos v0.41 (pkg/store/limiter.go ignores batched series).
+ */
+export function computeStoreGatewayLimits(
+  querierGiB: number | undefined,
+  context: ConfigGenerationInputs
+): QueryLimits {
+  const {plan, catalog} = context;
+  const {maxSeries, maxSamples} = computeQueryLimits(querierGiB, context);
+  const churnFactor = evaluateAsNumbers(() => {
+    const factor = estimateSeriesChurnFactor(createSizingContext(plan.scenario, catalog));
+    return toNumberFromOneSample(toLowLikelyHigh(factor).likely);
+  });
+
+  // The query reads either recent blocks, including a partial one at each end, or up to two compacted blocks.
+  const samples = getModelParameterRow(catalog, "thanos-query-samples").value;
+  const hours = Math.min(MAX_QUERY_HOURS, (samples * plan.scenario.scrapeSeconds) / 3_600);
+  const recentBlocks = Math.ceil(hours / UNCOMPACTED_BLOCK_HOURS) + 2;
+  return {maxSeries: Math.ceil(maxSeries * Math.max(recentBlocks, 2 * churnFactor)), maxSamples};
 }
 
 /** Generates a Grafana data source for the query API of a Service. */
@@ -152,7 +205,12 @@ export function generateDataSource(service: string, name: string, context: Confi
     type: "prometheus",
     access: "proxy",
     url: `http://${service}.monitoring.svc:${PORTS.http}`,
-    jsonData: {prometheusType: "Thanos", timeInterval: `${Math.round(context.plan.scenario.scrapeSeconds)}s`}
+    jsonData: {
+      prometheusType: "Thanos",
+      timeInterval: `${Math.round(context.plan.scenario.scrapeSeconds)}s`,
+      // Without this parameter, the frontend does not fall back to coarser samples where finer ones have expired.
+      customQueryParameters: "max_source_resolution=auto"
+    }
   };
   const data = {[`${service}.yaml`]: toYaml({apiVersion: 1, datasources: [source]})};
   return renderManifestFile("thanos/data-source.yaml", context, {params: {service, data}});
