@@ -43,9 +43,9 @@ function deriveCatalog(catalog: Catalog, key: string, overrides: NameToNumberMap
   const changedTables: typeof originalTables = {};
 
   for (const [id, value] of Object.entries(overrides)) {
+    if (isWithdrawnOverride(id)) continue;
     const parameter = parameters.get(id);
     if (!parameter) throw new Error(`overrides: ${JSON.stringify(id)} is not a known parameter`);
-    if (isWithdrawnOverride(id)) continue;
 
     const {table} = parameter;
     const rows: readonly OverridableRow[] = changedTables[table] ?? original[table];

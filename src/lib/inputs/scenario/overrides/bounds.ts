@@ -43,7 +43,12 @@ const specialBounds: Readonly<Record<string, Partial<OverrideBounds>>> = {
   "rule/edition-plan-share": fraction,
   "rule/memory-kept": {min: 0, max: 50},
   "rule/prometheus-replicas": {max: 9},
-  "rule/utilisation-tight": fraction
+  "rule/utilisation-tight": fraction,
+
+  // These defaults changed after a release, and saved files can hold any value in the released range.
+  "component/ocm/coresPerObject": {max: UNSCALED_MAX},
+  "component/ocm/memoryGiBPerObject": {max: UNSCALED_MAX},
+  "constant/thanos-store-caches": {max: 225_000}
 };
 
 const COUNT_UNIT =

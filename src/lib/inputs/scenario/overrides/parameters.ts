@@ -94,7 +94,7 @@ export const indexOverridableParameters = memoize(
     new Map([...indexAcceptedParameters(catalog)].filter(([id]) => !isWithdrawnOverride(id)))
 );
 
-/** Returns every parameter whose ID a scenario may contain, including the withdrawn ones. */
+/** Returns every parameter that has a table row, including the withdrawn ones. */
 export const indexAcceptedParameters = memoize((catalog: Catalog): ReadonlyMap<string, OverridableParameter> => {
   const tables = {...catalog, ...catalog.overridden?.originalTables};
   const parameters = (Object.keys(overridableTables) as OverridableTableName[]).flatMap((name) =>

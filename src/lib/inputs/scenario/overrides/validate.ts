@@ -9,7 +9,7 @@ import type {ScenarioInput} from "../fields.js";
 import type {OverrideBounds, OverrideProblem} from "./bounds.js";
 import {findNodeCapacityProblem} from "./node-capacity.js";
 import {indexAcceptedParameters, indexOverridableParameters} from "./parameters.js";
-import {isWithdrawnOverride} from "./withdrawn.js";
+import {isRemovedOverride, isWithdrawnOverride} from "./withdrawn.js";
 
 /** Pairs of parameters in which the first must be less than the second. */
 const orderedPairs = [
@@ -24,6 +24,7 @@ const orderedPairs = [
 export function findOverrideProblem(input: ScenarioInput, catalog: Catalog): OverrideProblem | undefined {
   const {overrides = {}} = input;
   for (const [id, value] of Object.entries(overrides)) {
+    if (isRemovedOverride(id)) continue;
     const parameter = indexAcceptedParameters(catalog).get(id);
     if (!parameter) return {field: "overrides", id, message: describeUnknownId(id, catalog)};
     if (isWithdrawnOverride(id)) continue;

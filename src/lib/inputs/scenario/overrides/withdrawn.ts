@@ -13,6 +13,14 @@ const LOAD_SIZED_COMPONENTS = "nkp-prometheus|nkp-cert-manager|cert-manager|kyve
 
 const WORKLOAD_INPUTS = "the inputs on the Workload cluster page";
 
+/** The released IDs whose table rows no longer exist. No table can confirm them, so their patterns have no wildcards. */
+const removals: readonly Withdrawal[] = [
+  // Regional Thanos hubs are no longer sized, and one limit applies to every Thanos stream.
+  ["rule/thanos-(memory|memory-per-million-series|series-per-vcpu)"],
+  ["rule/thanos-max-stream-series", "rule/thanos-stream-series"],
+  ["rule/standard-server-(from|premium)", "the serverSize setting"]
+];
+
 /** The first matching entry applies. */
 const withdrawals: readonly Withdrawal[] = [
   [`component/(${PER_NODE_COMPONENTS}|${LOAD_SIZED_COMPONENTS})/(cores|memoryGiB)Per.+`, "component/$1/$2"],
@@ -39,11 +47,6 @@ const withdrawals: readonly Withdrawal[] = [
   ["metrics/series-per-namespace", "metrics/series-base"],
   ["metrics/(fitted-series|bought-step|volume-alertmanager|volume-rule)"],
 
-  // Regional Thanos hubs are no longer sized, and one limit applies to every Thanos stream.
-  ["rule/thanos-(memory|memory-per-million-series|series-per-vcpu)"],
-  ["rule/thanos-max-stream-series", "rule/thanos-stream-series"],
-  ["rule/standard-server-(from|premium)", "the serverSize setting"],
-
   // Another source always decides these targets.
   ["(?:guide-)?target/.+/(heartbeat|election)", "rule/$1-floor"],
   ["guide-target/.+/(quota|snapshot-count)", "target/etcd/all/$1"],
@@ -69,7 +72,12 @@ const withdrawals: readonly Withdrawal[] = [
   ["rule/regions-in-the-guide"]
 ];
 
-const matchers = withdrawals.map(([pattern, replacement]) => ({pattern: new RegExp(`^${pattern}$`), replacement}));
+const toMatcher = ([pattern, replacement]: Withdrawal) => ({pattern: new RegExp(`^${pattern}$`), replacement});
+const removalMatchers = removals.map(toMatcher);
+const matchers = [...removalMatchers, ...withdrawals.map(toMatcher)];
+
+/** Returns whether a withdrawn ID is accepted although it has no table row. */
+export const isRemovedOverride = (id: string): boolean => removalMatchers.some(({pattern}) => pattern.test(id));
 
 /** Returns whether the ID of a table cell is accepted only for compatibility, and is not applied. */
 export const isWithdrawnOverride = (id: string): boolean => matchers.some(({pattern}) => pattern.test(id));
