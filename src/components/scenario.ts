@@ -4,6 +4,7 @@ import {Generators} from "observablehq:stdlib";
 import {listScenarioSettingsForPrintout} from "../lib/analyses/compare/assumptions.js";
 import {priceBookLabels} from "../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {EARLIER_RELEASE_NOTICE} from "../lib/inputs/scenario/earlier-release.js";
 import type {FieldKey, ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../lib/inputs/scenario/scale-tiers.js";
@@ -109,6 +110,12 @@ export function createScenarioInput(
   document
     .querySelector("main")
     ?.append(createToast(store), createHeadingAnnouncer(), createPrintedInputs(store), createPrintedLink(store));
+
+  if (opened.earlierRelease) {
+    store.notify(EARLIER_RELEASE_NOTICE);
+    // Updating the URL keeps the next page from repeating the notice. It would also drop what could not be read.
+    if (!linkProblems.hasChildNodes()) writeScenarioToUrl(store);
+  }
 
   import("./pools/pool-alert.js").then(({createPoolAlert}) =>
     document.querySelector("main .title, main h1")?.before(createPoolAlert(store))

@@ -1,10 +1,14 @@
 // Builds the File menu and the Share button in the site header.
 
 import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
+import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {describeEarlierRelease} from "../../lib/inputs/scenario/earlier-release.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/inputs/scenario/file.js";
 import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {completeScenario, pickNonDefaultFields} from "../../lib/inputs/scenario/scenario.js";
+import {plan} from "../../lib/model/plan/plan.js";
 import {createButton} from "../dom.js";
 import {
   createDropdownMenu,
@@ -13,6 +17,7 @@ import {
   formatDownloadFileName,
   readUploadedText
 } from "../files.js";
+import {loadCatalogWithPrices} from "../state/prices.js";
 import {readBrowserStorage} from "../state/storage.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
@@ -26,16 +31,19 @@ export function createFileMenu(
   load: (opened: ParsedScenarioQuery, message: string) => void
 ): HTMLElement {
   const {catalog} = store;
+  const open = async (opened: ParsedScenarioQuery, message: string) =>
+    load(opened, await appendEarlierReleaseNotice(message, opened, catalog));
+
   async function openFile(file: File): Promise<void> {
     try {
-      load({...parseScenarioFile(await readUploadedText(file), catalog), problems: []}, `Opened ${file.name}.`);
+      await open({...parseScenarioFile(await readUploadedText(file), catalog), problems: []}, `Opened ${file.name}.`);
     } catch (error) {
       store.notify(`${file.name}: ${getErrorMessage(error)}. No settings were changed.`);
     }
   }
 
   const lastLink = readBrowserStorage("last");
-  const restoreLast = () => load(parseSavedScenarioQuery(lastLink, catalog), "Restored your last plan.");
+  const restoreLast = () => open(parseSavedScenarioQuery(lastLink, catalog), "Restored your last plan.");
   return createCommandMenu(
     "File",
     createButton("Save to file", () => saveFile(store)),
@@ -45,6 +53,19 @@ export function createFileMenu(
     createButton("Redo", () => store.redo()),
     createButton("Reset all settings", () => store.replace({}, "All settings were reset."))
   );
+}
+
+/** Extends a message if an earlier release saved the scenario. Costs are left out if the prices cannot be loaded. */
+async function appendEarlierReleaseNotice(
+  message: string,
+  {input, earlierRelease}: ParsedScenarioQuery,
+  catalog: Catalog
+): Promise<string> {
+  if (!earlierRelease) return message;
+
+  const priced = earlierRelease.monthlyUsd !== undefined && (await loadCatalogWithPrices(catalog, input).catch(() => {}));
+  const currentUsd = priced ? plan(input, priced).cost?.month.plan : undefined;
+  return `${message} ${describeEarlierRelease(earlierRelease, currentUsd, getDisplayCurrency(input))}`;
 }
 
 /**

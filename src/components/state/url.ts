@@ -38,7 +38,7 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
  * opens the selected scenario, with scenario A as its baseline. The new URL retains all compared scenarios, in order.
  */
 function readScenario(catalog: Catalog): ParsedScenarioQuery {
-  const {comparison, problems, readings} = parseComparisonQuery(location.search, catalog);
+  const {comparison, readings, ...messages} = parseComparisonQuery(location.search, catalog);
   if (!comparison.scenarios.length) return parseScenarioQuery(location.search, catalog);
 
   const {scenarios, pick = 0, reason} = comparison;
@@ -53,7 +53,7 @@ function readScenario(catalog: Catalog): ParsedScenarioQuery {
     parameters.filter(Boolean).join("&")
   );
   replaceQuery(query);
-  return {...parseScenarioQuery(query, catalog), problems, readings: readings[pick] ?? []};
+  return {...parseScenarioQuery(query, catalog), ...messages, readings: readings[pick] ?? []};
 }
 
 /** Writes the store's scenario to the page's URL, along with the baseline if it differs. */

@@ -30,6 +30,7 @@ import {findUnknownQuotaName} from "../model/plan/open-quotas.js";
 import {plan} from "../model/plan/plan.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {describeFileFromEarlierRelease} from "./earlier-release.js";
 import type {CliEnvironment} from "./environment.js";
 import {printOverrideNotices} from "./override-notices.js";
 
@@ -193,13 +194,16 @@ export async function readScenarioFileIfGiven(call: CliInvocation): Promise<Scen
   return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
 }
 
-/** Reads a scenario file, and warns about values that are ambiguous. `label` identifies the file in messages. */
+/** Reads a scenario file, and warns if it is old or ambiguous. `label` identifies the file in messages. */
 export async function readScenarioFromFile(
   file: string,
   label: string,
   {catalog, files}: CliInvocation
 ): Promise<ScenarioInput> {
-  const {input, readings = []} = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
+  const parsed = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
+  const {input, readings = [], earlierRelease} = parsed;
+  if (earlierRelease)
+    files.log(`${label}: ${await describeFileFromEarlierRelease(input, earlierRelease, catalog, files)}`);
   for (const {note, fileProperty: written} of readings)
     files.log(`${label}: ${note}. To use the other interpretation, add ${written} to the file.`);
   return input;

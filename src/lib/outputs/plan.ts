@@ -21,6 +21,7 @@ import {
 import {roundToThreeDigits} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Scenario} from "../inputs/scenario/fields.js";
+import {CURRENT_DEFAULTS_VERSION} from "../inputs/scenario/legacy-defaults.js";
 import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
 import {selectItems} from "../model/cost/line-items.js";
@@ -45,6 +46,8 @@ export interface PlanFile extends PlanV2 {
   readonly scenario: Scenario & Readonly<Record<ResolvedAutoField, number>>;
   /** The scenario fields that were left at "auto". In `scenario`, they hold the numbers that the plan calculated. */
   readonly auto: readonly ResolvedAutoField[];
+  /** The version of the scenario defaults in the release that wrote the plan. Each release has a higher one. */
+  readonly version: number;
   readonly failure: FailureAnalysis;
   /** The P10, P50 and P90 of `cost.month`, the amortized monthly cost. It is omitted if there are no prices. */
   readonly costInterval?: P10P50P90;
@@ -82,6 +85,7 @@ export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90
   return {
     ...toPlanV2(plan, catalog),
     ...resolveAutoFields(plan.scenario, catalog),
+    version: CURRENT_DEFAULTS_VERSION,
     failure: analyzeZoneClusterAndRegionOutages(plan, catalog),
     lasts: {bought: supported.onHardware, layout: supported.layout, more: supported.more},
     ...range,

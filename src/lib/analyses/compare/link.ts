@@ -2,6 +2,7 @@
 
 import {quoteForMessage} from "../../common/text/parse.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {EarlierReleaseResults} from "../../inputs/scenario/earlier-release.js";
 import type {AlternativeScenarioInterpretation} from "../../inputs/scenario/link.js";
 import {formatScenarioQuery, hasSizingMethodParameter, parseSavedScenarioQuery} from "../../inputs/scenario/link.js";
 import {
@@ -38,6 +39,8 @@ export interface ParsedComparisonQuery {
   readonly problems: readonly string[];
   /** For each scenario, other possible meanings of ambiguous values in the link, to offer to the user. */
   readonly readings: readonly (readonly AlternativeScenarioInterpretation[])[];
+  /** It is present only if an earlier release wrote one of the scenarios. */
+  readonly earlierRelease?: EarlierReleaseResults;
 }
 
 /**
@@ -84,7 +87,12 @@ export function parseComparisonQuery(query: string, catalog: Catalog): ParsedCom
     pick,
     reason: reason.slice(0, MAX_DECISION_RATIONALE_LENGTH)
   };
-  return {comparison, problems, readings: parsed.map(({readings = []}) => readings)};
+  return {
+    comparison,
+    problems,
+    readings: parsed.map(({readings = []}) => readings),
+    ...(parsed.some(({earlierRelease}) => earlierRelease) && {earlierRelease: {}})
+  };
 }
 
 /** Converts a parameter value to a scenario query. It accepts both semicolons and ampersands as separators. */

@@ -10,12 +10,14 @@ import {
   withErrorPrefix
 } from "../../common/text/parse.js";
 import type {Catalog} from "../catalog/tables.js";
+import type {EarlierReleaseResults} from "./earlier-release.js";
 import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION, getLegacyDefaults} from "./legacy-defaults.js";
 import {
   applyVersion3DefaultsAndOfferVersion2,
   attachAlternativeInterpretations,
+  interpretAsVersion,
   type ScenarioWithAlternatives
 } from "./link.js";
 import {findOverrideProblem} from "./overrides/validate.js";
@@ -43,15 +45,20 @@ export function parseScenarioFile(text: string, catalog?: Catalog): ScenarioWith
   if (!isObject(content)) throw new Error(`must contain a scenario object, such as {"clusters": 300, ...}`);
 
   const {schema, version, ...rest} = content;
-  if (schema === planSchemaId || schema === firstPlanId) return {input: extractPlanScenario(rest, catalog)};
+  if (schema === planSchemaId || schema === firstPlanId) {
+    // Plan files up to release 0.4.0 record no version.
+    const isEarlier = typeof version !== "number" || version < CURRENT_DEFAULTS_VERSION;
+    return {input: extractPlanScenario(rest, catalog), ...(isEarlier && {earlierRelease: extractPlanResults(rest)})};
+  }
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
 
   const input = validateScenario(rest, catalog);
-  if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
-  if (schema && version === undefined && catalog) return applyVersion3DefaultsAndOfferVersion2(input, catalog);
+  if (schema === firstScenarioId) return interpretAsVersion(input, 1);
+  if (schema && version === undefined && catalog)
+    return {...applyVersion3DefaultsAndOfferVersion2(input, catalog), earlierRelease: {}};
   if (version === undefined) return attachAlternativeInterpretations(input);
-  return {input: applyLegacyDefaults(input, checkVersion(version))};
+  return interpretAsVersion(input, checkVersion(version));
 }
 
 function checkVersion(version: unknown): number {
@@ -73,6 +80,12 @@ function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>
   const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)}, catalog);
   const withDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
+}
+
+/** Extracts the cost from a plan file. The result is empty if the plan was not priced. */
+function extractPlanResults({cost}: Readonly<Record<string, unknown>>): EarlierReleaseResults {
+  if (!isObject(cost) || !isObject(cost.month) || !Number.isFinite(cost.month.plan)) return {};
+  return {monthlyUsd: Number(cost.month.plan), hasCustomPriceBook: Boolean(cost.ownBook)};
 }
 
 /**

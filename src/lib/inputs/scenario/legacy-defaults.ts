@@ -17,6 +17,9 @@ import {ANY_VM_SIZE} from "./vm-sizes.js";
  *
  * To change a default, append an entry with its old value, which increments the defaults version. An entry's `prices`
  * holds the size of the server that a user's server price override referred to.
+ *
+ * No two releases share a version, even if no default changed, because the version also tells whether an earlier
+ * release wrote a link or file.
  */
 const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {basis: "larger"}, // 1, from 22 November 2026
@@ -38,7 +41,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {startsOnDelivery: false}, // 6, from 25 December 2026
   {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
-  {vmSizes: [ANY_VM_SIZE], tieredRetention: false} // 9
+  {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
+  {} // 10, release 0.4.0
 ];
 
 /**

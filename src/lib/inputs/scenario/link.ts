@@ -5,6 +5,7 @@ import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "
 import {joinCommaSeparatedList, quoteForMessage} from "../../common/text/parse.js";
 import {priceBookLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
+import type {EarlierReleaseResults} from "./earlier-release.js";
 import {formatEnvironments} from "./environments.js";
 import {
   type ClusterProfile,
@@ -47,6 +48,8 @@ export interface ScenarioWithAlternatives {
    * Other scenarios that the share link or file could mean, such as one with older defaults if it states no version.
    */
   readonly readings?: readonly AlternativeScenarioInterpretation[];
+  /** It is present only if the version or the format shows that an earlier release wrote the link or file. */
+  readonly earlierRelease?: EarlierReleaseResults;
 }
 
 /** Another scenario that an ambiguous share link or file could mean, which the user can choose instead. */
@@ -115,7 +118,7 @@ function encode(text: string): string {
  * invalid values fall back to their defaults.
  */
 export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScenarioQuery {
-  const {input, problems, readings: alternatives} = parseFields(query, catalog);
+  const {input, problems, readings: alternatives, earlierRelease} = parseFields(query, catalog);
 
   const findKey = (name: string) => findGrowthFieldKey(name.slice(2));
   const growthParameters = listQueryParameters(query).filter(
@@ -132,7 +135,8 @@ export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScena
   return {
     input: {...input, ...growth},
     problems: [...problems, ...growthProblems],
-    ...(withGrowth && {readings: withGrowth})
+    ...(withGrowth && {readings: withGrowth}),
+    ...(earlierRelease && {earlierRelease})
   };
 }
 
@@ -153,14 +157,18 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
     );
 
   const resolved = resolveConflicts(input, problems, catalog);
-  if (isKnownVersion) return {...resolved, input: applyLegacyDefaults(resolved.input, Number(version))};
+  if (isKnownVersion) return {...resolved, ...interpretAsVersion(resolved.input, Number(version))};
+  if (!hasSizingMethodParameter(query)) return {...resolved, ...interpretAsCurrentOrVersion1(resolved.input, catalog)};
   return {
     ...resolved,
-    ...(hasSizingMethodParameter(query) ? applyVersion3DefaultsAndOfferVersion2 : interpretAsCurrentOrVersion1)(
-      resolved.input,
-      catalog
-    )
+    ...applyVersion3DefaultsAndOfferVersion2(resolved.input, catalog),
+    ...(version === null && {earlierRelease: {}})
   };
+}
+
+/** Applies the defaults of the version that wrote a link or file, and records whether that version is an earlier one. */
+export function interpretAsVersion(input: ScenarioInput, version: number): ScenarioWithAlternatives {
+  return {input: applyLegacyDefaults(input, version), ...(version < CURRENT_DEFAULTS_VERSION && {earlierRelease: {}})};
 }
 
 /**
@@ -171,7 +179,7 @@ export function parseSavedScenarioQuery(query: string, catalog: Catalog): Parsed
   const link = parseScenarioQuery(query, catalog);
   const isVersion1 =
     !hasSizingMethodParameter(query) && !new URLSearchParams(query).has("v") && usesOnlyVersion2Fields(link.input);
-  return isVersion1 ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
+  return isVersion1 ? {...interpretAsVersion(link.input, 1), problems: link.problems} : link;
 }
 
 export function hasSizingMethodParameter(query: string): boolean {
