@@ -107,8 +107,10 @@ export function parseArguments(
     axes: [],
     ...(releasedNames.length > 0 && {releasedNames})
   };
-  // Read --set last, because it adds to the values of other flags.
-  const ordered = givenFlags.toSorted((a, b) => Number(a.flag === SET_FLAG) - Number(b.flag === SET_FLAG));
+  // Read --set last in its group, because it adds to the values of other flags.
+  const ordered = givenFlags.toSorted(
+    (a, b) => a.group - b.group || Number(a.flag === SET_FLAG) - Number(b.flag === SET_FLAG)
+  );
   for (const {flag, typedName, text = ""} of ordered) {
     if (isIgnored(flag, name)) continue;
     command = {
@@ -157,13 +159,19 @@ interface GivenFlag {
   readonly typedName: string;
   /** The flag's unparsed value, or undefined if none was given. */
   readonly text: string | undefined;
+  /** The number of --replace flags up to this flag. */
+  readonly group: number;
 }
 
-/** Separates flags from positional arguments. A value follows "=" or a space, and can start with a single hyphen. */
+/**
+ * Separates flags from positional arguments. A value follows "=" or a space, and can start with a single hyphen. A flag
+ * that is repeated after --replace is left out.
+ */
 function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; positionals: string[]} {
   const rest = [...args];
   const givenFlags: GivenFlag[] = [];
   const positionals: string[] = [];
+  let group = 0;
 
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
     const [, typedName, assigned] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
@@ -173,23 +181,26 @@ function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; posi
     }
 
     const flag = toLegacyFlagName(typedName);
+    if (flag === "replace") group++;
+
     const {value} = flagsByName.get(flag) ?? {};
     const earlier =
       value !== "FILE..." &&
       flag !== SET_FLAG &&
       flag !== toFlagName("pools") &&
       givenFlags.find((other) => other.flag === flag);
-    if (earlier) {
+    if (earlier && earlier.group < group) givenFlags.splice(givenFlags.indexOf(earlier), 1);
+    else if (earlier) {
       const alias = earlier.typedName === typedName ? "" : ` (--${earlier.typedName} is the same flag)`;
       throw new Error(`--${typedName} is specified twice${alias}`);
     }
 
     const takesNext = value !== "" && !rest[0]?.startsWith("--");
-    givenFlags.push({flag, typedName, text: assigned ?? (takesNext ? rest.shift() : undefined)});
+    givenFlags.push({flag, typedName, text: assigned ?? (takesNext ? rest.shift() : undefined), group});
 
     // The shell expands --cluster *.txt to several files.
     while (flag === "cluster" && /^[^-].*[.]txt$/.test(rest[0] ?? ""))
-      givenFlags.push({flag, typedName, text: rest.shift()});
+      givenFlags.push({flag, typedName, text: rest.shift(), group});
   }
   return {givenFlags, positionals};
 }

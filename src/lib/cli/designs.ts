@@ -10,8 +10,8 @@ export async function runDesignsCommand(call: CliInvocation): Promise<PartialCom
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   const report = buildDesignReport(input, catalog, call.today);
 
-  const {format} = call.command;
-  if (format === "json") return {output: formatJsonOutput(buildDesignsJson(report))};
-  if (format === "csv") return {output: formatDesignsCsv(report)};
-  return {output: `${formatDesignReport(report, getDisplayCurrency(input), catalog)}\n`};
+  const {format, input: given} = call.command;
+  if (format === "json") return {output: formatJsonOutput(buildDesignsJson(report, given))};
+  if (format === "csv") return {output: formatDesignsCsv(report, given)};
+  return {output: `${formatDesignReport(report, getDisplayCurrency(input), catalog, given)}\n`};
 }

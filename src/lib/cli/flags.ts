@@ -102,6 +102,8 @@ const PRICED_COMMANDS = "plan compare designs layouts explain risk grow sweep";
  */
 export const cliFlagDefinitions = {
   scenario: textFlag("FILE", SINGLE_SCENARIO_COMMANDS)`Scenario or plan saved as JSON. Flags override its values.`,
+  replace: switchFlag(`${SINGLE_SCENARIO_COMMANDS} compare`)`
+    Let the flags that follow replace the same flags earlier on the command line. Without it, a repeated flag is an error.`,
   cluster: textFlag("FILE...", SINGLE_SCENARIO_COMMANDS)`
     Usage snapshot of a running management cluster (see "headroom cluster --help"). It supplies the fleet size, existing nodes
     and measured usage. Several snapshots, or a directory of them, also supply the growth rate. A scenario file and

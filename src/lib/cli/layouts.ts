@@ -21,7 +21,8 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {scheduleUpgradeStages} from "../model/rollout/upgrade-order.js";
-import {formatFlagsForText} from "../outputs/designs.js";
+import {formatFlagsForText} from "../outputs/flags-to-add.js";
+import type {ParsedCommand} from "./arguments.js";
 import {formatJsonOutput} from "./environment.js";
 
 const layoutNames = {
@@ -37,7 +38,7 @@ export function formatLayoutsCommandOutput(
   input: ScenarioInput,
   catalog: Catalog,
   today: string,
-  format: string | undefined
+  {format, input: given}: Pick<ParsedCommand, "format" | "input">
 ): string {
   const options = planAllLayouts(input, catalog);
   const current = options.find(({isCurrent}) => isCurrent)?.plan;
@@ -67,7 +68,7 @@ export function formatLayoutsCommandOutput(
   const questions = advice.questions.map(({question, reason, answers}) => {
     const currentAnswers = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
     const alternatives = answers.flatMap(({answer, instead}) =>
-      instead ? wrapText(`Alternative: ${answer} (${formatAsFlags(instead.changes)}). ${instead.outcome}.`, "  - ") : []
+      instead ? wrapText(`Alternative: ${answer} (${formatFlagsForText(omitUnchangedLayout(instead.changes, input), given)}). ${instead.outcome}.`, "  - ") : []
     );
     return [wrapText(`${question} ${currentAnswers.join("; ")}.`), wrapText(reason, "  "), ...alternatives].join("\n");
   });
@@ -107,7 +108,7 @@ export function formatLayoutsCommandOutput(
 
   const text = joinParagraphs(
     wrapText(
-      advice.changes ? `${advice.sentence} To use it, add ${formatFlagsForText(advice.changes)}.` : advice.sentence
+      advice.changes ? `${advice.sentence} To use it, add ${formatFlagsForText(advice.changes, given)}.` : advice.sentence
     ),
     ...sites,
     ...questions,
@@ -123,7 +124,11 @@ export function formatLayoutsCommandOutput(
   return `${text}\n`;
 }
 
-/** Formats an answer's settings as flags, without those that only return the layout to automatic. */
-function formatAsFlags({layout: _, managementClusters: __, ...changes}: ScenarioInput): string {
-  return formatFlagsForText(changes);
+/** Removes the settings that return the layout to automatic, if it already is. */
+function omitUnchangedLayout(
+  changes: ScenarioInput,
+  {layout = "auto", managementClusters = "auto"}: ScenarioInput
+): ScenarioInput {
+  const current: Readonly<Record<string, unknown>> = {layout, managementClusters};
+  return Object.fromEntries(Object.entries(changes).filter(([key, value]) => current[key] !== value));
 }

@@ -56,7 +56,7 @@ const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<Partial
       import("./layouts.js"),
       loadScenarioAndPricedCatalog(call)
     ]);
-    return {output: layoutsOutput(input, catalog, call.today, call.command.format)};
+    return {output: layoutsOutput(input, catalog, call.today, call.command)};
   },
   config: async (call) => (await import("./config.js")).runConfigCommand(call),
   verify: async (call) => (await import("./verify.js")).runVerifyCommand(call),
@@ -123,7 +123,7 @@ function formatPlanOutput(
   const forecast = forecastGrowthWithP90Budget(input, catalog, today);
   if (format === "order")
     return formatPurchaseOrderCsv(planned, catalog, files.loadOperationsTables().orders, forecast, neededBy);
-  return `${formatPlanReport(planned, catalog, forecast, {details})}\n`;
+  return `${formatPlanReport(planned, catalog, forecast, {details, given: command.input})}\n`;
 }
 
 async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {

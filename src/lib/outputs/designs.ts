@@ -12,24 +12,12 @@ import {
   formatBulletList,
   formatTerminalTable,
   formatTitledSection,
-  preventLineBreaks,
   wrapText
 } from "../common/text/terminal.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import type {FieldKey, ScenarioInput} from "../inputs/scenario/fields.js";
-import {formatFlag} from "../inputs/scenario/flag-names.js";
-import {serializeFieldValue} from "../inputs/scenario/link.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
-
-/** Lists settings as shell-quoted CLI flags, such as `--layout regional`. */
-export function listFlags(changes: ScenarioInput): string[] {
-  const quote = (text: string) => (/^[\w%:,.@/=+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-  return (Object.keys(changes) as FieldKey[]).map((key) => formatFlag(key, quote(serializeFieldValue(key, changes))));
-}
-
-/** Formats settings as CLI flags for wrapped text, in which each flag stays on one line with its value. */
-export const formatFlagsForText = (changes: ScenarioInput): string =>
-  listFlags(changes).map(preventLineBreaks).join(" ");
+import {formatFlagsForText, listFlags} from "./flags-to-add.js";
 
 /** Formats the requirements that a plan misses as a section, or returns "" if it misses none. */
 export function formatMissedRequirements(misses: readonly RequirementMiss[], currency: Currency): string {
@@ -41,10 +29,10 @@ export function formatMissedRequirements(misses: readonly RequirementMiss[], cur
   );
 }
 
-export function formatWaysToSave(savings: readonly Saving[], months: number, currency: Currency): string {
+function formatWaysToSave(savings: readonly Saving[], months: number, currency: Currency, given: ScenarioInput): string {
   const describe = ({label, tradeOff, savingUsd, changes}: Saving) =>
     [
-      `${formatUsdInCurrency(savingUsd, currency)}: ${label} (${formatFlagsForText(changes)}).`,
+      `${formatUsdInCurrency(savingUsd, currency)}: ${label} (${formatFlagsForText(changes, given)}).`,
       tradeOff && `${convertDollarAmountsInText(tradeOff, currency)}.`
     ]
       .join(" ")
@@ -55,7 +43,8 @@ export function formatWaysToSave(savings: readonly Saving[], months: number, cur
   );
 }
 
-export function formatDesignReport(report: DesignReport, currency: Currency, catalog: Catalog): string {
+/** Formats the terminal report. Here and below, `given` holds the settings that are already on the command line. */
+export function formatDesignReport(report: DesignReport, currency: Currency, catalog: Catalog, given: ScenarioInput = {}): string {
   const {headline, designs, relaxations, savings, withinBudget, clustersWithinBudget, months} = report;
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
@@ -80,14 +69,14 @@ export function formatDesignReport(report: DesignReport, currency: Currency, cat
   const notes = designs.map((design, index) => {
     const sentences = [design.isCurrent && "This plan", design.details, convert(describeDesignVerdict(design))];
     const text = sentences.flatMap((sentence) => (sentence ? `${sentence.replace(/\.$/, "")}.` : []));
-    return wrapText([...text, formatFlagsForText(design.changes)].join(" ").trim(), `${index + 1}. `);
+    return wrapText([...text, formatFlagsForText(design.changes, given)].join(" ").trim(), `${index + 1}. `);
   });
 
   const fitting = savings.filter(({id}) => withinBudget?.ids.includes(id)).map(({label}) => lowerFirst(label));
   const remedies = [
     ...(withinBudget ? [{label: `To stay within the budget, ${formatList(fitting)}`, ...withinBudget}] : []),
     ...relaxations
-  ].map(({label, tco, changes}) => `${convert(label)}: TCO ${formatUsd(tco)} (${formatFlagsForText(changes)}).`);
+  ].map(({label, tco, changes}) => `${convert(label)}: TCO ${formatUsd(tco)} (${formatFlagsForText(changes, given)}).`);
 
   return joinParagraphs(
     wrapText(`${convert(headline)}.`),
@@ -96,15 +85,15 @@ export function formatDesignReport(report: DesignReport, currency: Currency, cat
     formatTerminalTable(headings, rows),
     formatTitledSection("Details and flags to add", ...notes),
     formatTitledSection("Closest options", formatBulletList(remedies)),
-    formatWaysToSave(savings, months, currency)
+    formatWaysToSave(savings, months, currency, given)
   );
 }
 
 /** Adds the flags that, appended to the searched command line, reproduce each design, saving and relaxation. */
-export function buildDesignsJson({designs, savings, relaxations, withinBudget, ...rest}: DesignReport): object {
+export function buildDesignsJson({designs, savings, relaxations, withinBudget, ...rest}: DesignReport, given: ScenarioInput = {}): object {
   const withFlags = <Row extends {readonly changes: ScenarioInput}>(row: Row) => ({
     ...row,
-    flags: listFlags(row.changes).join(" ")
+    flags: listFlags(row.changes, given).join(" ")
   });
   return {
     schema: "headroom.designs/1",
@@ -117,7 +106,7 @@ export function buildDesignsJson({designs, savings, relaxations, withinBudget, .
 }
 
 /** Returns a design as one flat row. */
-export function toDesignRow(design: RankedDesign, index: number) {
+function toDesignRow(design: RankedDesign, index: number, given: ScenarioInput) {
   return {
     rank: index + 1,
     design: design.name,
@@ -136,11 +125,11 @@ export function toDesignRow(design: RankedDesign, index: number) {
     tco_usd: design.tco,
     rto_minutes: Math.round(design.recoveryMinutes),
     blast_radius_percent: Math.round(1_000 * design.blastRadius) / 10,
-    flags: listFlags(design.changes).join(" ")
+    flags: listFlags(design.changes, given).join(" ")
   };
 }
 
-export function formatDesignsCsv({designs}: DesignReport): string {
-  const rows = designs.map(toDesignRow);
+export function formatDesignsCsv({designs}: DesignReport, given: ScenarioInput = {}): string {
+  const rows = designs.map((design, index) => toDesignRow(design, index, given));
   return formatCsv(Object.keys(rows[0] ?? {}), rows);
 }

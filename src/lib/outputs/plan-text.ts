@@ -64,7 +64,9 @@ import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../m
 import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
 import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../model/plan/tier-quote.js";
 import {estimateCanaryClusterCost, listDisabledOptionalBomTiers} from "../model/plan/tiers.js";
-import {formatFlagsForText, formatMissedRequirements} from "./designs.js";
+import {formatMissedRequirements} from "./designs.js";
+import {formatFlagsForText} from "./flags-to-add.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {
   FIRST_BOTTLENECKS_TITLE,
   formatActionPlanSection,
@@ -85,6 +87,8 @@ import {
 export interface PlanReportOptions {
   /** Whether to add the action plan, per-node sizing, optional BOM tiers, all capacity limits and notes. */
   readonly details?: boolean | undefined;
+  /** The settings that are already on the command line, which the suggested flags may have to replace. */
+  readonly given?: ScenarioInput;
 }
 
 /** The code of the notice that the plan requires tuned controller flags. The report lists it with the warnings. */
@@ -99,7 +103,7 @@ export function formatPlanReport(
   plan: Plan,
   catalog: Catalog,
   forecast?: GrowthForecastWithP90Budget,
-  {details}: PlanReportOptions = {}
+  {details, given = {}}: PlanReportOptions = {}
 ): string {
   const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = plan.notices.filter((notice) => !warnings.includes(notice));
@@ -122,7 +126,7 @@ export function formatPlanReport(
     ),
     details
       ? joinParagraphs(
-          formatDetails(plan, bom, catalog, forecast),
+          formatDetails(plan, bom, catalog, given, forecast),
           formatTitledSection("Notes", formatNoticeList(notes, bom.currency))
         )
       : formatDetailsHint(notes.length)
@@ -213,7 +217,7 @@ function closestLimitsSection(forecast: GrowthForecastWithP90Budget, withNotes =
 function formatDetails(
   plan: Plan,
   bom: Bom,
-  catalog: Catalog,
+  catalog: Catalog, given: ScenarioInput,
   forecast: GrowthForecastWithP90Budget | undefined
 ): string {
   const convert = (text: string) => convertDollarAmountsInText(text, bom.currency);
@@ -227,7 +231,7 @@ function formatDetails(
         wrapText(convert(describeExistingHostCapacityCheck(existingHosts, catalog)))
       ),
     requirementsSection(plan),
-    optionalTiersSection(plan, catalog, bom.currency),
+    optionalTiersSection(plan, catalog, bom.currency, given),
     formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog).map(convert))),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
@@ -268,7 +272,7 @@ function requirementsSection(plan: Plan): string {
   );
 }
 
-function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency): string {
+function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency, given: ScenarioInput): string {
   const tiers = listDisabledOptionalBomTiers(plan, catalog);
   const rows = tiers.map(({name, added, input}) => [
     name,
@@ -279,7 +283,7 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency):
           describeTierCostIfFreeOrCheaper(added.month, plan, catalog) ?? formatUsdDelta(added.month),
           currency
         ),
-    formatFlagsForText(input)
+    formatFlagsForText(input, given)
   ]);
   return formatTitledSection(
     "Optional tiers (not included)",

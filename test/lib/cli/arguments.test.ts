@@ -93,3 +93,23 @@ describe("typo suggestions", () => {
     expect(() => parse(line)).toThrow(/^unknown (?!.*Did you mean)/);
   });
 });
+
+describe("--replace", () => {
+  test.each([
+    "--clusters 5 --replace --clusters 6",
+    "--clusters 4 --replace --clusters 5 --replace --clusters 6",
+    "--set input/clusters=5 --replace --clusters 6",
+    "--replace --clusters 6"
+  ])("lets the last value win in %s", (flags) => {
+    expect(parse(`plan ${flags}`).input).toEqual({clusters: 6});
+  });
+
+  test("drops what the replaced flag implied", () => {
+    expect(parse("plan --provider eks --replace --provider gcp").input).toEqual({provider: "gcp"});
+    expect(parse("plan --classes a.csv --replace --classes edge:4:1:2:1").lists).toBeUndefined();
+  });
+
+  test.each(["--clusters 5 --clusters 6 --replace", "--replace --clusters 5 --clusters 6"])("rejects %s", (flags) => {
+    expect(() => parse(`plan ${flags}`)).toThrow("--clusters is specified twice");
+  });
+});
