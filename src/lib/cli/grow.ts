@@ -1,7 +1,6 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
 import {
-  defaultFleetSizeToFirstMilestone,
   type GrowthForecastInputs,
   specifiesGrowth
 } from "../analyses/growth/fleet.js";
@@ -39,8 +38,7 @@ import {type CliInvocation, loadScenarioAndPricedCatalog, resolveMonteCarloSetti
 /** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */
 export async function runGrowCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, files, today} = call;
-  const {input: scenario, catalog} = await loadScenarioAndPricedCatalog(call);
-  const input = defaultFleetSizeToFirstMilestone(scenario, today);
+  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   if (input.mode === "milestones" && !input.milestones?.length)
     throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
 

@@ -32,6 +32,7 @@ import type {SnapshotWithFileName} from "../operations/health-check/snapshot-his
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import {describeFileFromEarlierRelease} from "./earlier-release.js";
 import type {CliEnvironment} from "./environment.js";
+import {describeMilestoneConflict, sizeFleetFromMilestones} from "./milestones.js";
 import {printOverrideNotices} from "./override-notices.js";
 
 /**
@@ -83,11 +84,12 @@ export async function createCliInvocation(
   // A custom price file replaces prices in the first book only.
   const loadBooks = (ids: readonly PriceBookId[]) =>
     Promise.all(ids.map((id, index) => (index ? files.book(id) : book(id))));
+  const today = command.today ?? files.today;
   return {
     command,
     catalog,
     files,
-    today: command.today ?? files.today,
+    today,
     loadPriceBook: book,
     snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
     loadPricedCatalog: async (input: ScenarioInput) =>
@@ -108,7 +110,7 @@ export async function createCliInvocation(
       const input = command.input.prices ? inferOnPremPriceBookFromOverrides(merged) : merged;
       const problem = findConflictBetweenScenarioFields(input);
       if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
-      return expandRegionShorthands(input);
+      return sizeFleetFromMilestones(expandRegionShorthands(input), catalog, today);
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
       if (!prices) return;
@@ -153,6 +155,10 @@ export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promi
     true
   );
   if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+
+  // The grow command reports only the forecast, and says which flags the milestones override.
+  const conflict = command.name !== "grow" && describeMilestoneConflict(input, call.catalog, call.today);
+  if (conflict) call.files.log(conflict);
 
   await rejectImpossibleHardware(input, call);
   await printOverrideNotices(input, call);

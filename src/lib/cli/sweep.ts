@@ -16,6 +16,7 @@ import {renderKubernetesObjectsByTemplateId, toYaml} from "../operations/config/
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
 import {type CliInvocation, readScenarioFileIfGiven} from "./inputs.js";
+import {sizeFleetFromMilestones} from "./milestones.js";
 import {printOverrideNotices} from "./override-notices.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */
@@ -24,7 +25,9 @@ export async function runSweepCommand(call: CliInvocation): Promise<PartialComma
   const {axes, job, shard = UNSHARDED_SWEEP, input} = command;
   const format = command.format === "ndjson" ? "ndjson" : "csv";
   const saved = await readScenarioFileIfGiven(call);
-  const fixed = {...saved, ...input};
+  const merged = {...saved, ...input};
+  const variesSize = axes.some(({key}) => key === "clusters");
+  const fixed = variesSize ? merged : {...sizeFleetFromMilestones(merged, catalog, call.today)};
   if (input.overrides) fixed.overrides = {...saved.overrides, ...input.overrides};
 
   // The per-node overhead depends on the platform. If that varies, each row reports its own error.

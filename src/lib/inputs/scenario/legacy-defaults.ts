@@ -42,7 +42,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
-  {} // 10, release 0.4.0
+  {} // 10, release 0.4.0: see getVersion10FleetSize()
 ];
 
 /**
@@ -60,6 +60,15 @@ function getVersion5CapiDefault({
   return formerLatest && capiVersion === "auto" && [formerLatest, "newest"].includes(providerVersion)
     ? {capiVersion: "v1.14"}
     : {};
+}
+
+/**
+ * Restores the cluster count that the site omitted from a plan with milestones, because it was the default. The CLI
+ * would take it from the first milestone instead. The site always saved a start date, and a handwritten file need not.
+ */
+function getVersion10FleetSize({mode, start = "auto", classes, environments, regionClusters}: ScenarioInput): ScenarioInput {
+  const hasOtherSize = classes?.length || regionClusters || environments?.some(({clusters}) => clusters);
+  return mode === "milestones" && start !== "auto" && !hasOtherSize ? {clusters: 60} : {};
 }
 
 /** The version number of the current scenario defaults. New share links and files record it. */
@@ -129,6 +138,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const sizes = isOnPrem && vmSizes && {vmSizes};
   const start = startsOnDelivery === false && usesNewOnPremServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && getVersion5CapiDefault(input);
+  const fleetSize = version <= 10 && getVersion10FleetSize(input);
   const controlPlane = controlPlaneMachines && getDefaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
   const count = matchRegionCount && reliesOnRegionCount(input) && {matchRegionCount};
   const {vmManager} = getProviderMetadata(input.provider ?? scenarioFields.provider.default);
@@ -143,6 +153,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...controlPlane,
     ...count,
     ...scope,
+    ...fleetSize,
     ...input,
     ...prices,
     ...capi
