@@ -23,7 +23,7 @@ export async function importScenarioListsFromFiles(
   files: CliEnvironment
 ): Promise<ScenarioInput> {
   const {lists = {}, columns = {}} = command;
-  const options = {columns, scenario};
+  const options = {columns, scenario, keepsRegions: command.input.regions !== undefined};
   const input: ScenarioInput = {};
   const appliedPairs = new Set<string>();
 
@@ -44,8 +44,7 @@ export async function importScenarioListsFromFiles(
       for (const line of summary) files.log(`${label}: ${line}`);
       for (const {heading, field} of layout?.columns ?? [])
         appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
-      // Regions from --regions take precedence over those in a cluster list.
-      Object.assign(input, command.input.regions ? {[key]: imported[key]} : imported);
+      Object.assign(input, imported);
     } catch (error) {
       throw new Error(`${label}: ${getErrorMessage(error).replaceAll("\n", "; ")}`);
     }

@@ -5,7 +5,7 @@ import {MAX_NAME_LENGTH, makeUniqueName} from "../../common/text/parse.js";
 import type {ClusterProfile} from "../scenario/field-kinds.js";
 import {type ScenarioInput, scenarioFields} from "../scenario/fields.js";
 import {type ClusterProfileNumericField, sumClustersAndMachinesInProfiles} from "../scenario/parse.js";
-import {deriveRegions} from "./cluster-regions.js";
+import {deriveRegions, describeProviders} from "./cluster-regions.js";
 import {convertRowsToClusterProfiles, getSelfManagedControlPlaneMachines} from "./cluster-rows.js";
 import {mergeClusterProfiles} from "./grouping.js";
 import {
@@ -28,7 +28,7 @@ export function parseClusterList(
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions = {}
 ): InventoryImportResult<ClusterProfile[]> & {readonly settings?: ScenarioInput} {
-  const {scenario = {}} = options;
+  const {scenario = {}, keepsRegions} = options;
   const table = parseInventoryTable(text, "classes", tables, options);
   const {notes, layout} = table;
   const interpreted = convertRowsToClusterProfiles(table, scenario);
@@ -51,14 +51,15 @@ export function parseClusterList(
   }))
     if (profiles.length)
       notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
-  const settings =
-    table.has("provider") && table.has("region")
-      ? deriveRegions(interpreted.filter(({profile}) => !isEmpty(profile)))
-      : undefined;
+
+  const nonEmpty = interpreted.filter(({profile}) => !isEmpty(profile));
+  const settings = table.has("provider") && table.has("region") && !keepsRegions ? deriveRegions(nonEmpty) : undefined;
   if (table.has("region")) {
     const params = {regions: settings?.regions?.map(({name}) => name), max: scenarioFields.regions.maxItems};
-    notes.push(formatInventoryImportMessage(tables, settings ? "clusters/regions" : "clusters/no-regions", params));
+    const id = settings ? "regions" : keepsRegions ? "kept-regions" : "no-regions";
+    notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, params));
   }
+  notes.push(...describeProviders(nonEmpty, settings, scenario, tables));
 
   if (listed.length <= scenarioFields.classes.maxItems)
     return {value: withValidNames(listed), notes, totals, layout, ...(settings && {settings})};

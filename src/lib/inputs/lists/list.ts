@@ -40,6 +40,8 @@ export type InventoryImportLookupTables = Pick<OperationsTables, "headings" | "q
 export interface InventoryImportOptions {
   /** The user's corrections to the detected column mapping. */
   readonly columns?: FieldIdByColumnHeading | undefined;
+  /** Whether the scenario's regions take precedence over those in a cluster list. */
+  readonly keepsRegions?: boolean;
   /**
    * The scenario that the file is imported into. It supplies the exchange rate, and determines whether clusters have
    * control plane machines.
