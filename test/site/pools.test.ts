@@ -4,7 +4,7 @@ import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {exportBom, goTo, phoneViewport, readHeadline, resize, settingsInAddress, visit} from "./browser.js";
 
-const fleet = "clusters=500&machines=10000&provider=vsphere&v=10";
+const fleet = "clusters=500&machines=10000&provider=vsphere";
 
 describe("the node pool table", () => {
   test("takes a count and a size by keyboard on a phone, and exports them", async () => {
@@ -55,7 +55,7 @@ describe("the node pool table", () => {
 
   test("opens from the diagram with the user's existing nodes, and edits them", async () => {
     const nodes = "controlPlanes:3,workers:4,controlPlaneVcpu:8,workerVcpu:8,controlPlaneGiB:32,workerGiB:32";
-    const {page, problems} = await visit(`?clusters=140&provider=openstack&ownNodes=${nodes}&v=10`, {folded: true});
+    const {page, problems} = await visit(`?clusters=140&provider=openstack&ownNodes=${nodes}`, {folded: true});
     const readCapacity = async () => Number(/^Full at (\d+)\sclusters/.exec(await readHeadline(page))?.[1]);
     const capacity = await readCapacity();
 

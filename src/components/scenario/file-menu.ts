@@ -63,7 +63,8 @@ async function appendEarlierReleaseNotice(
 ): Promise<string> {
   if (!earlierRelease) return message;
 
-  const priced = earlierRelease.monthlyUsd !== undefined && (await loadCatalogWithPrices(catalog, input).catch(() => {}));
+  const priced =
+    earlierRelease.monthlyUsd !== undefined && (await loadCatalogWithPrices(catalog, input).catch(() => {}));
   const currentUsd = priced ? plan(input, priced).cost?.month.plan : undefined;
   return `${message} ${describeEarlierRelease(earlierRelease, currentUsd, getDisplayCurrency(input))}`;
 }

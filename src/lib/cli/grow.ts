@@ -1,9 +1,6 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
-import {
-  type GrowthForecastInputs,
-  specifiesGrowth
-} from "../analyses/growth/fleet.js";
+import {type GrowthForecastInputs, specifiesGrowth} from "../analyses/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
 import {forecastRemainingCapacity} from "../analyses/growth/headroom/table.js";
 import {addIdleCostToPercentiles} from "../analyses/growth/limit-timelines.js";

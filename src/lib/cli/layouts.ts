@@ -68,7 +68,12 @@ export function formatLayoutsCommandOutput(
   const questions = advice.questions.map(({question, reason, answers}) => {
     const currentAnswers = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
     const alternatives = answers.flatMap(({answer, instead}) =>
-      instead ? wrapText(`Alternative: ${answer} (${formatFlagsForText(omitUnchangedLayout(instead.changes, input), given)}). ${instead.outcome}.`, "  - ") : []
+      instead
+        ? wrapText(
+            `Alternative: ${answer} (${formatFlagsForText(omitUnchangedLayout(instead.changes, input), given)}). ${instead.outcome}.`,
+            "  - "
+          )
+        : []
     );
     return [wrapText(`${question} ${currentAnswers.join("; ")}.`), wrapText(reason, "  "), ...alternatives].join("\n");
   });
@@ -108,7 +113,9 @@ export function formatLayoutsCommandOutput(
 
   const text = joinParagraphs(
     wrapText(
-      advice.changes ? `${advice.sentence} To use it, add ${formatFlagsForText(advice.changes, given)}.` : advice.sentence
+      advice.changes
+        ? `${advice.sentence} To use it, add ${formatFlagsForText(advice.changes, given)}.`
+        : advice.sentence
     ),
     ...sites,
     ...questions,

@@ -18,7 +18,7 @@ const projectFirstMonth = (input: ScenarioInput, catalog: Catalog, today: string
  * milestone, or a size between two milestones if the first has passed.
  */
 export function sizeFleetFromMilestones(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
-  if (input.environments?.some(({clusters}) => clusters)) return input;
+  if (input.regionClusters || input.environments?.some(({clusters}) => clusters)) return input;
   const sized = defaultFleetSizeToFirstMilestone(input, today);
   if (sized === input) return input;
 

@@ -8,12 +8,7 @@ import type {Saving} from "../analyses/search/savings.js";
 import type {RankedDesign} from "../analyses/search/search.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatCsv, formatList, formatPercent, joinParagraphs, lowerFirst} from "../common/text/format.js";
-import {
-  formatBulletList,
-  formatTerminalTable,
-  formatTitledSection,
-  wrapText
-} from "../common/text/terminal.js";
+import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
@@ -29,7 +24,12 @@ export function formatMissedRequirements(misses: readonly RequirementMiss[], cur
   );
 }
 
-function formatWaysToSave(savings: readonly Saving[], months: number, currency: Currency, given: ScenarioInput): string {
+function formatWaysToSave(
+  savings: readonly Saving[],
+  months: number,
+  currency: Currency,
+  given: ScenarioInput
+): string {
   const describe = ({label, tradeOff, savingUsd, changes}: Saving) =>
     [
       `${formatUsdInCurrency(savingUsd, currency)}: ${label} (${formatFlagsForText(changes, given)}).`,
@@ -44,7 +44,12 @@ function formatWaysToSave(savings: readonly Saving[], months: number, currency: 
 }
 
 /** Formats the terminal report. Here and below, `given` holds the settings that are already on the command line. */
-export function formatDesignReport(report: DesignReport, currency: Currency, catalog: Catalog, given: ScenarioInput = {}): string {
+export function formatDesignReport(
+  report: DesignReport,
+  currency: Currency,
+  catalog: Catalog,
+  given: ScenarioInput = {}
+): string {
   const {headline, designs, relaxations, savings, withinBudget, clustersWithinBudget, months} = report;
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);
@@ -90,7 +95,10 @@ export function formatDesignReport(report: DesignReport, currency: Currency, cat
 }
 
 /** Adds the flags that, appended to the searched command line, reproduce each design, saving and relaxation. */
-export function buildDesignsJson({designs, savings, relaxations, withinBudget, ...rest}: DesignReport, given: ScenarioInput = {}): object {
+export function buildDesignsJson(
+  {designs, savings, relaxations, withinBudget, ...rest}: DesignReport,
+  given: ScenarioInput = {}
+): object {
   const withFlags = <Row extends {readonly changes: ScenarioInput}>(row: Row) => ({
     ...row,
     flags: listFlags(row.changes, given).join(" ")

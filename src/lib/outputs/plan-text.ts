@@ -40,6 +40,7 @@ import {
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatFlag} from "../inputs/scenario/flag-names.js";
 import {describeOverrides} from "../inputs/scenario/overrides/describe.js";
 import {getSizingMethodTraits} from "../model/base/basis-traits.js";
@@ -66,7 +67,6 @@ import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../model/
 import {estimateCanaryClusterCost, listDisabledOptionalBomTiers} from "../model/plan/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
-import type {ScenarioInput} from "../inputs/scenario/fields.js";
 import {
   FIRST_BOTTLENECKS_TITLE,
   formatActionPlanSection,
@@ -217,7 +217,8 @@ function closestLimitsSection(forecast: GrowthForecastWithP90Budget, withNotes =
 function formatDetails(
   plan: Plan,
   bom: Bom,
-  catalog: Catalog, given: ScenarioInput,
+  catalog: Catalog,
+  given: ScenarioInput,
   forecast: GrowthForecastWithP90Budget | undefined
 ): string {
   const convert = (text: string) => convertDollarAmountsInText(text, bom.currency);

@@ -16,20 +16,20 @@ describe("milestones without a fleet size", () => {
   test.each(["plan --format bom", "explain totals.vcpu.plan", "sweep --provider aws,gcp"])(
     "give %s the fleet of the first milestone",
     async (command) => {
-      const {output, lines} = await commandLine(`${command} ${dates} ${milestones}`);
-      expect({output, lines, said: []}).toMatchObject(
-        await commandLine(`${command} ${dates} ${milestones} --clusters 450`).then(({output, lines, said}) => ({
-          output,
-          lines,
-          said
-        }))
-      );
+      const run = async (flags: string) => {
+        const {output, lines, said} = await commandLine(`${command} ${milestones} ${flags}`, {}, {today: "2026-12-29"});
+        return {output, lines, said};
+      };
+      expect(await run("")).toEqual({...(await run("--clusters 450")), said: []});
     }
   );
 
   test("apply to compared files", async () => {
     const file = JSON.stringify({mode: "milestones", milestones: [{date: "2027-01-01", clusters: 450}]});
-    const output = await commandOutput(`compare a.json b.json ${dates} --format json`, {"a.json": file, "b.json": "{}"});
+    const output = await commandOutput(`compare a.json b.json ${dates} --format json`, {
+      "a.json": file,
+      "b.json": "{}"
+    });
     expect(JSON.parse(output).scenarios).toMatchObject([{scenario: {clusters: 450}}, {scenario: {clusters: 60}}]);
   });
 

@@ -66,7 +66,13 @@ function getVersion5CapiDefault({
  * Restores the cluster count that the site omitted from a plan with milestones, because it was the default. The CLI
  * would take it from the first milestone instead. The site always saved a start date, and a handwritten file need not.
  */
-function getVersion10FleetSize({mode, start = "auto", classes, environments, regionClusters}: ScenarioInput): ScenarioInput {
+function getVersion10FleetSize({
+  mode,
+  start = "auto",
+  classes,
+  environments,
+  regionClusters
+}: ScenarioInput): ScenarioInput {
   const hasOtherSize = classes?.length || regionClusters || environments?.some(({clusters}) => clusters);
   return mode === "milestones" && start !== "auto" && !hasOtherSize ? {clusters: 60} : {};
 }

@@ -324,7 +324,8 @@ export function pickNonDefaultFields(input: ScenarioInput, catalog: Catalog): Sc
     // The profiles determine both totals.
     if (scenario.classes.length && (key === "clusters" || key === "machines")) return false;
     // With milestones, the CLI takes an omitted cluster count from the first one.
-    if (key === "clusters") return scenario.mode === "milestones" || scenario.clusters !== getDefaultClusterCount(scenario);
+    if (key === "clusters")
+      return scenario.mode === "milestones" || scenario.clusters !== getDefaultClusterCount(scenario);
     if (key === "controlPlaneMachines") return scenario[key] !== getDefaultControlPlaneMachines(scenario);
     if (key === "provider") return scenario[key] !== scenarioFields[key].default;
     return !isDeepEqual(scenario[key], base[key]);

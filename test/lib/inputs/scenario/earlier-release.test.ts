@@ -12,7 +12,8 @@ import {
 import {commandLine, commandOutput} from "../../../support/cli-files.js";
 import {catalog} from "../../../support/library.js";
 
-const readStoredPlan = (schema: number) => readFileSync(`test/released/plan-${schema}.jsonl`, "utf8").split("\n")[0] ?? "";
+const readStoredPlan = (schema: number) =>
+  readFileSync(`test/released/plan-${schema}.jsonl`, "utf8").split("\n")[0] ?? "";
 
 describe("an earlier release", () => {
   test.each([
@@ -42,8 +43,8 @@ describe("an earlier release", () => {
 
 describe("the CLI", () => {
   const listNotices = async (command: string, text: string) =>
-    (await commandLine(command, {"old.json": text, "hosts.csv": "name,cores,memory GiB\na,64,512"})).said.filter((line) =>
-      line.includes(EARLIER_RELEASE_NOTICE)
+    (await commandLine(command, {"old.json": text, "hosts.csv": "name,cores,memory GiB\na,64,512"})).said.filter(
+      (line) => line.includes(EARLIER_RELEASE_NOTICE)
     );
   const explain = "explain totals.nodes.plan --scenario old.json";
 
