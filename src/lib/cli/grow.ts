@@ -1,10 +1,6 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
-import {
-  defaultFleetSizeToFirstMilestone,
-  type GrowthForecastInputs,
-  specifiesGrowth
-} from "../analyses/growth/fleet.js";
+import {type GrowthForecastInputs, specifiesGrowth} from "../analyses/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../analyses/growth/forecast.js";
 import {forecastRemainingCapacity} from "../analyses/growth/headroom/table.js";
 import {addIdleCostToPercentiles} from "../analyses/growth/limit-timelines.js";
@@ -40,8 +36,7 @@ import {type CliInvocation, loadScenarioAndPricedCatalog, resolveMonteCarloSetti
 /** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */
 export async function runGrowCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {command, files, today} = call;
-  const {input: scenario, catalog} = await loadScenarioAndPricedCatalog(call);
-  const input = defaultFleetSizeToFirstMilestone(scenario, today);
+  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   if (input.mode === "milestones" && !input.milestones?.length)
     throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
 

@@ -29,7 +29,9 @@ import {findUnknownQuotaName} from "../model/plan/open-quotas.js";
 import {findUnusableHardwareChoice} from "../model/plan/unusable-hardware.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {describeFileFromEarlierRelease} from "./earlier-release.js";
 import type {CliEnvironment} from "./environment.js";
+import {describeMilestoneConflict, sizeFleetFromMilestones} from "./milestones.js";
 import {printOverrideNotices} from "./override-notices.js";
 
 /**
@@ -81,11 +83,12 @@ export async function createCliInvocation(
   // A custom price file replaces prices in the first book only.
   const loadBooks = (ids: readonly PriceBookId[]) =>
     Promise.all(ids.map((id, index) => (index ? files.book(id) : book(id))));
+  const today = command.today ?? files.today;
   return {
     command,
     catalog,
     files,
-    today: command.today ?? files.today,
+    today,
     loadPriceBook: book,
     snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
     loadPricedCatalog: async (input: ScenarioInput) =>
@@ -106,7 +109,7 @@ export async function createCliInvocation(
       const input = command.input.prices ? inferOnPremPriceBookFromOverrides(merged) : merged;
       const problem = findConflictBetweenScenarioFields(input);
       if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
-      return expandRegionShorthands(input);
+      return sizeFleetFromMilestones(expandRegionShorthands(input), catalog, today);
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
       if (!prices) return;
@@ -152,6 +155,10 @@ export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promi
   );
   if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
 
+  // The grow command reports only the forecast, and says which flags the milestones override.
+  const conflict = command.name !== "grow" && describeMilestoneConflict(input, call.catalog, call.today);
+  if (conflict) call.files.log(conflict);
+
   await rejectImpossibleHardware(input, call);
   await printOverrideNotices(input, call);
   return input;
@@ -183,13 +190,16 @@ export async function readScenarioFileIfGiven(call: CliInvocation): Promise<Scen
   return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
 }
 
-/** Reads a scenario file, and warns about values that are ambiguous. `label` identifies the file in messages. */
+/** Reads a scenario file, and warns if it is old or ambiguous. `label` identifies the file in messages. */
 export async function readScenarioFromFile(
   file: string,
   label: string,
   {catalog, files}: CliInvocation
 ): Promise<ScenarioInput> {
-  const {input, readings = []} = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
+  const parsed = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
+  const {input, readings = [], earlierRelease} = parsed;
+  if (earlierRelease)
+    files.log(`${label}: ${await describeFileFromEarlierRelease(input, earlierRelease, catalog, files)}`);
   for (const {note, fileProperty: written} of readings)
     files.log(`${label}: ${note}. To use the other interpretation, add ${written} to the file.`);
   return input;

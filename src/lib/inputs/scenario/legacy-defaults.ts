@@ -17,6 +17,9 @@ import {ANY_VM_SIZE} from "./vm-sizes.js";
  *
  * To change a default, append an entry with its old value, which increments the defaults version. An entry's `prices`
  * holds the size of the server that a user's server price override referred to.
+ *
+ * No two releases share a version, even if no default changed, because the version also tells whether an earlier
+ * release wrote a link or file.
  */
 const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {basis: "larger"}, // 1, from 22 November 2026
@@ -38,7 +41,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {startsOnDelivery: false}, // 6, from 25 December 2026
   {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
-  {vmSizes: [ANY_VM_SIZE], tieredRetention: false} // 9
+  {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
+  {} // 10, release 0.4.0: see getVersion10FleetSize()
 ];
 
 /**
@@ -56,6 +60,21 @@ function getVersion5CapiDefault({
   return formerLatest && capiVersion === "auto" && [formerLatest, "newest"].includes(providerVersion)
     ? {capiVersion: "v1.14"}
     : {};
+}
+
+/**
+ * Restores the cluster count that the site omitted from a plan with milestones, because it was the default. The CLI
+ * would take it from the first milestone instead. The site always saved a start date, and a handwritten file need not.
+ */
+function getVersion10FleetSize({
+  mode,
+  start = "auto",
+  classes,
+  environments,
+  regionClusters
+}: ScenarioInput): ScenarioInput {
+  const hasOtherSize = classes?.length || regionClusters || environments?.some(({clusters}) => clusters);
+  return mode === "milestones" && start !== "auto" && !hasOtherSize ? {clusters: 60} : {};
 }
 
 /** The version number of the current scenario defaults. New share links and files record it. */
@@ -125,6 +144,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const sizes = isOnPrem && vmSizes && {vmSizes};
   const start = startsOnDelivery === false && usesNewOnPremServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && getVersion5CapiDefault(input);
+  const fleetSize = version <= 10 && getVersion10FleetSize(input);
   const controlPlane = controlPlaneMachines && getDefaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
   const count = matchRegionCount && reliesOnRegionCount(input) && {matchRegionCount};
   const {vmManager} = getProviderMetadata(input.provider ?? scenarioFields.provider.default);
@@ -139,6 +159,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...controlPlane,
     ...count,
     ...scope,
+    ...fleetSize,
     ...input,
     ...prices,
     ...capi
