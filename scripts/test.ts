@@ -35,7 +35,6 @@ if (unknown !== undefined)
 // A seed also turns on every repetition; see test/support/tries.ts.
 if (cliArguments.includes("all")) process.env.SEED ??= "1";
 
-const TESTS_SINCE = String(Date.now());
 const report = join(mkdtempSync(join(tmpdir(), "headroom-")), "report.json");
 const selectedSuites = (requestedSuites.length ? requestedSuites : defaultSuites).flatMap((name) => suites[name] ?? []);
 const steps = [...new Set(selectedSuites.flatMap((suite) => suite.steps ?? []))];
@@ -63,13 +62,13 @@ interface TestResult {
 
 /**
  * Runs a command and returns its test results, plus a result for the command unless a failed test explains its failure.
- * CI=1 keeps Vitest from writing missing snapshots. TESTS_SINCE tells tests that build programs when the run started.
+ * CI=1 keeps Vitest from writing missing snapshots.
  */
 function runStep(name: string): TestResult[] {
   const [command = "", ...args] = name.split(" ");
   console.log(`> ${name}`);
   const output = command === "vitest" ? [`--outputFile.json=${report}`] : [];
-  const env = {...process.env, CI: "1", TESTS_SINCE};
+  const env = {...process.env, CI: "1"};
   const {status} = spawnSync(command, [...args, ...output], {stdio: "inherit", env});
 
   const tests = output.length ? readTestResults(report) : [];

@@ -16,7 +16,7 @@ import {
 import {rm} from "node:fs/promises";
 import {basename, dirname, join, resolve} from "node:path";
 import {text} from "node:stream/consumers";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
@@ -324,9 +324,7 @@ async function expectSnapshot({read, run}: Fleet, name: string): Promise<void> {
   expect(Number(/"totalKey":(\d+)/.exec(printed)?.[1])).toBeGreaterThan(300);
 }
 
-const isSkipped = inject("leftOut") || inject("isShortOfTime");
-
-describe.skipIf(isSkipped)("end-to-end deployment", {retry: 0, timeout: 1_200_000}, () => {
+describe("end-to-end deployment", {retry: 0, timeout: 1_200_000}, () => {
   beforeAll(async () => {
     rmSync(LOGS, {recursive: true, force: true});
     for (const folder of [LOGS, join(home, ".ssh")]) mkdirSync(folder, {recursive: true});

@@ -3,7 +3,7 @@ import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {startLabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess} from "../../lab/kubernetes.js";
@@ -26,7 +26,6 @@ const context = fleetContextFor({clusters: 10, machines: 40, provider: "in-memor
 let server: ApiServerProcess;
 
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   server = (await startLabManagementCluster(workspace)).kubernetes.apiServer;
 });
 afterAll(() => workspace.close());
@@ -64,7 +63,7 @@ async function becomesAvailable(name: string, files: readonly ConfigFile[]): Pro
 }
 
 /** The tests run concurrently, so that all clusters are provisioned at the same time. */
-const options = {concurrent: true, skip: inject("leftOut") !== ""};
+const options = {concurrent: true};
 
 describe("generated files on a real Cluster API", () => {
   test("the in-memory cluster template creates an available cluster with all its machines", options, async () => {

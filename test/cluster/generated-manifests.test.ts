@@ -1,4 +1,4 @@
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
 import type {InfrastructureProviderId} from "../../src/lib/inputs/catalog/vocabulary.js";
@@ -50,7 +50,6 @@ let server: ApiServerProcess;
 let objects: ReadonlyMap<Fleet, readonly GeneratedObject[]>;
 
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   const fleets = [...fleetsByProvider.flatMap(([, providerFleets]) => providerFleets), ...largeFleets];
   objects = new Map(fleets.map((fleet) => [fleet, generatedObjects(everyFile(fleetContextFor(...fleet)))]));
   server = await startControlPlane(workspace);
@@ -98,35 +97,29 @@ function inNamespace(manifest: KubernetesManifest, namespace: string): Kubernete
 
 describe("generated manifests on a real API server", () => {
   for (const [provider, fleets] of fleetsByProvider)
-    test.skipIf(inject("leftOut"))(`the ${provider} manifests apply in order without errors or warnings`, async () => {
+    test(`the ${provider} manifests apply in order without errors or warnings`, async () => {
       for (const fleet of sampleCases(fleets, 1)) expect(await applyFleet(fleet)).toEqual([]);
     });
 
-  test.skipIf(inject("leftOut"))(
-    "the manifests for large and sharded fleets apply without errors or warnings",
-    async () => {
-      for (const fleet of largeFleets) expect(await applyFleet(fleet)).toEqual([]);
-    }
-  );
+  test("the manifests for large and sharded fleets apply without errors or warnings", async () => {
+    for (const fleet of largeFleets) expect(await applyFleet(fleet)).toEqual([]);
+  });
 
-  test.skipIf(inject("leftOut"))(
-    "a controller's lease requests and other requests match separate FlowSchemas",
-    async () => {
-      const account = {"impersonate-user": "system:serviceaccount:capi-system:capi-manager"};
-      const groups = "system:serviceaccounts,system:serviceaccounts:capi-system,system:authenticated";
-      const getMatchedSchemaUid = async (path: string) => {
-        const {headers} = await server.api.call(path, {headers: {...account, "impersonate-group": groups}});
-        return headers["x-kubernetes-pf-flowschema-uid"];
-      };
-      const getSchemaUid = async (name: string) => {
-        const schema = await server.api.get(`/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/${name}`);
-        return (schema as {metadata: {uid: string}}).metadata.uid;
-      };
-      const lease = "/apis/coordination.k8s.io/v1/namespaces/capi-system/leases/controller-leader-election-capi";
-      expect(await getMatchedSchemaUid(lease)).toBe(await getSchemaUid("cluster-api-leases"));
-      expect(await getMatchedSchemaUid("/apis/cluster.x-k8s.io/v1beta2/clusters")).toBe(
-        await getSchemaUid("cluster-api")
-      );
-    }
-  );
+  test("a controller's lease requests and other requests match separate FlowSchemas", async () => {
+    const account = {"impersonate-user": "system:serviceaccount:capi-system:capi-manager"};
+    const groups = "system:serviceaccounts,system:serviceaccounts:capi-system,system:authenticated";
+    const getMatchedSchemaUid = async (path: string) => {
+      const {headers} = await server.api.call(path, {headers: {...account, "impersonate-group": groups}});
+      return headers["x-kubernetes-pf-flowschema-uid"];
+    };
+    const getSchemaUid = async (name: string) => {
+      const schema = await server.api.get(`/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/${name}`);
+      return (schema as {metadata: {uid: string}}).metadata.uid;
+    };
+    const lease = "/apis/coordination.k8s.io/v1/namespaces/capi-system/leases/controller-leader-election-capi";
+    expect(await getMatchedSchemaUid(lease)).toBe(await getSchemaUid("cluster-api-leases"));
+    expect(await getMatchedSchemaUid("/apis/cluster.x-k8s.io/v1beta2/clusters")).toBe(
+      await getSchemaUid("cluster-api")
+    );
+  });
 });

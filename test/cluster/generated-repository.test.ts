@@ -2,7 +2,7 @@ import {execFile} from "node:child_process";
 import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {promisify} from "node:util";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
@@ -21,7 +21,6 @@ const fleetFolder = (name: keyof typeof fleets) => join(workspace.folder, name);
 let server: ApiServerProcess;
 
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   for (const [name, files] of Object.entries(fleets)) {
     mkdirSync(join(workspace.folder, name));
     await writeRepository(join(workspace.folder, name), files);
@@ -48,49 +47,43 @@ const parseDeployments = (text: string): Deployment[] =>
 
 describe("the generated GitOps repository", () => {
   for (const name of ["plain", "shards"] as const)
-    test.skipIf(inject("leftOut"))(
-      `every kustomization of the ${name} fleet builds on the upstream manifests`,
-      async () => {
-        const folders = fleets[name].filter(({path}) => path.endsWith("/kustomization.yaml"));
-        expect(folders.length).toBeGreaterThan(8);
-        for (const {path} of folders)
-          expect((await runKustomize(join(fleetFolder(name), dirname(path)))).length, path).toBeGreaterThan(100);
-      }
-    );
+    test(`every kustomization of the ${name} fleet builds on the upstream manifests`, async () => {
+      const folders = fleets[name].filter(({path}) => path.endsWith("/kustomization.yaml"));
+      expect(folders.length).toBeGreaterThan(8);
+      for (const {path} of folders)
+        expect((await runKustomize(join(fleetFolder(name), dirname(path)))).length, path).toBeGreaterThan(100);
+    });
 
-  test.skipIf(inject("leftOut"))(
-    "patch-controllers.sh is idempotent and applies the same controller settings as Kustomize",
-    async () => {
-      const managers = parseDeployments(await runKustomize(join(fleetFolder("plain"), "controllers")));
-      expect(managers).toHaveLength(4);
-      const shipped = ["core", "kcp", "cabpk", "capd"].flatMap((name) =>
-        parseDeployments(
-          readFileSync(join(fleetFolder("plain"), `controllers/cluster-api/${name}-components.yaml`), "utf8")
-        )
-      );
-      for (const deployment of shipped) {
-        const {namespace = ""} = deployment.metadata;
-        await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
-        await server.api.apply(deployment);
-      }
-      for (let times = 0; times < 2; times++)
-        await run("bash", [join(fleetFolder("plain"), "controllers/patch-controllers.sh")], {
-          env: {...process.env, KUBECTL: await kubectl()}
-        });
-      for (const manager of managers) {
-        const patched = await readBack(manager);
-        // The server normalizes quantities (3000m becomes 3), so both Deployments are read back from it.
-        const name = `${manager.metadata.name}-by-kustomize`;
-        const kustomizedCopy = {...manager, metadata: {...manager.metadata, name}};
-        await server.api.apply(kustomizedCopy);
-        const [container, expected] = [patched, await readBack(kustomizedCopy)].map(
-          (deployment) => deployment.spec.template.spec.containers[0]
-        );
-        expect([patched.spec.replicas, container?.resources]).toEqual([manager.spec.replicas, expected?.resources]);
-        expect([...(container?.args ?? [])].sort()).toEqual([...(expected?.args ?? [])].sort());
-      }
+  test("patch-controllers.sh is idempotent and applies the same controller settings as Kustomize", async () => {
+    const managers = parseDeployments(await runKustomize(join(fleetFolder("plain"), "controllers")));
+    expect(managers).toHaveLength(4);
+    const shipped = ["core", "kcp", "cabpk", "capd"].flatMap((name) =>
+      parseDeployments(
+        readFileSync(join(fleetFolder("plain"), `controllers/cluster-api/${name}-components.yaml`), "utf8")
+      )
+    );
+    for (const deployment of shipped) {
+      const {namespace = ""} = deployment.metadata;
+      await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
+      await server.api.apply(deployment);
     }
-  );
+    for (let times = 0; times < 2; times++)
+      await run("bash", [join(fleetFolder("plain"), "controllers/patch-controllers.sh")], {
+        env: {...process.env, KUBECTL: await kubectl()}
+      });
+    for (const manager of managers) {
+      const patched = await readBack(manager);
+      // The server normalizes quantities (3000m becomes 3), so both Deployments are read back from it.
+      const name = `${manager.metadata.name}-by-kustomize`;
+      const kustomizedCopy = {...manager, metadata: {...manager.metadata, name}};
+      await server.api.apply(kustomizedCopy);
+      const [container, expected] = [patched, await readBack(kustomizedCopy)].map(
+        (deployment) => deployment.spec.template.spec.containers[0]
+      );
+      expect([patched.spec.replicas, container?.resources]).toEqual([manager.spec.replicas, expected?.resources]);
+      expect([...(container?.args ?? [])].sort()).toEqual([...(expected?.args ?? [])].sort());
+    }
+  });
 });
 
 async function readBack({metadata: {namespace, name}}: Deployment): Promise<Deployment> {

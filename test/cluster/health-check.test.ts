@@ -1,7 +1,7 @@
 import {readFileSync, statSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {type LabManagementCluster, startLabManagementCluster} from "../../lab/cluster-api.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {createWorkloadClusters, installClusterClass, readFleetAvailability} from "../../lab/workload-clusters.js";
@@ -30,7 +30,6 @@ let seconds = 0;
  * that is two-thirds full.
  */
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   laboratory = await startLabManagementCluster(workspace);
   const {apiServer, etcd} = laboratory.kubernetes;
   const {api} = apiServer;
@@ -86,22 +85,19 @@ async function addNodes(role: string, count: number, vcpu: number, memoryGiB: nu
 }
 
 describe("the health check on a real management cluster", () => {
-  test.skipIf(inject("leftOut"))(
-    "headroom-cluster.sh collects fleet and node sizes, but no host or cluster names",
-    () => {
-      const snapshot = parseClusterSnapshot(text);
-      const {clusters, machines, controlPlaneMachines} = inferScenarioFromSnapshot(snapshot, verify().queries, catalog);
-      expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
-      expect(snapshot.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
-      expect(snapshot.missingData).toEqual(["resource usage from metrics-server"]);
-      expect(snapshot.controllers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
-      expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
-      expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
-      expect(seconds).toBeLessThan(60);
-    }
-  );
+  test("headroom-cluster.sh collects fleet and node sizes, but no host or cluster names", () => {
+    const snapshot = parseClusterSnapshot(text);
+    const {clusters, machines, controlPlaneMachines} = inferScenarioFromSnapshot(snapshot, verify().queries, catalog);
+    expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
+    expect(snapshot.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
+    expect(snapshot.missingData).toEqual(["resource usage from metrics-server"]);
+    expect(snapshot.controllers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
+    expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
+    expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
+    expect(seconds).toBeLessThan(60);
+  });
 
-  test.skipIf(inject("leftOut"))("a plan built from the cluster snapshot uses the measured API server memory", () => {
+  test("a plan built from the cluster snapshot uses the measured API server memory", () => {
     const snapshot = parseClusterSnapshot(text);
     const demand = findLargestManagementClusterDemand(
       plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog)
@@ -119,47 +115,43 @@ describe("the health check on a real management cluster", () => {
     return JSON.parse(stdout).cluster.mends;
   }
 
-  test.skipIf(inject("leftOut"))(
-    "applying every recommended change in order leaves all controllers working",
-    {retry: 0},
-    async () => {
-      const {kubernetes, clusterApi} = laboratory;
-      const steps = getRecommendedSteps();
-      expect(steps.flatMap(({setting, command}) => (command ? setting.replace(/ --.*/, "") : []))).toEqual([
-        ...["etcd", "--quota-backend-bytes", "--quota-backend-bytes", "--leader-elect", "Cluster API"],
-        ...["--kube-api-qps", "--kube-api-qps"]
-      ]);
-      for (const {command, setting, value} of steps) {
-        const [count = 0, vcpu = 0, memoryGiB = 0] = Array.from(value.match(/\d+/g) ?? [], Number);
-        if (command) await node.run(command);
-        else if (["worker", "control-plane"].includes(setting)) await addNodes(setting, count, vcpu, memoryGiB);
-      }
-
-      expect((await kubernetes.etcd.client.size()).total).toBeLessThan(QUOTA / 2);
-      const metrics = await (await fetch(`${kubernetes.etcd.address}/metrics`)).text();
-      expect(Number(/^etcd_server_quota_backend_bytes (\S+)/m.exec(metrics)?.[1])).toBe(8 * 2 ** 30);
-      const extraArgsPath = "{.items[0].spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs}";
-      expect(
-        JSON.parse(await node.run(`kubectl -n fleet-0000 get kubeadmcontrolplanes -o 'jsonpath=${extraArgsPath}'`))
-      ).toEqual([{name: "quota-backend-bytes", value: "8589934592"}]);
-
-      const patched = steps.slice(-2).map(({value}) => `--kube-api-qps=${value.split(" ")[0]}`);
-      // The lab never sets these flags itself.
-      const expected = {core: patched[0], cabpk: patched[1], kcp: "--leader-elect"};
-      for (const name of ["core", "kcp", "cabpk"] as const)
-        expect(readFileSync(`/proc/${clusterApi[name].pid}/cmdline`, "utf8").split("\0")).toContain(expected[name]);
-      // Take the snapshot before the fleet changes. The API server counts each kind at a different time, so a new
-      // cluster would appear only in part.
-      await readAsReader();
-      expect(getRecommendedSteps().filter(({command}) => command)).toEqual([]);
-      // The controllers still work: they provision a cluster from a ClusterClass.
-      const {api} = kubernetes.apiServer;
-      await createWorkloadClusters(api, {from: 2, to: 3}, {controlPlaneMachines: 1, workers: 1});
-      await node.run(
-        "kubectl -n fleet-0002 wait cluster/fleet-0002 --for condition=ControlPlaneInitialized --timeout 3m"
-      );
-
-      await expect(addToCore(OLD_FLAG)).rejects.toThrow(/unknown flag: --clustercachetracker-concurrency/);
+  test("applying every recommended change in order leaves all controllers working", {retry: 0}, async () => {
+    const {kubernetes, clusterApi} = laboratory;
+    const steps = getRecommendedSteps();
+    expect(steps.flatMap(({setting, command}) => (command ? setting.replace(/ --.*/, "") : []))).toEqual([
+      ...["etcd", "--quota-backend-bytes", "--quota-backend-bytes", "--leader-elect", "Cluster API"],
+      ...["--kube-api-qps", "--kube-api-qps"]
+    ]);
+    for (const {command, setting, value} of steps) {
+      const [count = 0, vcpu = 0, memoryGiB = 0] = Array.from(value.match(/\d+/g) ?? [], Number);
+      if (command) await node.run(command);
+      else if (["worker", "control-plane"].includes(setting)) await addNodes(setting, count, vcpu, memoryGiB);
     }
-  );
+
+    expect((await kubernetes.etcd.client.size()).total).toBeLessThan(QUOTA / 2);
+    const metrics = await (await fetch(`${kubernetes.etcd.address}/metrics`)).text();
+    expect(Number(/^etcd_server_quota_backend_bytes (\S+)/m.exec(metrics)?.[1])).toBe(8 * 2 ** 30);
+    const extraArgsPath = "{.items[0].spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs}";
+    expect(
+      JSON.parse(await node.run(`kubectl -n fleet-0000 get kubeadmcontrolplanes -o 'jsonpath=${extraArgsPath}'`))
+    ).toEqual([{name: "quota-backend-bytes", value: "8589934592"}]);
+
+    const patched = steps.slice(-2).map(({value}) => `--kube-api-qps=${value.split(" ")[0]}`);
+    // The lab never sets these flags itself.
+    const expected = {core: patched[0], cabpk: patched[1], kcp: "--leader-elect"};
+    for (const name of ["core", "kcp", "cabpk"] as const)
+      expect(readFileSync(`/proc/${clusterApi[name].pid}/cmdline`, "utf8").split("\0")).toContain(expected[name]);
+    // Take the snapshot before the fleet changes. The API server counts each kind at a different time, so a new
+    // cluster would appear only in part.
+    await readAsReader();
+    expect(getRecommendedSteps().filter(({command}) => command)).toEqual([]);
+    // The controllers still work: they provision a cluster from a ClusterClass.
+    const {api} = kubernetes.apiServer;
+    await createWorkloadClusters(api, {from: 2, to: 3}, {controlPlaneMachines: 1, workers: 1});
+    await node.run(
+      "kubectl -n fleet-0002 wait cluster/fleet-0002 --for condition=ControlPlaneInitialized --timeout 3m"
+    );
+
+    await expect(addToCore(OLD_FLAG)).rejects.toThrow(/unknown flag: --clustercachetracker-concurrency/);
+  });
 });

@@ -2,7 +2,7 @@ import {execFile} from "node:child_process";
 import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {openWorkspace} from "../../lab/processes.js";
@@ -15,7 +15,7 @@ const workspace = openWorkspace(5);
 let kubeadm = "";
 
 beforeAll(async () => {
-  if (!inject("leftOut")) kubeadm = await buildGoProgram("kubeadm");
+  kubeadm = await buildGoProgram("kubeadm");
 });
 afterAll(() => workspace.close());
 
@@ -49,34 +49,28 @@ async function getStaticPodCommands(...documents: readonly string[]): Promise<st
 }
 
 describe("generated kubeadm files", () => {
-  test.skipIf(inject("leftOut"))(
-    "pass kubeadm validation for several fleet sizes and Kubernetes versions",
-    async () => {
-      for (const [clusters, kubernetes] of [
-        [5, "v1.33"],
-        [400, "v1.36"],
-        [15_000, "v1.35"]
-      ] as const) {
-        const folder = writeKubeadmFiles(`read-${clusters}`, {clusters, machines: clusters * 20}, {kubernetes});
-        for (const kind of ["stacked", "external"]) {
-          const validate = run(kubeadm, ["config", "validate", "--config", join(folder, `${kind}-etcd.yaml`)]);
-          expect((await validate).stdout, `${kind}, ${clusters} clusters`).toBe("ok\n");
-        }
+  test("pass kubeadm validation for several fleet sizes and Kubernetes versions", async () => {
+    for (const [clusters, kubernetes] of [
+      [5, "v1.33"],
+      [400, "v1.36"],
+      [15_000, "v1.35"]
+    ] as const) {
+      const folder = writeKubeadmFiles(`read-${clusters}`, {clusters, machines: clusters * 20}, {kubernetes});
+      for (const kind of ["stacked", "external"]) {
+        const validate = run(kubeadm, ["config", "validate", "--config", join(folder, `${kind}-etcd.yaml`)]);
+        expect((await validate).stdout, `${kind}, ${clusters} clusters`).toBe("ok\n");
       }
     }
-  );
+  });
 
-  test.skipIf(inject("leftOut"))(
-    "set the same control plane flags through patches as through ClusterConfiguration",
-    async () => {
-      const folder = writeKubeadmFiles("patched", {clusters: 400, machines: 9_000});
-      const plain = await getStaticPodCommands(cluster);
-      const configured = await getStaticPodCommands(readFileSync(join(folder, "stacked-etcd.yaml"), "utf8"));
-      const patches = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches: {directory: ${join(folder, "patches")}}`;
-      const patched = await getStaticPodCommands(cluster, patches);
-      const added = configured.filter((flag) => !plain.includes(flag));
-      expect(added).toContainEqual(expect.stringMatching(/^kube-apiserver --max-requests-inflight=\d+$/));
-      expect(patched.filter((flag) => !plain.includes(flag)).sort()).toEqual(added.sort());
-    }
-  );
+  test("set the same control plane flags through patches as through ClusterConfiguration", async () => {
+    const folder = writeKubeadmFiles("patched", {clusters: 400, machines: 9_000});
+    const plain = await getStaticPodCommands(cluster);
+    const configured = await getStaticPodCommands(readFileSync(join(folder, "stacked-etcd.yaml"), "utf8"));
+    const patches = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches: {directory: ${join(folder, "patches")}}`;
+    const patched = await getStaticPodCommands(cluster, patches);
+    const added = configured.filter((flag) => !plain.includes(flag));
+    expect(added).toContainEqual(expect.stringMatching(/^kube-apiserver --max-requests-inflight=\d+$/));
+    expect(patched.filter((flag) => !plain.includes(flag)).sort()).toEqual(added.sort());
+  });
 });

@@ -4,7 +4,7 @@ import {mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync} from "node
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {createInterface} from "node:readline";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema} from "../../src/data/evidence/lab-schemas.js";
 import {parseDataTable} from "../../src/lib/inputs/catalog/read-table.js";
 
@@ -29,7 +29,6 @@ const stopped = {servers: 0, code: null};
 // Runs the command as a user would, and presses Ctrl-C during a controller restart after the first copies are
 // measured.
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   const flags = `--clusters ${clusters} --copies 6,12 --workers ${workers} --served-versions 1 --flags planned --replace 1`;
   const args = ["--import=tsx", "lab/measure.ts", "capi", ...flags.split(" "), "--minutes=0.1"];
   const env = {...process.env, TMPDIR: folder};
@@ -49,7 +48,7 @@ const table = <T extends Parameters<typeof parseDataTable>[2]>(name: string, row
   parseDataTable(name, readFileSync(join(folder, `${name}.csv`), "utf8"), row);
 
 describe("the Cluster API measurement command", () => {
-  test.skipIf(inject("leftOut"))("records valid benchmark runs and measurements for a fleet of three clusters", () => {
+  test("records valid benchmark runs and measurements for a fleet of three clusters", () => {
     const runs = table("capi-runs", capiRunRowSchema);
     expect(runs.map(({id}) => id)).toEqual([
       "rest-empty",
@@ -70,7 +69,7 @@ describe("the Cluster API measurement command", () => {
     expect(figures.get("restart-core-3x4/core/requests")).toBeGreaterThan(machines);
   });
 
-  test.skipIf(inject("leftOut"))("counts stored objects by kind", () => {
+  test("counts stored objects by kind", () => {
     const fleet = table("capi-objects", capiObjectsRowSchema).filter(({run}) => run === "rest-3x4");
     const objects = new Map(fleet.map((row) => [row.type, row]));
     expect(objects.get("machines.cluster.x-k8s.io")?.count).toBe(machines);
@@ -78,14 +77,14 @@ describe("the Cluster API measurement command", () => {
     expect(objects.get("machines.cluster.x-k8s.io")?.managedFieldsShare).toBeGreaterThan(0.2);
   });
 
-  test.skipIf(inject("leftOut"))("prints its progress and the remaining time", () => {
+  test("prints its progress and the remaining time", () => {
     expect(outputLines[0]).toMatch(
       /3 fleets: about .* if nothing else runs on this machine, and about [\d.]+ GiB of memory/
     );
     expect(outputLines.join("\n")).toMatch(/12 of 12 machines are available after .* left\./);
   });
 
-  test.skipIf(inject("leftOut"))("records controller CPU usage and the etcd writes needed to replace a Machine", () => {
+  test("records controller CPU usage and the etcd writes needed to replace a Machine", () => {
     const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
     expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);
     expect(figures.get("takeover-6x4/core/cpu")).toBeGreaterThan(0);
@@ -97,7 +96,7 @@ describe("the Cluster API measurement command", () => {
     });
   });
 
-  test.skipIf(inject("leftOut"))("leaves complete rows and no processes or temporary files when interrupted", () => {
+  test("leaves complete rows and no processes or temporary files when interrupted", () => {
     expect(stopped.code).toBe(1);
     expect([stopped.servers >= 6, servers()]).toEqual([true, []]);
     // The tsx- folders hold the loader's compilation cache.

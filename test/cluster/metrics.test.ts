@@ -2,7 +2,7 @@ import {execFileSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {maxIndex, range, sum} from "d3-array";
-import {describe, expect, inject, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../lab/processes.js";
@@ -82,18 +82,15 @@ function makeBucket(folder: string): string {
 }
 
 describe("generated Thanos configuration", () => {
-  test.skipIf(inject("leftOut"))(
-    "lets Thanos Query read a workload cluster's sample over mutual TLS",
-    async ({skip}) => {
-      await runInWorkspace(10, async (workspace) => {
-        const url = await startAll(await prepareThanos(workspace, skip), workspace);
-        const found = () => queryLabels(url, 'up{cluster="first"}');
-        await expect
-          .poll(found, {timeout: 120_000, interval: 1_000})
-          .toMatchObject([{job: "own", management_cluster: "mc1"}]);
-      });
-    }
-  );
+  test("lets Thanos Query read a workload cluster's sample over mutual TLS", async ({skip}) => {
+    await runInWorkspace(10, async (workspace) => {
+      const url = await startAll(await prepareThanos(workspace, skip), workspace);
+      const found = () => queryLabels(url, 'up{cluster="first"}');
+      await expect
+        .poll(found, {timeout: 120_000, interval: 1_000})
+        .toMatchObject([{job: "own", management_cluster: "mc1"}]);
+    });
+  });
 
   /**
    * Starts Prometheus, then the sidecar, store gateways and querier with their generated flags. Returns the query URL.
@@ -137,40 +134,37 @@ describe("generated Thanos configuration", () => {
     return query.url;
   }
 
-  test.skipIf(inject("leftOut"))(
-    "shards each block to two store gateways, so queries survive the loss of one",
-    async ({skip}) => {
-      const sharded = fleetContextFor({clusters: 1_800, machines: 45_000, centraliseMetrics: true});
-      const plannedStores = sharded.plan.bill.find(({role}) => role === "thanos-store")?.instances;
-      const manifests = parseDocuments(
-        generateThanosKustomizeTree(sharded).find(({path}) => path === "thanos/store.yaml")?.text
-      );
-      const [statefulSet, , configMap] = manifests;
-      expect(plannedStores, "sharding requires at least three store gateways").toBeGreaterThanOrEqual(3);
-      expect(statefulSet.spec.replicas).toBe(plannedStores);
-      const shardCounts = Object.values<string>(configMap.data).map((rules) => parse(rules)[0].modulus);
-      expect(shardCounts).toEqual(Array(plannedStores).fill(plannedStores));
+  test("shards each block to two store gateways, so queries survive the loss of one", async ({skip}) => {
+    const sharded = fleetContextFor({clusters: 1_800, machines: 45_000, centraliseMetrics: true});
+    const plannedStores = sharded.plan.bill.find(({role}) => role === "thanos-store")?.instances;
+    const manifests = parseDocuments(
+      generateThanosKustomizeTree(sharded).find(({path}) => path === "thanos/store.yaml")?.text
+    );
+    const [statefulSet, , configMap] = manifests;
+    expect(plannedStores, "sharding requires at least three store gateways").toBeGreaterThanOrEqual(3);
+    expect(statefulSet.spec.replicas).toBe(plannedStores);
+    const shardCounts = Object.values<string>(configMap.data).map((rules) => parse(rules)[0].modulus);
+    expect(shardCounts).toEqual(Array(plannedStores).fill(plannedStores));
 
-      await runInWorkspace(10, async (workspace) => {
-        const {folder} = workspace;
-        const start = await prepareThanos(workspace, skip);
-        const blocks = makeBlocks(24, folder);
-        const stores = await startStoreGateways(start, manifests, folder);
-        const blockCounts = await Promise.all(stores.map(({url}) => countLoadedBlocks(url)));
-        expect(sum(blockCounts)).toBe(2 * blocks);
-        expect(Math.max(...blockCounts)).toBeLessThan(blocks);
+    await runInWorkspace(10, async (workspace) => {
+      const {folder} = workspace;
+      const start = await prepareThanos(workspace, skip);
+      const blocks = makeBlocks(24, folder);
+      const stores = await startStoreGateways(start, manifests, folder);
+      const blockCounts = await Promise.all(stores.map(({url}) => countLoadedBlocks(url)));
+      expect(sum(blockCounts)).toBe(2 * blocks);
+      expect(Math.max(...blockCounts)).toBeLessThan(blocks);
 
-        const endpoints = stores.map(({grpc}) => `--endpoint=${grpc}`);
-        const {url} = await start("query", ["query", ...endpoints]);
-        const found = async () => (await queryLabels(url, "last_over_time(sample[100h])")).length;
-        await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
+      const endpoints = stores.map(({grpc}) => `--endpoint=${grpc}`);
+      const {url} = await start("query", ["query", ...endpoints]);
+      const found = async () => (await queryLabels(url, "last_over_time(sample[100h])")).length;
+      await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
 
-        // Block IDs are random, so a gateway may have no blocks. Stop the gateway that has the most.
-        await stores[maxIndex(blockCounts)]?.stop();
-        await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
-      });
-    }
-  );
+      // Block IDs are random, so a gateway may have no blocks. Stop the gateway that has the most.
+      await stores[maxIndex(blockCounts)]?.stop();
+      await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
+    });
+  });
 });
 
 /** Writes two-hour blocks with one distinct series each to the object store, and returns their count. */

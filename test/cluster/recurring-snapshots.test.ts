@@ -3,7 +3,7 @@ import {cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync
 import {join, resolve} from "node:path";
 import {promisify} from "node:util";
 import {buildSync} from "esbuild";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess} from "../../lab/kubernetes.js";
 import {forEachConcurrently, openWorkspace, waitUntil} from "../../lab/processes.js";
@@ -105,7 +105,6 @@ async function reviewSnapshots(): Promise<ClusterReview> {
 
 /** In this setup, sleep returns immediately, date reads NOW, and the API server counts its objects continuously. */
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   for (const name of ["programs", "pod"]) mkdirSync(workspacePath(name));
   symlinkSync(await buildGoProgram("kubectl"), workspacePath("programs/kubectl"));
   for (const [name, text] of Object.entries({sleep: "", date: `PATH='${process.env.PATH}' exec date -d "@$NOW" "$@"`}))
@@ -134,10 +133,8 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.close());
 
-const onServer = test.skipIf(inject("leftOut"));
-
 describe("recurring cluster snapshots", () => {
-  onServer("the fourth snapshot falls within the range forecast from the first three", () => {
+  test("the fourth snapshot falls within the range forecast from the first three", () => {
     const [forecast = [], fourth = []] = reviews.map(({pace}) => pace.trends);
     expect(fourth.map(({id}) => id)).toEqual(["clusters", "machines", "objects", "etcd-size", "api-memory"]);
     expect(fourth.slice(0, 3).map(({now}) => now)).toEqual([70, 210, 490]);
@@ -148,13 +145,13 @@ describe("recurring cluster snapshots", () => {
     }
   });
 
-  onServer("an applied recommendation is reported as a change and is no longer recommended", () => {
+  test("an applied recommendation is reported as a change and is no longer recommended", () => {
     const hasStep = reviews.map(({steps}) => steps.some(({problem}) => problem.includes("Enable leader election")));
     expect(hasStep).toEqual([true, false]);
     expect(reviews[1]?.changes).toContain("The cluster-api controller now runs with --leader-elect=true.");
   });
 
-  onServer("the CronJob runs with restricted privileges and stores no names, addresses or secrets", async () => {
+  test("the CronJob runs with restricted privileges and stores no names, addresses or secrets", async () => {
     const body = {metadata: {name: "look"}, spec: (await cronJob()).spec.jobTemplate.spec.template.spec};
     expect((await server.api.call("/api/v1/namespaces/headroom/pods?dryRun=All", {method: "POST", body})).status).toBe(
       201
@@ -172,7 +169,7 @@ describe("recurring cluster snapshots", () => {
     for (const action of forbiddenActions) expect(await checkPermission(action), action).toBe("no\n");
   });
 
-  onServer("the GitHub Action commits a snapshot, posts a report and fails on a threshold", {retry: 0}, async () => {
+  test("the GitHub Action commits a snapshot, posts a report and fails on a threshold", {retry: 0}, async () => {
     const installed = workspacePath("headroom/node_modules/headroom");
     const repository = workspacePath("repository");
     cpSync("templates", join(installed, "templates"), {recursive: true});
@@ -225,7 +222,7 @@ describe("recurring cluster snapshots", () => {
     expect([summary, scheduled.said, requested.said, ...snapshots].join()).not.toMatch(IDENTIFYING_DATA);
   });
 
-  onServer("the script is never denied, paginates its lists and writes only its own ConfigMap", () => {
+  test("the script is never denied, paginates its lists and writes only its own ConfigMap", () => {
     const calls: {verb: string; requestURI: string; responseStatus: {code: number}}[] = readFileSync(
       workspacePath("audit.log"),
       "utf8"

@@ -1,7 +1,7 @@
 // Checks that the generated pods fit on the BOM's nodes, as judged by the real kube-scheduler.
 
 import {greatest, groups, range, sum} from "d3-array";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {openWorkspace} from "../../lab/processes.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {scaleTierPresets} from "../../src/lib/inputs/scenario/scale-tiers.js";
@@ -18,7 +18,7 @@ const workspace = openWorkspace(20);
 let scheduler: Scheduler;
 
 beforeAll(async () => {
-  if (!inject("leftOut")) scheduler = await startScheduler(workspace);
+  scheduler = await startScheduler(workspace);
 });
 afterAll(() => workspace.close());
 
@@ -92,7 +92,7 @@ const PLANS: Readonly<Record<string, ScenarioInput>> = {
   "an edited BOM": {...presets.Medium, pools: ["platform=4:m6i.2xlarge", "observability=3"]}
 };
 
-describe.skipIf(inject("leftOut"))("kube-scheduler", () => {
+describe("kube-scheduler", () => {
   test.each(Object.entries(PLANS))("places the pods of %s, also with a node down in each pool", async (_, input) => {
     const {nodes, placements} = await deploy(input);
     expect(placements.length).toBeGreaterThan(10);

@@ -1,4 +1,4 @@
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {type KubernetesApiClient, type KubernetesManifest, startLabControlPlane} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {buildSweepJobManifest} from "../../src/lib/cli/sweep.js";
@@ -9,7 +9,6 @@ const NAMESPACE = "/namespaces/default";
 let api: KubernetesApiClient;
 
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   ({api} = (await startLabControlPlane(workspace)).apiServer);
 });
 afterAll(() => workspace.close());
@@ -42,29 +41,25 @@ async function succeed(): Promise<void> {
 }
 
 describe("the sweep Job on a real API server", () => {
-  test.skipIf(inject("leftOut"))(
-    "gives each pod a shard index and completes when all shards succeed",
-    async () => {
-      const grid = {axes: [], fixed: {clusters: 60}};
-      const job = buildSweepJobManifest(
-        {grid, format: "csv", shards: 3, parallelism: 2, image: "registry.example/headroom", claim: "headroom-sweep"},
-        tables
-      );
-      const {warnings} = await api.apply(job as KubernetesManifest);
-      expect(warnings).toEqual([]);
-      await waitUntil(async () => (await pods()).length === 2, workspace.signal);
-      const indexes = (await pods()).map(
-        ({metadata}) => metadata.annotations["batch.kubernetes.io/job-completion-index"]
-      );
-      expect(indexes.sort()).toEqual(["0", "1"]);
-      let status: Job["status"] = {};
-      await waitUntil(async () => {
-        await succeed();
-        ({status} = (await api.get(`/apis/batch/v1${NAMESPACE}/jobs/headroom-sweep`)) as Job);
-        return status.conditions?.some(({type, status: is}) => type === "Complete" && is === "True") === true;
-      }, workspace.signal);
-      expect(status.completedIndexes).toBe("0-2");
-    },
-    120_000
-  );
+  test("gives each pod a shard index and completes when all shards succeed", async () => {
+    const grid = {axes: [], fixed: {clusters: 60}};
+    const job = buildSweepJobManifest(
+      {grid, format: "csv", shards: 3, parallelism: 2, image: "registry.example/headroom", claim: "headroom-sweep"},
+      tables
+    );
+    const {warnings} = await api.apply(job as KubernetesManifest);
+    expect(warnings).toEqual([]);
+    await waitUntil(async () => (await pods()).length === 2, workspace.signal);
+    const indexes = (await pods()).map(
+      ({metadata}) => metadata.annotations["batch.kubernetes.io/job-completion-index"]
+    );
+    expect(indexes.sort()).toEqual(["0", "1"]);
+    let status: Job["status"] = {};
+    await waitUntil(async () => {
+      await succeed();
+      ({status} = (await api.get(`/apis/batch/v1${NAMESPACE}/jobs/headroom-sweep`)) as Job);
+      return status.conditions?.some(({type, status: is}) => type === "Complete" && is === "True") === true;
+    }, workspace.signal);
+    expect(status.completedIndexes).toBe("0-2");
+  }, 120_000);
 });

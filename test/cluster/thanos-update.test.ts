@@ -2,7 +2,7 @@ import {execFile} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {describe, expect, inject, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {runInWorkspace, startServer} from "../../lab/processes.js";
 import {generateThanosFiles} from "../../src/lib/operations/config/monitoring/thanos.js";
@@ -25,7 +25,7 @@ function generate(clusters: number, survive: "none" | "zone" = "none") {
 }
 
 describe("apply-thanos.sh", () => {
-  test.skipIf(inject("leftOut"))("updates the files of 0.4.0, grows Thanos, and moves the ingesters to zones", () =>
+  test("updates the files of 0.4.0, grows Thanos, and moves the ingesters to zones", () =>
     runInWorkspace(10, async (workspace) => {
       const kubeconfig = (await startControlPlane(workspace)).kubeconfig("admin");
       const controllers = "--controllers=garbagecollector,statefulset,serviceaccount,persistentvolume-binder";
@@ -117,8 +117,7 @@ describe("apply-thanos.sh", () => {
         [1, 2, 3].map((zone) => `statefulset.apps/thanos-ingester-zone-${zone}`)
       );
       expect(await get("persistentvolumeclaim/data-thanos-ingester-0")).toBeDefined();
-    })
-  );
+    }));
 });
 
 const parseGB = (size: string) => Number.parseInt(size, 10) * (size.endsWith("T") ? 1_000 : 1);

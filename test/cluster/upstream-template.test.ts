@@ -3,7 +3,7 @@ import {existsSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
 import {sum} from "d3-array";
-import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
@@ -51,7 +51,6 @@ let releases: Readonly<Record<string, string>>;
 let server: ApiServerProcess;
 
 beforeAll(async () => {
-  if (inject("leftOut")) return;
   releases = await writeReleases(join(workspace.folder, "releases"));
   server = await startControlPlane(workspace);
   await installDefinitions(server.api, new Set([...(await shippedKinds()), "MachineHealthCheck"]), workspace.signal);
@@ -180,7 +179,7 @@ const KEPT_SETTINGS: Partial<Record<ShippingProvider, RegExp>> = {
   proxmox: /provider-id/
 };
 
-describe.skipIf(inject("leftOut"))("clusters built from upstream templates", () => {
+describe("clusters built from upstream templates", () => {
   for (const provider of shippingProviders.filter((name) => name !== "metal3"))
     test(`the ${provider} management cluster has the machines on the BOM and exposes etcd metrics`, async ({skip}) => {
       skip(!hasProviderSource(provider), CAPH_MISSING);
@@ -326,7 +325,7 @@ describe.skipIf(inject("leftOut"))("clusters built from upstream templates", () 
   });
 });
 
-describe.skipIf(inject("leftOut"))("templates that build.sh exports", () => {
+describe("templates that build.sh exports", () => {
   for (const provider of shippingProviders)
     test(`a ${provider} template renders, and shares no object between clusters`, async ({skip}) => {
       skip(!hasProviderSource(provider), CAPH_MISSING);
@@ -353,7 +352,7 @@ describe.skipIf(inject("leftOut"))("templates that build.sh exports", () => {
     });
 });
 
-describe.skipIf(inject("leftOut"))("the generated admission policy for controllers", () => {
+describe("the generated admission policy for controllers", () => {
   test("applies the planned settings to a recreated controller Deployment", async () => {
     const context = pricedContextFor({
       clusters: 400,

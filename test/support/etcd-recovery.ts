@@ -31,10 +31,8 @@ const MEMBERS = ["a", "b", "c"];
 const TIMEOUT_MINUTES = 3;
 
 /** Registers the recovery tests for one etcd version. */
-export function recoveryTests(version: string, skip: boolean, programs: () => Promise<EtcdPrograms>): void {
-  const run = test.skipIf(skip);
-
-  run(`restore.sh restores a three-member etcd ${version} cluster from a snapshot`, () =>
+export function recoveryTests(version: string, programs: () => Promise<EtcdPrograms>): void {
+  test(`restore.sh restores a three-member etcd ${version} cluster from a snapshot`, () =>
     runInWorkspace(TIMEOUT_MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       let running = await etcd.start();
@@ -88,10 +86,9 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
       const revision = Number(/"revision":(\d+)/.exec(etcd.call(first, "endpoint", "status", "-w", "json"))?.[1]);
       // etcd v3.4 has no flag to bump the revision.
       expect(revision > 1e9).toBe(version !== "v3.4");
-    })
-  );
+    }));
 
-  run(`maintain.sh recovers a full etcd ${version} only if every member is up`, () =>
+  test(`maintain.sh recovers a full etcd ${version} only if every member is up`, () =>
     runInWorkspace(TIMEOUT_MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       const running = await etcd.start("--quota-backend-bytes=16777216");
@@ -113,17 +110,15 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
       expect(status, stdout + stderr).toBe(0);
       expect(etcd.call(first, "alarm", "list")).toBe("");
       expect(etcd.call(first, "put", "key", value)).toBe("OK");
-    })
-  );
+    }));
 
-  run(`snapshot.sh fails promptly if etcd ${version} is unreachable`, () =>
+  test(`snapshot.sh fails promptly if etcd ${version} is unreachable`, () =>
     runInWorkspace(TIMEOUT_MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       const ENDPOINT = `http://127.0.0.1:${await reserveFreePort()}`;
       const {status, stderr} = etcd.script("backup/snapshot.sh", [], {ENDPOINT});
       expect([status, stderr]).toEqual([1, expect.stringContaining("SNAPSHOT FAILED")]);
-    })
-  );
+    }));
 }
 
 /** Prepares three members on loopback, and a runner that points the generated scripts at them. */

@@ -2,7 +2,7 @@
 
 import {recoveryTests} from "../../../support/etcd-recovery.js";
 
-recoveryTests("v3.4", false, async () => ({
+recoveryTests("v3.4", async () => ({
   etcd: "/usr/bin/etcd",
   etcdctl: "/usr/bin/etcdctl",
   restores: "/usr/bin/etcdctl"
