@@ -322,7 +322,7 @@
     - '{"book":"gcp","month":{"low":1230.8,"plan":1232.4,"high":1263.5},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":28.009,"servers":"","unpriced":0}'
     - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1741.3},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"servers":"","unpriced":0}'
     - '{"book":"hetzner","month":{"low":930.93,"plan":930.93,"high":930.93},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":12.249,"servers":"","unpriced":0}'
-    - '{"book":"oci","month":{"low":1130.4,"plan":1130.4,"high":1130.4},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":14.874,"servers":"","unpriced":0}'
+    - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"servers":"","unpriced":0}'
   next: Next management cluster
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
@@ -703,14 +703,14 @@
     - '{"book":"aws","month":{"low":2775.3,"plan":3360.4,"high":11439},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":38.186,"servers":"","unpriced":0}'
     - '{"book":"gcp","month":{"low":2203.2,"plan":2676.4,"high":9367.7},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":30.413,"servers":"","unpriced":0}'
     - '{"book":"azure","month":{"low":2994.1,"plan":3623.1,"high":12057},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"servers":"","unpriced":0}'
-    - '{"book":"hetzner","month":{"low":2088.4,"plan":2572.8,"high":9253.1},"upfront":{"low":0,"plan":0,"high":0},"threads":152,"perThread":16.926,"servers":"","unpriced":0}'
-    - '{"book":"oci","month":{"low":1782.4,"plan":2234.3,"high":7920.8},"upfront":{"low":0,"plan":0,"high":0},"threads":152,"perThread":14.699,"servers":"","unpriced":0}'
+    - '{"book":"hetzner","month":{"low":1598.1,"plan":1919.1,"high":6801.7},"upfront":{"low":0,"plan":0,"high":0},"threads":120,"perThread":15.992,"servers":"","unpriced":0}'
+    - '{"book":"oci","month":{"low":1256.8,"plan":1533.5,"high":5292.8},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":17.426,"servers":"","unpriced":0}'
   next: Next management cluster
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
   plan:
-    - "150 clusters and 900 machines need one management cluster: 163 × Standard_D8s_v5 and 72 × Standard_D16s_v5, totaling 2,456 vCPU and 9,824 GiB RAM. Well within all limits. Closest limit: 11,700 hosted control plane pods; a management cluster has failed at 34,320."
-    - This plan costs $93,317/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
+    - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5 and 6 × Standard_D8s_v5, totaling 1,200 vCPU and 4,800 GiB RAM. Well within all limits. Closest limit: 11,700 hosted control plane pods; a management cluster has failed at 34,320."
+    - This plan costs $46,619/month on Azure. Licenses are not included. Instances run in eastus2 (on demand).
   cost:
     - Part,Region,Kind of cost,Item,Quantity,Unit,Unit price (USD),Cost a month (USD),Paid at the start (USD),Term (months),Prices from,Price as of,Confidence,Source
     - Control plane mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
@@ -719,16 +719,16 @@
     - Control plane mc1,region-1,load balancers and gateways,"network, load-balancer",730,h,0.025,18.25,0.00,,eastus2,undated,low,price-secondary
     - Control plane mc1,region-1,load balancers and gateways,"network, nat-gateway",730,h,0.045,32.85,0.00,,eastus2,undated,low,price-secondary
     - Control plane mc1,region-1,load balancers and gateways,"network, public-address",730,h,0.005,3.65,0.00,,eastus2,undated,low,price-secondary
-    - Platform workers mc1,region-1,compute,160 × Standard_D8s_v5,116800,h,0.384,44851.20,0.00,,eastus2,2026-06-18,high,karpenter-azure
-    - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",15040,GiB-month,0.08,1203.20,0.00,,eastus2,undated,low,headroom
-    - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",160,disk-month,9.6,1536.00,0.00,,eastus2,2026,high,azure-finops
+    - Platform workers mc1,region-1,compute,3 × Standard_D8s_v5,2190,h,0.384,840.96,0.00,,eastus2,2026-06-18,high,karpenter-azure
+    - Platform workers mc1,region-1,block storage,"premium-ssd-v2, capacity",282,GiB-month,0.08,22.56,0.00,,eastus2,undated,low,headroom
+    - Platform workers mc1,region-1,block storage,"standard-ssd-e10, disk",3,disk-month,9.6,28.80,0.00,,eastus2,2026,high,azure-finops
     - Hosted control planes mc1,region-1,compute,72 × Standard_D16s_v5,52560,h,0.768,40366.08,0.00,,eastus2,2026-06-18,high,karpenter-azure
     - Hosted control planes mc1,region-1,block storage,"premium-ssd-v2, capacity",12312,GiB-month,0.08,984.96,0.00,,eastus2,undated,low,headroom
     - Hosted control planes mc1,region-1,block storage,"standard-ssd-e10, disk",72,disk-month,9.6,691.20,0.00,,eastus2,2026,high,azure-finops
     - Hosted control planes mc1,region-1,load balancers and gateways,"network, load-balancer",109500,h,0.025,2737.50,0.00,,eastus2,undated,low,price-secondary
     - 'data transfer,region-1,data transfer,"transfer, zone: etcd replication (region-1)",311.752316,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
     - 'data transfer,region-1,data transfer,"transfer, zone: cross-zone scrapes (region-1)",177.145749,GiB,0,0.00,0.00,,eastus2,2023-08,medium,azure-bandwidth'
-    - Total,,,,,,,93317.21,0.00,,,,,
+    - Total,,,,,,,46619.13,0.00,,,,,
   memo:
     title: Decision memo
     date: 2026-11-22
@@ -738,15 +738,15 @@
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 93317
-          lastMonth: 125930
-          amortizedMonthly: 93317
+          eachMonth: 46619
+          lastMonth: 79527
+          amortizedMonthly: 46619
           ownEachMonth: 0
-          allMonths: 3861900
+          allMonths: 2180800
           later: 0
-          total: 3861900
+          total: 2180800
           depreciation: 0
-          tco: 3861900
+          tco: 2180800
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -756,8 +756,8 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 163 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Today's 150 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 15,707 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 15,707 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Today's 150 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By January 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027, at 151 workload clusters"
           - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
           - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters"
@@ -770,13 +770,13 @@
           - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029, at 226 workload clusters"
           - "By July 2029: Order 5 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters"
           - "By October 2029: Order 6 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in October 2029, at 249 workload clusters"
-          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
+          - "By December 2029: Order 2 × Standard_D16s_v5 and 1 × Standard_D8s_v5. Platform worker memory runs out in December 2029, at 255 workload clusters"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
         losses:
-          site: No outage, but a shortfall of 792 vCPU at full load
+          site: No outage, but a shortfall of 368 vCPU at full load
           management-cluster: 150 clusters down; restore from backup
           region: 150 clusters down; restore from backup
         lasts: at 353 clusters
@@ -787,15 +787,15 @@
         money:
           atStart: 0
           ownAtStart: 0
-          eachMonth: 95186
-          lastMonth: 127210
-          amortizedMonthly: 95186
+          eachMonth: 48785
+          lastMonth: 80812
+          amortizedMonthly: 48785
           ownEachMonth: 0
-          allMonths: 3920300
+          allMonths: 2249900
           later: 0
-          total: 3920300
+          total: 2249900
           depreciation: 0
-          tco: 3920300
+          tco: 2249900
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -805,8 +805,8 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 6 × Standard_D4s_v5, 162 × Standard_D8s_v5 and 74 × Standard_D16s_v5. Today's 150 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 15,742 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 15,742 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "Now: Launch 6 × Standard_D4s_v5, 6 × Standard_D8s_v5 and 74 × Standard_D16s_v5. Today's 150 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,494 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,494 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
           - "By February 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 152 workload clusters"
           - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
           - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters"
@@ -825,7 +825,7 @@
         managedAfter:
           - site
         losses:
-          site: No outage, but a shortfall of 800 vCPU at full load
+          site: No outage, but a shortfall of 384 vCPU at full load
           management-cluster: 75 clusters down; restore from backup
           region: 150 clusters down; restore from backup
         lasts: at 705 clusters
@@ -836,7 +836,7 @@
     warnings:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
     missesRequirements: false
-    decision: "Approve the selected design without failover capacity, and launch 163 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Growth requires another step by January 2027: order 3 × Standard_D16s_v5."
+    decision: "Approve the selected design without failover capacity, and launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Growth requires another step by January 2027: order 3 × Standard_D16s_v5."
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
@@ -851,7 +851,7 @@
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
       - Choose which cloud region's prices apply to region-1. Until you do, the plan uses prices from eastus2 (Virginia).
       - Measure p99 fsync latency before you rely on these disks. The provider does not publish write latency for the disks selected for mc1-control-plane, mc1-platform and mc1-hosted-control-planes.
-      - 5.4% of the cost is based on estimated prices.
+      - 8.2% of the cost is based on estimated prices.
       - "Excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
@@ -1002,10 +1002,10 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $3,861,925. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $58,356 higher."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,180,794. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $69,064 higher."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
-    - No outage, but a shortfall of 792 vCPU at full load
+    - No outage, but a shortfall of 368 vCPU at full load
     - 150 clusters down; restore from backup
     - 150 clusters down; restore from backup
   layouts:
@@ -1017,7 +1017,7 @@
     - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
     - Put the API servers behind a load balancer that tolerates a node failure. Keep the round-trip time between etcd members within 1 ms.
     - Set the quota to 8 GiB, the heartbeat interval to 100 ms and the election timeout to 1,000 ms. Keep the default snapshot count and compaction settings.
-    - "3 control plane nodes (at least 5 vCPU and 20 GiB each) and 160 workers. Total: 235 nodes, 2,447 vCPU and 9,788 GiB RAM."
+    - "3 control plane nodes (at least 5 vCPU and 20 GiB each) and 3 workers. Total: 78 nodes, 1,191 vCPU and 4,764 GiB RAM."
     - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 IOPS and a WAL fsync p99 below 10 ms.
     - Deploy 1 set of controllers per management cluster. Each additional set runs in a separate namespace, with its own --namespace flag and lease. Only one set serves the webhooks.
     - Create a FlowSchema that matches the controllers' service accounts and all Cluster API groups. Assign it a priority level with more seats than the controllers had before.
@@ -1052,12 +1052,12 @@
     - The Limits page shows the next bottleneck.
   limits: []
   books:
-    - '{"book":"onprem","month":{"low":13945,"plan":18866,"high":38553},"upfront":{"low":566100,"plan":765900,"high":1565100},"threads":5888,"perThread":3.2042,"servers":"23 new servers with 128 cores","unpriced":0}'
-    - '{"book":"aws","month":{"low":57842,"plan":82263,"high":168210},"upfront":{"low":0,"plan":0,"high":0},"threads":2456,"perThread":33.495,"servers":"","unpriced":0}'
-    - '{"book":"gcp","month":{"low":46598,"plan":65889,"high":133920},"upfront":{"low":0,"plan":0,"high":0},"threads":2456,"perThread":26.828,"servers":"","unpriced":0}'
-    - '{"book":"azure","month":{"low":65424,"plan":93317,"high":190890},"upfront":{"low":0,"plan":0,"high":0},"threads":2456,"perThread":37.996,"servers":"","unpriced":0}'
-    - '{"book":"hetzner","month":{"low":34754,"plan":47490,"high":79701},"upfront":{"low":0,"plan":0,"high":0},"threads":3480,"perThread":13.647,"servers":"","unpriced":0}'
-    - '{"book":"oci","month":{"low":35343,"plan":52812,"high":84350},"upfront":{"low":0,"plan":0,"high":0},"threads":3480,"perThread":15.176,"servers":"","unpriced":0}'
+    - '{"book":"onprem","month":{"low":9063.3,"plan":9818.5,"high":20015},"upfront":{"low":352800,"plan":382200,"high":779100},"threads":3328,"perThread":2.9503,"servers":"26 new servers with 64 cores","unpriced":0}'
+    - '{"book":"aws","month":{"low":38097,"plan":41473,"high":82992},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":34.561,"servers":"","unpriced":0}'
+    - '{"book":"gcp","month":{"low":31012,"plan":33692,"high":66655},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":28.077,"servers":"","unpriced":0}'
+    - '{"book":"azure","month":{"low":42818,"plan":46619,"high":93325},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":38.849,"servers":"","unpriced":0}'
+    - '{"book":"hetzner","month":{"low":23668,"plan":25779,"high":51831},"upfront":{"low":0,"plan":0,"high":0},"threads":1224,"perThread":21.061,"servers":"","unpriced":0}'
+    - '{"book":"oci","month":{"low":18901,"plan":20695,"high":42759},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":17.246,"servers":"","unpriced":0}'
   next: Next management cluster
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 measured: "325 of 328 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 146 were used to calibrate the model and 45 are only for reference."

@@ -17,7 +17,7 @@ export default async function setup(): Promise<void> {
   downloadHetznerSource();
 }
 
-async function findEnvironmentProblem(): Promise<string | undefined> {
+async function findEnvironmentProblem(): Promise<string | null> {
   if (process.platform !== "linux") return "it reads /proc, which only Linux has";
   const freeGiB = freemem() / 2 ** 30;
   if (freeGiB < MIN_FREE_GIB) return `it needs ${MIN_FREE_GIB} GiB of memory, and ${freeGiB.toFixed(1)} GiB are free`;

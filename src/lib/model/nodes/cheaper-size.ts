@@ -18,7 +18,7 @@ import {countNodesForTotalLoad} from "./pool-load.js";
 
 type NodeCountAndShape = CpuAndMemory<Operand> & {readonly nodes: Operand};
 
-/** Pools within this factor of the lowest cost count as equally cheap. The usual size wins, and then fewer nodes. */
+/** Pools within this factor of the lowest cost count as equally cheap. Among them, the size closest to the usual one wins. */
 const COST_TOLERANCE = 1.08;
 
 const resources = ["vcpu", "memoryGiB"] as const;
@@ -55,7 +55,8 @@ export function findCheaperNodeSize(
   };
 
   return branchOnNestedModelValues(values, ({usual, floor, largestPod, reserved, vendorTotal, minNodes}) => {
-    const budget = (usual.nodes * (offers.find((offer) => holds(offer, usual))?.price ?? 0)) / COST_TOLERANCE;
+    const usualPrice = offers.find((offer) => holds(offer, usual))?.price ?? 0;
+    const budget = (usual.nodes * usualPrice) / COST_TOLERANCE;
     const fewestNodes = (offer: NodeOffer) =>
       Math.max(
         floor.nodes,
@@ -78,7 +79,7 @@ export function findCheaperNodeSize(
     if (lowest >= budget) return undefined;
     return least(
       pools.filter(({cost}) => cost <= COST_TOLERANCE * lowest),
-      ({nodes}) => nodes
+      ({offer}) => Math.abs(Math.log(offer.price / usualPrice))
     )?.offer;
   });
 }
