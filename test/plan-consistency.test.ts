@@ -187,10 +187,11 @@ describe("fleet growth", () => {
             current[0] === managementClusters && (isProportional || managementClusters < 3)
               ? current
               : current.slice(0, 1);
-          // With N+1, another number of nodes can need less in total.
-          const factor = current[1] === previous[1] ? 1 : 0.75;
+          // With N+1, another number of nodes can need less in total. They can also be of a cheaper size, which has half
+          // as much of the resource that the load does not need.
+          const lowestShares = current[1] === previous[1] ? [1, 1, 1, 1, 1] : [1, 0, 0.5, 0.5, 0.75];
           for (const [index, figure] of figures.entries())
-            if (index !== 1) expect(figure).toBeGreaterThanOrEqual((index ? factor : 1) * (previous[index] ?? 0));
+            expect(figure).toBeGreaterThanOrEqual((lowestShares[index] ?? 1) * (previous[index] ?? 0));
           compared++;
           previous = current;
         }

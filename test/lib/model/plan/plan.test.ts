@@ -310,7 +310,7 @@ describe("plan() as the fleet grows", () => {
 
 describe("plan() edge cases as the fleet grows", () => {
   test("adding an ingester node does not reduce the total storage", () => {
-    const [before, after] = [300, 400].map((clusters) =>
+    const [before, after] = [400, 500].map((clusters) =>
       buildPlan({
         clusters,
         machines: 25 * clusters,

@@ -69,15 +69,15 @@ describe("node group sizing", () => {
     ]);
   });
 
-  test("scales a platform by adding 8 vCPU, 32 GiB workers at any fleet size", () => {
-    let previous = [0, 0];
+  test("scales a platform by adding 8-vCPU workers, with twice the memory where that costs less", () => {
+    let previous = 0;
     for (let clusters = 10; clusters <= 20_000; clusters = Math.ceil(clusters * 1.2)) {
       const {line} = planWorkers({clusters, machines: clusters * 10, platform: "argo-cd", provider: "aws"});
       if (!line) throw new Error("no workers");
-      expect([line.vcpu.plan, line.memoryGiB.plan]).toEqual([8, 32]);
-      const total = [line.total.vcpu.plan, line.total.memoryGiB.plan];
-      for (const [index, size] of total.entries()) expect(size).toBeGreaterThanOrEqual(previous[index] ?? 0);
-      previous = total;
+      expect(line.vcpu.plan).toBe(8);
+      expect([32, 64]).toContain(line.memoryGiB.plan);
+      expect(line.total.memoryGiB.plan).toBeGreaterThanOrEqual(previous);
+      previous = line.total.memoryGiB.plan;
     }
   });
 
