@@ -16,7 +16,7 @@ const clusterTests = "test/cluster/**";
  */
 const nativeModel = process.argv.includes("run") && {
   execArgv: ["--import", fileURLToPath(new URL("scripts/register-typescript.js", import.meta.url))],
-  server: {deps: {external: [/\/src\/(lib|data|system)\/.*\.ts$/]}}
+  server: {deps: {external: [/\/src\/(lib|cli|operations|importers|evidence|data|system)\/.*\.ts$/]}}
 };
 
 /** The timeouts only catch a hang: a busy machine can take ten times as long and should still pass. */

@@ -1,17 +1,18 @@
 // Uses the model to predict the memory, duration and tuned flags of a lab run before it starts.
 
 import {sum} from "d3";
-import {type LabFleet, labFleetToScenario} from "../src/data/evidence/lab-fleet.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
-import {loadCatalog, loadConfigTables} from "../src/lib/inputs/catalog/load.js";
+import {type LabFleet, labFleetToScenario} from "../src/evidence/lab-fleet.js";
+import {loadCatalog} from "../src/lib/inputs/catalog/load.js";
 import {getLoadCoefficientRow} from "../src/lib/model/base/context.js";
 import {initialReconcileSecondsFormula} from "../src/lib/model/placement/recovery-time.js";
 import {plan} from "../src/lib/model/plan/plan.js";
-import type {ConfigSettingWithRationale} from "../src/lib/operations/config/config-file.js";
-import {computeApiServerFlags} from "../src/lib/operations/config/control-plane.js";
-import {listControllersWithPlannedSettings} from "../src/lib/operations/config/controllers/settings.js";
-import {formatFlagArgument, omitDefaultSettings} from "../src/lib/operations/config/flags.js";
-import {resolveTargetComponentVersions} from "../src/lib/operations/config/versions.js";
+import type {ConfigSettingWithRationale} from "../src/operations/config/config-file.js";
+import {computeApiServerFlags} from "../src/operations/config/control-plane.js";
+import {listControllersWithPlannedSettings} from "../src/operations/config/controllers/settings.js";
+import {formatFlagArgument, omitDefaultSettings} from "../src/operations/config/flags.js";
+import {loadConfigTables} from "../src/operations/config/load-tables.js";
+import {resolveTargetComponentVersions} from "../src/operations/config/versions.js";
 
 const library = await loadCatalog(readDataFile);
 const {catalog} = library;

@@ -3,7 +3,7 @@
 import {cpus, freemem, tmpdir} from "node:os";
 import {setTimeout as sleep} from "node:timers/promises";
 import {greatest, sum} from "d3";
-import type {LabFleet} from "../src/data/evidence/lab-fleet.js";
+import type {LabFleet} from "../src/evidence/lab-fleet.js";
 import {formatCount, formatDuration} from "../src/lib/common/text/format.js";
 import {
   estimateLabDurations,

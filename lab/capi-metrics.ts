@@ -3,7 +3,7 @@
 import {existsSync, writeFileSync} from "node:fs";
 import {cpus} from "node:os";
 import {sum} from "d3";
-import type {CapiMeasurementRow} from "../src/data/evidence/lab-schemas.js";
+import type {CapiMeasurementRow} from "../src/evidence/lab-schemas.js";
 import type {LabManagementCluster} from "./cluster-api.js";
 import type {EtcdKeyValue} from "./etcd.js";
 import type {ServerProcess} from "./processes.js";

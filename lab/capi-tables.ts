@@ -4,7 +4,7 @@ import {existsSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {csvFormat, csvParse, sum} from "d3";
 import type {z} from "zod";
-import type {LabFleet} from "../src/data/evidence/lab-fleet.js";
+import type {LabFleet} from "../src/evidence/lab-fleet.js";
 import {
   type CapiMeasurementRow,
   type CapiObjectsRow,
@@ -12,7 +12,7 @@ import {
   capiMeasurementRowSchema,
   capiObjectsRowSchema,
   capiRunRowSchema
-} from "../src/data/evidence/lab-schemas.js";
+} from "../src/evidence/lab-schemas.js";
 import {formatAlignedTable, formatPercent} from "../src/lib/common/text/format.js";
 import {parseDataTable} from "../src/lib/inputs/catalog/read-table.js";
 import type {LabMeasurement, StoredKindStats} from "./capi-metrics.js";

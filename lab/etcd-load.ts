@@ -3,8 +3,8 @@
 import {setTimeout as sleep} from "node:timers/promises";
 import {quantile, sum} from "d3";
 import type {z} from "zod";
-import type {etcdLoadRowSchema} from "../src/data/evidence/lab-schemas.js";
 import {loadBuiltInTables} from "../src/data/tables.js";
+import type {etcdLoadRowSchema} from "../src/evidence/lab-schemas.js";
 import {listProviderObjectKinds} from "../src/lib/model/base/context.js";
 import {type EtcdClient, startEtcd} from "./etcd.js";
 import {forEachConcurrently, type LabWorkspace} from "./processes.js";

@@ -107,7 +107,7 @@ const commonModelModules = [
   "lib/analyses/compare/assumptions",
   "lib/analyses/compare/comparison",
   "lib/inputs/scenario/file",
-  "lib/model/plan/summary",
+  "lib/notices/summary",
   "lib/outputs/bom"
 ];
 

@@ -1,6 +1,10 @@
-// Starts the CLI, and connects the commands in lib/cli to the file system and the standard streams.
+// Starts the CLI, and connects the commands in src/cli to the file system and the standard streams.
 
 import {join, resolve} from "node:path";
+import {parseArguments} from "./cli/arguments.js";
+import type {CliEnvironment, LineStreamedCommandOutput} from "./cli/environment.js";
+import {getExitCode} from "./cli/exit-codes.js";
+import {runCliCommand} from "./cli/run.js";
 import {
   loadBuiltInConfigTables,
   loadBuiltInHealthCheckTables,
@@ -8,12 +12,8 @@ import {
   loadBuiltInTables,
   readHelpTemplate
 } from "./data/tables.js";
-import {parseArguments} from "./lib/cli/arguments.js";
-import type {CliEnvironment, LineStreamedCommandOutput} from "./lib/cli/environment.js";
-import {getExitCode} from "./lib/cli/exit-codes.js";
-import {runCliCommand} from "./lib/cli/run.js";
 import {escapeControlCharacters, getErrorMessage} from "./lib/common/text/parse.js";
-import type {ConfigFile} from "./lib/operations/config/config-file.js";
+import type {ConfigFile} from "./operations/config/config-file.js";
 import {describeFileError} from "./system/file-failure.js";
 import {runSweepInParallel} from "./system/parallel-sweep.js";
 import {readCsvOrSpreadsheetFile, readInputFile, STDIN_FILE_NAME} from "./system/read-file.js";
@@ -35,7 +35,7 @@ async function main(args: readonly string[]): Promise<void> {
 
   const command = parseArguments(args, {isTerminal: process.stdout.isTTY});
   if (command.name === "help") {
-    const {formatHelp: helpText} = await import("./lib/cli/help.js");
+    const {formatHelp: helpText} = await import("./cli/help.js");
     return writeToStdout([helpText(readHelpTemplate(), command.positionals[0])]);
   }
 

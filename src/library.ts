@@ -26,9 +26,9 @@ import {
 } from "./lib/inputs/scenario/scenario.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
 import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
-import {findUnknownQuotaName} from "./lib/model/plan/open-quotas.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
+import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
 import type {BomRow, DesignRow, ForecastRow, SweepRow} from "./lib/outputs/notebook-rows.js";
 import {toBomRows, toDesignRows, toForecastRows, toSweepRow} from "./lib/outputs/notebook-rows.js";
 import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";

@@ -11,8 +11,8 @@ import {formatCount, formatNumber, formatUsd} from "../src/lib/common/text/forma
 import type {PriceBookId} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
-import {describePlanCost, formatPlanHeadline} from "../src/lib/model/plan/headline.js";
 import {getPlanHardwareTotals, plan} from "../src/lib/model/plan/plan.js";
+import {describePlanCost, formatPlanHeadline} from "../src/lib/notices/headline.js";
 import {formatForecastReport} from "../src/lib/outputs/growth.js";
 import {buildPlanFile, formatDetailedBomCsv} from "../src/lib/outputs/plan.js";
 import {formatPlanReport} from "../src/lib/outputs/plan-text.js";

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {parseArguments} from "../src/lib/cli/arguments.js";
-import {runCliCommand} from "../src/lib/cli/run.js";
+import {parseArguments} from "../src/cli/arguments.js";
+import {runCliCommand} from "../src/cli/run.js";
 import {type FieldKey, fieldKeys, scenarioFields, toFlagName} from "../src/lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";

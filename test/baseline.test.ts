@@ -1,12 +1,12 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {parseArguments} from "../src/lib/cli/arguments.js";
-import {getExitCode} from "../src/lib/cli/exit-codes.js";
-import {runCliCommand} from "../src/lib/cli/run.js";
+import {parseArguments} from "../src/cli/arguments.js";
+import {getExitCode} from "../src/cli/exit-codes.js";
+import {runCliCommand} from "../src/cli/run.js";
 import {getErrorMessage} from "../src/lib/common/text/parse.js";
 import {plan} from "../src/lib/model/plan/plan.js";
-import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import {formatPlanReport} from "../src/lib/outputs/plan-text.js";
+import type {ConfigFile} from "../src/operations/config/config-file.js";
 import {readInputFile} from "../src/system/read-file.js";
 import {renderPageAnswers} from "./support/answers.js";
 import {cliFiles} from "./support/cli-files.js";

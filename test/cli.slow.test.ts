@@ -3,7 +3,7 @@ import {existsSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {fileURLToPath} from "node:url";
 import {describe, expect, test} from "vitest";
-import {concurrentJob, fioFile, fioJob} from "./lib/operations/health-check/fio-results.js";
+import {concurrentJob, fioFile, fioJob} from "./operations/health-check/fio-results.js";
 import {headroom} from "./support/headroom.js";
 import {tempDirForTest} from "./support/temporary.js";
 

@@ -1,8 +1,8 @@
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, test} from "vitest";
+import {explain} from "../src/lib/analyses/explain/explain.js";
 import {compileFormula, evaluateFormula} from "../src/lib/common/engine/formula-compiler.js";
-import {explain} from "../src/lib/model/plan/explain.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import {commandOutput} from "./support/cli-files.js";
 import {helpText} from "./support/help.js";

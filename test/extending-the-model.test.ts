@@ -6,17 +6,19 @@ import {build, type Plugin} from "esbuild";
 import {describe, expect, test} from "vitest";
 import {generateNamesModule, listProviderDirectories, NAMES_MODULE_PATH} from "../scripts/names.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
-import {loadCatalog, loadConfigTables} from "../src/lib/inputs/catalog/load.js";
+import {loadCatalog} from "../src/lib/inputs/catalog/load.js";
 import type {PriceBookId} from "../src/lib/inputs/catalog/price-books.js";
 import type {DataFileReader} from "../src/lib/inputs/catalog/read-table.js";
+import {loadConfigTables} from "../src/operations/config/load-tables.js";
 import {library} from "./support/library.js";
 
 const modules = [
-  "inputs/catalog/load",
-  "inputs/catalog/price-tables",
-  "inputs/scenario/link",
-  "model/plan/plan",
+  "lib/inputs/catalog/load",
+  "lib/inputs/catalog/price-tables",
+  "lib/inputs/scenario/link",
+  "lib/model/plan/plan",
   "operations/config/files",
+  "operations/config/load-tables",
   "operations/config/versions",
   "operations/config/check/check"
 ];
@@ -25,9 +27,10 @@ type Model = typeof import("../src/lib/inputs/catalog/load.js") &
   typeof import("../src/lib/inputs/catalog/price-tables.js") &
   typeof import("../src/lib/inputs/scenario/link.js") &
   typeof import("../src/lib/model/plan/plan.js") &
-  typeof import("../src/lib/operations/config/files.js") &
-  typeof import("../src/lib/operations/config/versions.js") &
-  typeof import("../src/lib/operations/config/check/check.js");
+  typeof import("../src/operations/config/files.js") &
+  typeof import("../src/operations/config/load-tables.js") &
+  typeof import("../src/operations/config/versions.js") &
+  typeof import("../src/operations/config/check/check.js");
 
 /** Bundles and imports the model with one source file edited. */
 async function modelWith(file: string, edit: (text: string) => string): Promise<Model> {
@@ -37,7 +40,7 @@ async function modelWith(file: string, edit: (text: string) => string): Promise<
     setup: ({onLoad}) =>
       onLoad({filter: new RegExp(`${file}$`)}, ({path}) => ({contents: edit(readFileSync(path, "utf8")), loader: "ts"}))
   };
-  const contents = modules.map((name) => `export * from "./src/lib/${name}.js";`).join("\n");
+  const contents = modules.map((name) => `export * from "./src/${name}.js";`).join("\n");
   const options = {bundle: true, format: "esm", platform: "node", packages: "external"} as const;
   await build({...options, stdin: {contents, resolveDir: "."}, outfile, plugins: [edited]});
   return import(outfile).finally(() => rmSync(outfile));

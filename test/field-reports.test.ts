@@ -1,13 +1,14 @@
 import {describe, expect, test} from "vitest";
-import {compare} from "../src/data/evidence/compare.js";
-import {constant, predict} from "../src/data/evidence/measured.js";
+import {compare} from "../src/evidence/compare.js";
+import {constant, predict} from "../src/evidence/measured.js";
 import {analyzeZoneClusterAndRegionOutages} from "../src/lib/analyses/failure/failure.js";
 import {variadicProductFormula} from "../src/lib/common/engine/common-formulas.js";
 import {buildLowLikelyHigh, type LowLikelyHigh, type LowPlanHigh} from "../src/lib/common/engine/estimates.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {apiServerCacheHeapMBFormula} from "../src/lib/model/demand/demand.js";
 import {plan} from "../src/lib/model/plan/plan.js";
-import {generateConfigFiles} from "../src/lib/operations/config/files.js";
+import {listNotices} from "../src/lib/notices/plan-notices.js";
+import {generateConfigFiles} from "../src/operations/config/files.js";
 import {fleetContextFor} from "./support/fleet-context.js";
 import {catalog, reference} from "./support/library.js";
 
@@ -166,7 +167,7 @@ describe("the model, compared with public reports from production,", () => {
   });
 
   test("reserves 20 surge machines to upgrade 10 clusters (EKS Anywhere#3522)", () => {
-    const {notices} = plan({clusters: 10, machines: 100, provider: "vsphere"}, catalog);
+    const notices = listNotices(plan({clusters: 10, machines: 100, provider: "vsphere"}, catalog));
     expect(notices.find(({code}) => code === "managers-upgrade")?.message).toContain(
       "Reserve surge capacity for 20 machines"
     );
@@ -242,10 +243,10 @@ describe("the planner, given a publicly reported problem,", () => {
       /excludes stalled restores.* four days/
     ]
   ])("warns about the problem reported in %s", (_, input, code, pattern) => {
-    const listNotices = (fleet: ScenarioInput) =>
-      plan(fleet, catalog).notices.flatMap((notice) => (notice.code === code ? notice.message : []));
-    expect(listNotices(input)).toContainEqual(expect.stringMatching(pattern));
-    expect(listNotices({...gitops, clusters: 8})).toEqual([]);
+    const listMessages = (fleet: ScenarioInput) =>
+      listNotices(plan(fleet, catalog)).flatMap((notice) => (notice.code === code ? notice.message : []));
+    expect(listMessages(input)).toContainEqual(expect.stringMatching(pattern));
+    expect(listMessages({...gitops, clusters: 8})).toEqual([]);
   });
 
   test("warns against restoring with Velero (Cluster API#3770 and #5957)", () => {

@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {getProviderMetadata} from "../src/lib/inputs/catalog/vocabulary.js";
-import {checkFlagUse} from "../src/lib/operations/config/check/check.js";
-import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
+import {checkFlagUse} from "../src/operations/config/check/check.js";
+import {computeNominalApfSeats} from "../src/operations/config/control-plane.js";
 import {
   findFlagDefault,
   findFlagDefinitionForVersion,
   isFlagDeprecated,
   isFlagSupportedInVersion
-} from "../src/lib/operations/config/flags.js";
+} from "../src/operations/config/flags.js";
 import golden from "./golden/config.json" with {type: "json"};
 import {newest, tables} from "./support/config-context.js";
 import {catalog} from "./support/library.js";

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {observabilityMemoryGB} from "../src/data/evidence/systems.js";
+import {observabilityMemoryGB} from "../src/evidence/systems.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {metricSeriesMemoryGBFormula, prometheusDiskGBFormula} from "../src/lib/model/demand/demand.js";
 import {objectStorageTBFormula} from "../src/lib/model/demand/long-term-metrics.js";

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {observabilityMemoryGB} from "../src/data/evidence/systems.js";
+import {observabilityMemoryGB} from "../src/evidence/systems.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import golden from "./golden/peers.json" with {type: "json"};
 import {catalog, reference} from "./support/library.js";

@@ -1,13 +1,14 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {explain} from "../src/lib/analyses/explain/explain.js";
 import type {LowPlanHigh} from "../src/lib/common/engine/estimates.js";
 import {toNumberBranchingOnSamples} from "../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import type {Explanation} from "../src/lib/model/base/explanation.js";
-import {explain} from "../src/lib/model/plan/explain.js";
 import {type Plan, plan} from "../src/lib/model/plan/plan.js";
 import {splitBomUsageIntoCapiAndPlatform} from "../src/lib/model/plan/roll-up.js";
+import {listNotices} from "../src/lib/notices/plan-notices.js";
 import {formatDetailedBomCsv} from "../src/lib/outputs/plan.js";
 import {catalog, reference} from "./support/library.js";
 import {scenario} from "./support/scenarios.js";
@@ -184,7 +185,7 @@ describe("platform sizing", () => {
         for (const key of ["vcpu", "memoryGiB"] as const) {
           const nodes = managementLines.reduce((sum, {total}) => sum + total[key].plan, 0);
           // This notice means that even the largest nodes are too small.
-          const hasWarning = planned.notices.some(({code}) => code === "nodes-too-small");
+          const hasWarning = listNotices(planned).some(({code}) => code === "nodes-too-small");
           if (!hasWarning) expect(sumUsage(parts, key)).toBeLessThanOrEqual(nodes);
         }
       }),
@@ -231,7 +232,7 @@ describe("platform sizing", () => {
 
   test("warns when the fleet exceeds the platform's published or measured scale", () => {
     const codes = (input: ScenarioInput) =>
-      planOf({layout: "single", managementClusters: 1, ...input}).notices.flatMap(({code, message}) =>
+      listNotices(planOf({layout: "single", managementClusters: 1, ...input})).flatMap(({code, message}) =>
         code.startsWith("platform-") ? [message] : []
       );
     expect(codes({clusters: 60})).toEqual([]);

@@ -8,11 +8,11 @@ const LIB = "src/lib";
 /** Layers are listed from lowest to highest. A directory can import only from itself and from earlier layers. */
 type Layers = readonly (readonly string[])[];
 
-const libLayers: Layers = [["common"], ["inputs"], ["model"], ["analyses"], ["outputs"], ["operations"], ["cli"]];
+const libLayers: Layers = [["common"], ["inputs"], ["model"], ["notices"], ["analyses"], ["outputs"]];
 
 const layersByGroup = {
   common: [["engine", "text"]],
-  inputs: [["tiers"], ["catalog"], ["scenario"], ["lists"]],
+  inputs: [["tiers"], ["catalog"], ["scenario"]],
   model: [
     ["base"],
     ["demand"],
@@ -26,7 +26,7 @@ const layersByGroup = {
     ["plan"]
   ],
   analyses: [
-    ["failure"],
+    ["explain", "failure"],
     ["bom"],
     ["hardware"],
     ["layout"],
@@ -43,15 +43,19 @@ describe("src/lib", () => {
     expect(listDirectories(LIB)).toEqual(libLayers.flat().sort());
   });
 
-  test("imports values and types only from lower layers", () => {
+  test("imports values and types only from its own lower layers", () => {
     expect(libImports.length).toBeGreaterThan(1_000); // Guards against an import reader that finds nothing.
     expect(findViolations(libImports, LIB, libLayers)).toEqual([]);
   });
 
   test("has no import cycles", () => {
-    const graph = new Map<string, string[]>(sourceFiles(LIB).map((file) => [file, []]));
-    for (const {file, target} of libImports) graph.get(file)?.push(target.replace(/\.js$/, ".ts"));
-    expect(findCyclicModules(graph)).toEqual([]);
+    expect(findCyclicModules(buildImportGraph(LIB))).toEqual([]);
+  });
+});
+
+describe("src/components", () => {
+  test("has no import cycles", () => {
+    expect(findCyclicModules(buildImportGraph("src/components"))).toEqual([]);
   });
 });
 
@@ -132,6 +136,12 @@ describe("findCyclicModules", () => {
 
 function readImports(directory: string): Import[] {
   return sourceFiles(directory).flatMap((file) => parseImports(file, readFileSync(file, "utf8")));
+}
+
+function buildImportGraph(directory: string): Map<string, string[]> {
+  const graph = new Map<string, string[]>(sourceFiles(directory).map((file) => [file, []]));
+  for (const {file, target} of readImports(directory)) graph.get(file)?.push(target.replace(/\.js$/, ".ts"));
+  return graph;
 }
 
 function listDirectories(parent: string): string[] {

@@ -8,10 +8,10 @@ import {managementLayoutIds, type ScenarioInput} from "../src/lib/inputs/scenari
 import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
 import {controllerRestartMinutesFormula} from "../src/lib/model/demand/controllers.js";
 import {findNumericPerformanceTarget} from "../src/lib/model/demand/targets.js";
-import {formatPlanHeadline} from "../src/lib/model/plan/headline.js";
 import {type Plan, plan} from "../src/lib/model/plan/plan.js";
-import {createChecklistPlaceholderResolver} from "../src/lib/operations/checklists/values.js";
-import {computeEtcdFlags} from "../src/lib/operations/config/control-plane.js";
+import {formatPlanHeadline} from "../src/lib/notices/headline.js";
+import {createChecklistPlaceholderResolver} from "../src/operations/checklists/values.js";
+import {computeEtcdFlags} from "../src/operations/config/control-plane.js";
 import {contextFor} from "./support/config-context.js";
 import {catalog, operations, pricedCatalog} from "./support/library.js";
 import {scenarioPresets} from "./support/presets.js";

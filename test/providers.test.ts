@@ -5,8 +5,9 @@ import {type ScenarioInput, scenarioFields} from "../src/lib/inputs/scenario/fie
 import {parseFieldText} from "../src/lib/inputs/scenario/parse.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../src/lib/model/rollout/rollout.js";
-import {generateConfigFiles} from "../src/lib/operations/config/files.js";
-import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../src/lib/operations/health-check/snapshot.js";
+import {listNotices} from "../src/lib/notices/plan-notices.js";
+import {generateConfigFiles} from "../src/operations/config/files.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../src/operations/health-check/snapshot.js";
 import {formatSnapshot, lines} from "./support/cluster-snapshot.js";
 import {fleetContextFor} from "./support/fleet-context.js";
 import {catalog, pricedCatalog, verify} from "./support/library.js";
@@ -49,7 +50,9 @@ describe("provider selection", () => {
     const bought = (of: typeof other) => [of?.totals.vcpu.plan, of?.totals.memoryGiB.plan, of?.cost?.month.plan];
     expect(bought(other)).toEqual(bought(vsphere));
     expect(bought(other)).not.toContain(undefined);
-    expect(other?.notices.find(({code}) => code === "provider-not-counted")).toMatchObject({level: "warning"});
+    expect(listNotices(other ?? expect.unreachable()).find(({code}) => code === "provider-not-counted")).toMatchObject({
+      level: "warning"
+    });
   });
 
   test("omits provider-specific configuration for an unlisted provider", () => {
@@ -70,7 +73,7 @@ describe("the model for Hetzner and Oracle Cloud (OCI)", () => {
     ]);
     // Each node is looked up every 5 minutes.
     expect(apiCallQuota(3)?.endsAt).toBeLessThanOrEqual(3_600 / 12 / 20);
-    expect(planFleet(30).notices.find(({code}) => code === "quotas")?.message).toMatch(
+    expect(listNotices(planFleet(30)).find(({code}) => code === "quotas")?.message).toMatch(
       /across 3 \w+s \(the limit is 3,600 API calls per hour/
     );
   });

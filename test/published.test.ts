@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {parseArguments} from "../src/lib/cli/arguments.js";
-import {runCliCommand} from "../src/lib/cli/run.js";
+import {parseArguments} from "../src/cli/arguments.js";
+import {runCliCommand} from "../src/cli/run.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {explain, plan, planJson, risk} from "../src/library.js";

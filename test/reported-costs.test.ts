@@ -10,8 +10,9 @@ import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
 import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/model/cost/cost.js";
 import {loadCustomPriceBook} from "../src/lib/model/cost/custom-price-book.js";
 import {selectItems} from "../src/lib/model/cost/line-items.js";
-import {describePlanCost} from "../src/lib/model/plan/headline.js";
 import {plan} from "../src/lib/model/plan/plan.js";
+import {describePlanCost} from "../src/lib/notices/headline.js";
+import {listNotices} from "../src/lib/notices/plan-notices.js";
 import {catalog, pricedCatalogs} from "./support/library.js";
 import {aws, onprem} from "./support/price-books.js";
 
@@ -23,7 +24,7 @@ function priced(input: ScenarioInput, prices?: PriceBook) {
   if (!cost) throw new Error("no cost");
   const lines = (id: RegExp) => cost.lines.filter((line) => id.test(line.id));
   const usd = (id: RegExp, bound: LowPlanHighKey = "plan") => sum(lines(id), ({month}) => month[bound]);
-  const said = (code: string) => planned.notices.find((notice) => notice.code === code)?.message;
+  const said = (code: string) => listNotices(planned).find((notice) => notice.code === code)?.message;
   return {planned, cost, lines, usd, said};
 }
 

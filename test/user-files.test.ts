@@ -2,14 +2,14 @@
 
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
+import {parseArguments} from "../src/cli/arguments.js";
+import {runCliCommand} from "../src/cli/run.js";
 import {parseComparisonQuery} from "../src/lib/analyses/compare/link.js";
-import {parseArguments} from "../src/lib/cli/arguments.js";
-import {runCliCommand} from "../src/lib/cli/run.js";
 import {parseSavedScenarios, parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {parseSavedScenarioQuery} from "../src/lib/inputs/scenario/link.js";
 import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../src/lib/model/plan/plan.js";
-import type {FlagValidationResult} from "../src/lib/operations/config/check/check.js";
+import type {FlagValidationResult} from "../src/operations/config/check/check.js";
 import {cliFiles} from "./support/cli-files.js";
 import {catalog} from "./support/library.js";
 

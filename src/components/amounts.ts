@@ -18,7 +18,7 @@ import {
   readUploadedBytes
 } from "./files.js";
 import {loadInventoryImportTables} from "./lists.js";
-import {changeScenario} from "./scenario.js";
+import {changeScenario} from "./state/page.js";
 import {fetchPriceBook} from "./state/prices.js";
 import {deleteSavedPriceBook, savePriceBook} from "./state/storage.js";
 import {setUrlParameter} from "./state/url-parameters.js";
@@ -139,7 +139,7 @@ export function createPriceBookImportExportButtons(input: ScenarioInput, book: P
         import("../lib/model/cost/custom-price-book.js"),
         import("../lib/model/cost/price-table.js"),
         import("../lib/common/text/table-file.js"),
-        import("../lib/inputs/lists/quote.js"),
+        import("../importers/quote.js"),
         fetchPriceBook(book.id)
       ]);
 

@@ -23,7 +23,7 @@ import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.j
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
-import {describeServersToOrder} from "../lib/model/plan/headline.js";
+import {describeServersToOrder} from "../lib/notices/headline.js";
 import {formatBomAsCsv} from "../lib/outputs/bom.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
 import {

@@ -2,6 +2,7 @@
 
 import {groups} from "d3-array";
 import {html} from "htl";
+import {explain} from "../lib/analyses/explain/explain.js";
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
@@ -14,7 +15,6 @@ import {
 } from "../lib/inputs/scenario/link.js";
 import {findOverridableScenarioEntry} from "../lib/inputs/scenario/overrides/targets.js";
 import type {Explanation} from "../lib/model/base/explanation.js";
-import {explain} from "../lib/model/plan/explain.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {createOverrideEditor} from "./override-editor.js";

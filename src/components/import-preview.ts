@@ -1,15 +1,15 @@
 // Previews an imported file before it changes the plan, and lets the user correct the column mapping.
 
 import {html} from "htl";
-import {upperFirst} from "../lib/common/text/format.js";
-import {getErrorMessage} from "../lib/common/text/parse.js";
 import {
   type FieldIdByColumnHeading,
   IGNORE_COLUMN,
   type InventoryFileKind,
   inventoryFieldsByFileKind
-} from "../lib/inputs/lists/fields.js";
-import type {DetectedFormatAndColumnMapping} from "../lib/inputs/lists/list.js";
+} from "../importers/fields.js";
+import type {DetectedFormatAndColumnMapping} from "../importers/list.js";
+import {upperFirst} from "../lib/common/text/format.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
 
 /** The preview of an imported file that has been parsed but not yet applied to the scenario. */
 export interface FileImportAwaitingConfirmation {

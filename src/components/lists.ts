@@ -2,9 +2,9 @@
 
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
+import type {InventoryImportLookupTables} from "../importers/list.js";
+import type {ImportableScenarioFieldKey} from "../importers/lists.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
-import type {InventoryImportLookupTables} from "../lib/inputs/lists/list.js";
-import type {ImportableScenarioFieldKey} from "../lib/inputs/lists/lists.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {ACCEPTED_SPREADSHEET_FILE_TYPES, createFilePickerButton, readUploadedBytes} from "./files.js";
 import type {ScenarioChangeHandler, ScenarioFieldControl} from "./inputs.js";
@@ -36,8 +36,8 @@ export function addFileImportButton(
         {openImportPreview},
         tables
       ] = await Promise.all([
-        import("../lib/inputs/lists/lists.js"),
-        import("../lib/inputs/lists/list.js"),
+        import("../importers/lists.js"),
+        import("../importers/list.js"),
         import("../lib/common/text/table-file.js"),
         import("./import-preview.js"),
         loadInventoryImportTables()

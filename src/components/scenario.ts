@@ -1,11 +1,10 @@
-// Connects a page to its scenario: assembles the inputs, and lets cells read and change what the user has set.
+// Assembles a page's scenario inputs, and connects them to the URL, the keyboard and the printed page.
 
-import {Generators} from "observablehq:stdlib";
 import {listScenarioSettingsForPrintout} from "../lib/analyses/compare/assumptions.js";
 import {priceBookLabels} from "../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {EARLIER_RELEASE_NOTICE} from "../lib/inputs/scenario/earlier-release.js";
-import type {FieldKey, ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario, resolvePriceBookId} from "../lib/inputs/scenario/scenario.js";
@@ -17,25 +16,13 @@ import {createScenarioInputBar} from "./scenario/bar.js";
 import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
+import {connectPage} from "./state/page.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
 import {writeBrowserStorage} from "./state/storage.js";
-import {type ScenarioChanges, ScenarioStore} from "./state/store.js";
+import {ScenarioStore} from "./state/store.js";
 import {getTodayIsoDate} from "./state/today.js";
 import {formatShareUrl, isServedLocally, readScenarioFromUrl, writeScenarioToUrl} from "./state/url.js";
 import {onBeforeUrlChange} from "./state/url-parameters.js";
-
-export type {ScenarioChanges};
-
-interface Page {
-  readonly store: ScenarioStore;
-  readonly edit: (key: FieldKey) => void;
-}
-
-let page: Page | undefined;
-let announcePage: (page: Page) => void;
-const pageReady = new Promise<Page>((resolve) => {
-  announcePage = resolve;
-});
 
 /**
  * Creates the scenario input bar as an Observable input, whose value holds only the settings that the user has set.
@@ -121,74 +108,8 @@ export function createScenarioInput(
     document.querySelector("main .title, main h1")?.before(createPoolAlert(store))
   );
 
-  page = {store, edit: drawer.edit};
-  announcePage(page);
+  connectPage({store, edit: drawer.edit});
   return Object.defineProperty(root, "value", {get: () => store.value}) as typeof root & {value: ScenarioInput};
-}
-
-/** Applies changes to the page's scenario. If there is a message, it is shown with an Undo button. */
-export function changeScenario(changes: ScenarioChanges, message = ""): void {
-  page?.store.set(changes, message);
-}
-
-/** Replaces the whole scenario, and makes it the baseline. */
-export function replaceScenarioAndResetBaseline(input: ScenarioChanges, message: string): void {
-  page?.store.replace(input, message);
-  page?.store.setBaseline(page.store.value);
-}
-
-/** Creates a button that applies changes to the page's scenario. */
-export function createScenarioChangeButton(text: string, changes: ScenarioChanges, message = ""): HTMLButtonElement {
-  return createButton(text, () => changeScenario(changes, message));
-}
-
-/** Returns whether `input` is the scenario that the page currently holds. */
-export function isCurrentScenario(input: ScenarioInput): boolean {
-  return input === page?.store.value;
-}
-
-/** Returns whether the scenario has stopped changing. It is false during a slider drag. */
-export function isScenarioSettled(): boolean {
-  return page?.store.isSettled ?? true;
-}
-
-/** Resolves to the page's scenario store once the input bar has been created. */
-export async function getScenarioStore(): Promise<ScenarioStore> {
-  return (await pageReady).store;
-}
-
-/** Opens the editor for a scenario field. Returns false if the page has no scenario input bar. */
-export function openFieldEditor(key: FieldKey): boolean {
-  page?.edit(key);
-  return page !== undefined;
-}
-
-/**
- * Resolves to `value` once the scenario has stopped changing. Use it to debounce Observable cells that are too slow to
- * run on every frame, and wrap their output in `dimElementWhenStale()` to dim it while they wait.
- */
-export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Value> {
-  const {store} = await pageReady;
-  if (store.isSettled) return value;
-  return new Promise((resolve) => {
-    const stop = store.on("settle", () => {
-      stop();
-      resolve(value);
-    });
-  });
-}
-
-/**
- * Turns scenario events into an async generator for an Observable cell. `subscribe` runs once the page's inputs exist.
- * It should add listeners to the store, and call `notify` with each value to yield.
- */
-export function createGeneratorFromScenarioStore<Value>(
-  subscribe: (store: ScenarioStore, notify: (value: Value) => void) => void
-): AsyncGenerator<Value> {
-  return Generators.observe((notify) => {
-    pageReady.then(({store}) => subscribe(store, notify));
-    return () => {};
-  });
 }
 
 /** Lists the problems in the URL's `u.*` parameters. The simulation code loads only if there are such parameters. */

@@ -8,19 +8,20 @@ import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../lib/inputs/scenario/file.js";
+import type {ScenarioChanges} from "../lib/inputs/scenario/forms/form.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
-import {inferScenarioFromHealthCheckFiles} from "../lib/operations/detected-scenario.js";
+import {inferScenarioFromHealthCheckFiles} from "../operations/detected-scenario.js";
 import {
   detectMeasurementFileFormat,
   type ParsedHealthCheckFiles,
   parseMeasurementFiles
-} from "../lib/operations/health-check/measurements.js";
-import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
-import type {NamedTextFile} from "../lib/operations/health-check/snapshot-history.js";
-import type {HealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
+} from "../operations/health-check/measurements.js";
+import {MAX_OBJECT_LIST_BYTES} from "../operations/health-check/objects.js";
+import type {NamedTextFile} from "../operations/health-check/snapshot-history.js";
+import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
 import {readUploadedText} from "./files.js";
-import {changeScenario, replaceScenarioAndResetBaseline, type ScenarioChanges} from "./scenario.js";
+import {changeScenario, replaceScenarioAndResetBaseline} from "./state/page.js";
 import {readBrowserStorage, writeBrowserStorage} from "./state/storage.js";
 
 const STORAGE_KEY = "measured";

@@ -1,14 +1,15 @@
 // Declares the content of each JSON file that the site loads. The type checker holds both the file's loader and its
 // readers to this declaration.
 
+import type {InventoryImportLookupTables} from "../importers/list.js";
 import type {MeasuredVsPredictedValue} from "../lib/analyses/compare/evidence.js";
 import type {PrecomputedScaleMap} from "../lib/analyses/sweep/fleet-summary.js";
 import type {selectOperationsPageTables} from "../lib/inputs/catalog/load.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {recomputeScalingGuideTotals} from "../lib/inputs/catalog/stated-totals.js";
-import type {Catalog, DeploymentConfigTables, OperationsTables, ReferenceTables} from "../lib/inputs/catalog/tables.js";
-import type {InventoryImportLookupTables} from "../lib/inputs/lists/list.js";
-import type {HealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
+import type {Catalog, OperationsTables, ReferenceTables} from "../lib/inputs/catalog/tables.js";
+import type {DeploymentConfigTables} from "../operations/config/tables.js";
+import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
 import type {buildScaleTierTable} from "./scale-tier-table.js";
 import type {SearchIndex} from "./search-index.js";
 

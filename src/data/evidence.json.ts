@@ -1,8 +1,8 @@
 // Writes the comparison of the model's predictions with measurements as JSON for the Sources page.
 
+import {buildEvidence} from "../evidence/compare.js";
+import {measuredTables} from "../evidence/tables.js";
 import {writeDataFile} from "./data-files.js";
-import {buildEvidence} from "./evidence/compare.js";
-import {measuredTables} from "./evidence/tables.js";
 import {loadBuiltInTables} from "./tables.js";
 
 const {catalog, reference} = await loadBuiltInTables();

@@ -8,7 +8,7 @@ import {scalingGuideTierIds} from "../lib/inputs/catalog/vocabulary.js";
 import {scaleTierPresets} from "../lib/inputs/scenario/scale-tiers.js";
 import {findNumericPerformanceTarget} from "../lib/model/demand/targets.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../lib/model/plan/summary.js";
+import {describeInfeasibilityOrExceededLimit} from "../lib/notices/summary.js";
 
 const methods = ["demand", "guide"] as const;
 

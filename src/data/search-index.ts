@@ -10,7 +10,7 @@ import type {SearchDocument, SearchSynonymsAndStopWords} from "../lib/common/tex
 import type {LoadedDataTables} from "../lib/inputs/catalog/load.js";
 import {predictedLoadMetricDefinitions} from "../lib/inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, scenarioFields} from "../lib/inputs/scenario/fields.js";
-import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/optional-files.js";
+import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
 import {readDataFile} from "./read-data.js";
 
 /** One result that the site's search can show. */

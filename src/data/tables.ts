@@ -1,11 +1,13 @@
 // Loads and validates the tables in data/ for the site's loaders and the CLI. The compiled CLI uses compiled-tables.ts
 // instead, which must export the same names.
 
-import {type LoadedDataTables, loadCatalog, loadConfigTables} from "../lib/inputs/catalog/load.js";
+import {type LoadedDataTables, loadCatalog} from "../lib/inputs/catalog/load.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import {loadPriceBook} from "../lib/inputs/catalog/price-tables.js";
-import type {Catalog, DeploymentConfigTables} from "../lib/inputs/catalog/tables.js";
-import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../lib/operations/health-check/tables.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {loadConfigTables} from "../operations/config/load-tables.js";
+import type {DeploymentConfigTables} from "../operations/config/tables.js";
+import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../operations/health-check/tables.js";
 import {listDataTemplates, readDataFile} from "./read-data.js";
 
 let cachedTables: Promise<LoadedDataTables> | undefined;

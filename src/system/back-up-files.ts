@@ -2,7 +2,7 @@
 
 import {copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
-import type {ConfigFile} from "../lib/operations/config/config-file.js";
+import type {ConfigFile} from "../operations/config/config-file.js";
 
 /** The subdirectory of the output directory in which backups are stored. */
 export const BACKUP_DIRECTORY = ".headroom-backups";

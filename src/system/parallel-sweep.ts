@@ -5,9 +5,9 @@ import {existsSync} from "node:fs";
 import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
+import type {ParameterSweepOutputLines} from "../cli/environment.js";
 import {countSweepScenarios} from "../lib/analyses/sweep/grid.js";
 import {type SweepFormat, type SweepRunInputs, type SweepShard, streamSweepOutput} from "../lib/analyses/sweep/rows.js";
-import type {ParameterSweepOutputLines} from "../lib/cli/environment.js";
 import type {SweepBatchRequest, SweepBatchResult} from "./sweep-worker.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import {max} from "d3-array";
 import {csvParseRows} from "d3-dsv";
-import type {CloudListPrice, PriceListClient, PriceListRequest} from "../lib/cli/environment.js";
+import type {CloudListPrice, PriceListClient, PriceListRequest} from "../cli/environment.js";
 import type {CloudWithPublicPriceList} from "../lib/inputs/catalog/price-books.js";
 import type {CommitmentTerm} from "../lib/inputs/catalog/vocabulary.js";
 import {downloadJson, downloadTextByLine} from "./download.js";

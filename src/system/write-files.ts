@@ -2,7 +2,7 @@
 
 import {existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync} from "node:fs";
 import {dirname, isAbsolute, join, relative, resolve, sep} from "node:path";
-import type {ConfigFile} from "../lib/operations/config/config-file.js";
+import type {ConfigFile} from "../operations/config/config-file.js";
 import {BACKUP_DIRECTORY, backUpFiles} from "./back-up-files.js";
 
 /**

@@ -21,7 +21,7 @@ import {buildGoProgram} from "../../lab/go-programs.js";
 import type {KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {prepareConfigFolderUpdate} from "../../src/lib/operations/config/user-values/update-folder.js";
+import {prepareConfigFolderUpdate} from "../../src/operations/config/user-values/update-folder.js";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {CAPH_MISSING} from "../crds/hetzner-source.js";
 import {fleetContextFor} from "../support/fleet-context.js";

@@ -5,7 +5,7 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {LabWorkspace} from "../../lab/processes.js";
-import {formatEnvsubstPlaceholder} from "../../src/lib/operations/config/context.js";
+import {formatEnvsubstPlaceholder} from "../../src/operations/config/context.js";
 import type {ManagementCluster} from "./management-cluster.js";
 
 /** Runs kubeadm on a configuration. The result tells whether a static pod exposes its metrics to other hosts. */

@@ -4,7 +4,7 @@ import {openWorkspace} from "../../lab/processes.js";
 import type {InfrastructureProviderId} from "../../src/lib/inputs/catalog/vocabulary.js";
 import {providers} from "../../src/lib/inputs/scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../src/lib/inputs/scenario/scenario.js";
-import type {TargetComponentVersions} from "../../src/lib/operations/config/context.js";
+import type {TargetComponentVersions} from "../../src/operations/config/context.js";
 import {everyFile, fleetContextFor} from "../support/fleet-context.js";
 import {sampleCases} from "../support/tries.js";
 import {startControlPlane} from "./control-plane.js";

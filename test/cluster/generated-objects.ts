@@ -2,7 +2,7 @@
 
 import {parseAllDocuments} from "yaml";
 import type {KubernetesManifest} from "../../lab/kubernetes.js";
-import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
+import type {ConfigFile} from "../../src/operations/config/config-file.js";
 import {hasDefinition} from "../crds/upstream-crds.js";
 
 /** Substitutes variables as clusterctl and envsubst would. */

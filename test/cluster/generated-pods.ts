@@ -5,8 +5,8 @@ import {parse, parseAllDocuments} from "yaml";
 import {
   type ConfigAndAlertGenerationInputs,
   listManagementClusterLocations
-} from "../../src/lib/operations/config/context.js";
-import {generateConfigFiles} from "../../src/lib/operations/config/files.js";
+} from "../../src/operations/config/context.js";
+import {generateConfigFiles} from "../../src/operations/config/files.js";
 
 /** The fields of a generated workload, custom resource or Helm value that affect scheduling. */
 interface Scheduling {

@@ -6,8 +6,8 @@ import {type LabManagementCluster, startLabManagementCluster} from "../../lab/cl
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {createWorkloadClusters, installClusterClass, readFleetAvailability} from "../../lab/workload-clusters.js";
 import {findLargestManagementClusterDemand, plan} from "../../src/lib/model/plan/plan.js";
-import type {ClusterRemediation} from "../../src/lib/operations/cluster-assessment.js";
-import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../src/lib/operations/health-check/snapshot.js";
+import type {ClusterRemediation} from "../../src/operations/cluster-assessment.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../src/operations/health-check/snapshot.js";
 import {headroom} from "../support/headroom.js";
 import {catalog, verify} from "../support/library.js";
 import {installRelease} from "./capi-releases.js";

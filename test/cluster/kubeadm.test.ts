@@ -6,7 +6,7 @@ import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {openWorkspace} from "../../lab/processes.js";
-import {formatEnvsubstPlaceholder} from "../../src/lib/operations/config/context.js";
+import {formatEnvsubstPlaceholder} from "../../src/operations/config/context.js";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {everyFile, fleetContextFor} from "../support/fleet-context.js";
 

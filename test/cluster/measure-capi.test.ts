@@ -5,7 +5,7 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {createInterface} from "node:readline";
 import {afterAll, beforeAll, describe, expect, test} from "vitest";
-import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema} from "../../src/data/evidence/lab-schemas.js";
+import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema} from "../../src/evidence/lab-schemas.js";
 import {parseDataTable} from "../../src/lib/inputs/catalog/read-table.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-cluster-"));

@@ -6,7 +6,7 @@ import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../lab/processes.js";
-import {generateThanosKustomizeTree} from "../../src/lib/operations/config/monitoring/thanos.js";
+import {generateThanosKustomizeTree} from "../../src/operations/config/monitoring/thanos.js";
 import {fleetContextFor} from "../support/fleet-context.js";
 import {createCertificateAuthority, queryLabels, startMetrics} from "../support/workload-metrics.js";
 

@@ -10,7 +10,7 @@ import type {LabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram, prepareGoModule} from "../../lab/go-programs.js";
 import {waitUntil} from "../../lab/processes.js";
 import {toMinorVersion} from "../../src/lib/inputs/catalog/versions.js";
-import {isFlagSupportedInVersion} from "../../src/lib/operations/config/flags.js";
+import {isFlagSupportedInVersion} from "../../src/operations/config/flags.js";
 import {tables} from "../support/config-context.js";
 import {capiProviders} from "./capi-releases.js";
 

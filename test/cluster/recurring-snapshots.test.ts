@@ -7,7 +7,7 @@ import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess} from "../../lab/kubernetes.js";
 import {forEachConcurrently, openWorkspace, waitUntil} from "../../lab/processes.js";
-import type {ClusterReview} from "../../src/lib/operations/review.js";
+import type {ClusterReview} from "../../src/operations/review.js";
 import {startCommentServer} from "../site/comment-server.js";
 import {actionSteps, git, runStep} from "../site/pipelines.js";
 import {headroom} from "../support/headroom.js";

@@ -8,8 +8,8 @@ import {scaleTierPresets} from "../../src/lib/inputs/scenario/scale-tiers.js";
 import {
   type ConfigAndAlertGenerationInputs,
   listManagementClusterLocations
-} from "../../src/lib/operations/config/context.js";
-import {isWorkerPool, listNodePools} from "../../src/lib/operations/config/node-pools.js";
+} from "../../src/operations/config/context.js";
+import {isWorkerPool, listNodePools} from "../../src/operations/config/node-pools.js";
 import {pricedContextFor} from "../support/priced-context.js";
 import {listGeneratedPods} from "./generated-pods.js";
 import {type Placement, type Scheduler, type SimulatedNode, startScheduler} from "./scheduler.js";

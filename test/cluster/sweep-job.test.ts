@@ -1,7 +1,7 @@
 import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {type KubernetesApiClient, type KubernetesManifest, startLabControlPlane} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
-import {buildSweepJobManifest} from "../../src/lib/cli/sweep.js";
+import {buildSweepJobManifest} from "../../src/cli/sweep.js";
 import {tables} from "../support/config-context.js";
 
 const workspace = openWorkspace(10);

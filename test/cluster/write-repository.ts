@@ -7,7 +7,7 @@ import {promisify} from "node:util";
 import {prepareUpstreamManifests} from "../../lab/cluster-api.js";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import {type LabManagerName, labManagerNames} from "../../lab/kubernetes.js";
-import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
+import type {ConfigFile} from "../../src/operations/config/config-file.js";
 import {writeFilesToDirectory} from "../../src/system/write-files.js";
 
 const run = promisify(execFile);

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import type {ConfigSettingWithRationale} from "../../src/lib/operations/config/config-file.js";
+import type {ConfigSettingWithRationale} from "../../src/operations/config/config-file.js";
 import {everyCase} from "../support/fleet-context.js";
 import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {explain} from "../../src/lib/analyses/explain/explain.js";
 import {analyzeOutageImpactAndRecovery} from "../../src/lib/analyses/failure/failure.js";
 import {computeBlastRadiusPerFailureDomain} from "../../src/lib/analyses/failure/losses.js";
 import {explainForecastValue, forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
@@ -11,7 +12,6 @@ import {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
 import {type ScenarioInput, sizingMethodIds} from "../../src/lib/inputs/scenario/fields.js";
 import {evaluateWithExplanations} from "../../src/lib/model/base/explanation.js";
 import {quantityInPriceTierFormula} from "../../src/lib/model/cost/pricing.js";
-import {explain} from "../../src/lib/model/plan/explain.js";
 import {buildTraceablePlan, plan} from "../../src/lib/model/plan/plan.js";
 import {traceCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
 import {catalogWithCoordinates} from "../lib/analyses/layout/region-coordinates.js";

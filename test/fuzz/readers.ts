@@ -1,22 +1,22 @@
 // Lists the input parsers to fuzz, with valid sample inputs.
 
 import {readdirSync, readFileSync} from "node:fs";
+import {parseClusterList} from "../../src/importers/clusters.js";
+import {parseHostList} from "../../src/importers/hosts.js";
+import {parseVendorQuote} from "../../src/importers/quote.js";
 import {parseComparisonQuery} from "../../src/lib/analyses/compare/link.js";
 import {parseWorkloadClusterQuery} from "../../src/lib/analyses/workload/fields.js";
-import {parseClusterList} from "../../src/lib/inputs/lists/clusters.js";
-import {parseHostList} from "../../src/lib/inputs/lists/hosts.js";
-import {parseVendorQuote} from "../../src/lib/inputs/lists/quote.js";
 import {parseGrowthSettingsFile, parseScenarioFile} from "../../src/lib/inputs/scenario/file.js";
 import {parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {parseMilestonesTable} from "../../src/lib/inputs/scenario/milestones-table.js";
 import {formatPriceBookCsv, loadCustomPriceBook} from "../../src/lib/model/cost/custom-price-book.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
-import {validateFlagsAndServiceAccounts} from "../../src/lib/operations/config/check/check.js";
-import {parseFioResults} from "../../src/lib/operations/health-check/fio.js";
-import {parseKubernetesObjectLists, sumKubernetesObjectsByKind} from "../../src/lib/operations/health-check/objects.js";
-import {parsePrometheusResults} from "../../src/lib/operations/health-check/prometheus.js";
-import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
-import {healthyResponses} from "../lib/operations/health-check/prometheus-responses.js";
+import {validateFlagsAndServiceAccounts} from "../../src/operations/config/check/check.js";
+import {parseFioResults} from "../../src/operations/health-check/fio.js";
+import {parseKubernetesObjectLists, sumKubernetesObjectsByKind} from "../../src/operations/health-check/objects.js";
+import {parsePrometheusResults} from "../../src/operations/health-check/prometheus.js";
+import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
+import {healthyResponses} from "../operations/health-check/prometheus-responses.js";
 import {newest, tables} from "../support/config-context.js";
 import {catalog, operations, priceBook, verify} from "../support/library.js";
 

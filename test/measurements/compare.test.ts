@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
-import {compare} from "../../src/data/evidence/compare.js";
-import {isListedAsUnpredicted} from "../../src/data/evidence/measured.js";
+import {compare} from "../../src/evidence/compare.js";
+import {isListedAsUnpredicted} from "../../src/evidence/measured.js";
 import {formatPredictionError, summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
+import {explain} from "../../src/lib/analyses/explain/explain.js";
 import {referenceTableDefinitions, sizingTableDefinitions} from "../../src/lib/inputs/catalog/tables.js";
 import {checkCoefficientsAgainstMeasuredRange} from "../../src/lib/model/demand/demand.js";
-import {explain} from "../../src/lib/model/plan/explain.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {catalog, reference} from "../support/library.js";
 

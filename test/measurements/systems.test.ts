@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {observabilityMemoryGB} from "../../src/data/evidence/systems.js";
+import {observabilityMemoryGB} from "../../src/evidence/systems.js";
 import {catalog, reference} from "../support/library.js";
 
 const rows = catalog.acmObservability;

@@ -17,7 +17,7 @@ import {sum} from "d3-array";
 import sirv from "sirv";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {plan} from "../../src/lib/model/plan/plan.js";
-import {fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
+import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {catalog} from "../support/library.js";
 import {aws} from "../support/priced.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";

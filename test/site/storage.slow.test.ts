@@ -1,6 +1,6 @@
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
-import {fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
+import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {headroom} from "../support/headroom.js";
 import {downloadText, visit} from "./browser.js";
 

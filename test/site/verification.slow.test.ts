@@ -4,7 +4,7 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {formatScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {initialExampleScenario} from "../../src/lib/inputs/scenario/scale-tiers.js";
-import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
+import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {formatSnapshot, lines, snapshotOn} from "../support/cluster-snapshot.js";
 import {catalog} from "../support/library.js";
 import {tempDirForTest} from "../support/temporary.js";

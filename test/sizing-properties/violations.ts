@@ -14,11 +14,12 @@ import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../../src/lib/model/placement/placement.js";
 import {findMaxSupportedWorkloadClusters} from "../../src/lib/model/plan/capacity.js";
 import type {Plan} from "../../src/lib/model/plan/plan.js";
-import {listInfeasibilityReasons} from "../../src/lib/model/plan/violation-notices.js";
+import {listNotices} from "../../src/lib/notices/plan-notices.js";
+import {listInfeasibilityReasons} from "../../src/lib/notices/violation-notices.js";
 import {catalogs} from "../support/priced.js";
 import {type Fleet, getCatalog, planFleet, planScenario} from "./fleets.js";
 
-const hasNotice = ({notices}: Plan, code: string): boolean => notices.some((notice) => notice.code === code);
+const hasNotice = (planned: Plan, code: string): boolean => listNotices(planned).some((notice) => notice.code === code);
 
 /** The warnings that name a requirement which a management cluster count violates. */
 const requirementWarnings = ["hosted-from-afar", "management-clusters-not-used"];

@@ -1,7 +1,7 @@
 // Renders the text that only the pages show, for comparison with a committed baseline.
 
 import {stringify} from "yaml";
-import {compare} from "../../src/data/evidence/compare.js";
+import {compare} from "../../src/evidence/compare.js";
 import {shortlistLayoutScenarios} from "../../src/lib/analyses/compare/compare.js";
 import {summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
@@ -20,14 +20,14 @@ import {selectOperationsPageTables} from "../../src/lib/inputs/catalog/load.js";
 import type {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../../src/lib/model/plan/capacity.js";
-import {describePlanCost, formatPlanHeadline} from "../../src/lib/model/plan/headline.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
-import {summarizeCreationAndUpgradeTimes} from "../../src/lib/model/rollout/headline.js";
 import {estimateCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
-import {buildScalingChecklists} from "../../src/lib/operations/checklists/checklists.js";
-import {checkProviderLimits} from "../../src/lib/operations/checklists/provider-checks.js";
+import {describePlanCost, formatPlanHeadline} from "../../src/lib/notices/headline.js";
+import {summarizeCreationAndUpgradeTimes} from "../../src/lib/notices/rollout-headline.js";
 import {buildCostTableRows, defineCostLineItemSheet} from "../../src/lib/outputs/cost.js";
 import {formatSheetCsv} from "../../src/lib/outputs/sheet.js";
+import {buildScalingChecklists} from "../../src/operations/checklists/checklists.js";
+import {checkProviderLimits} from "../../src/operations/checklists/provider-checks.js";
 import {catalog, library, operations, reference} from "./library.js";
 import {plainText} from "./plain-text.js";
 import {catalogs} from "./priced.js";

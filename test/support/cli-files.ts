@@ -1,9 +1,9 @@
 // Runs CLI commands in the test process, against an in-memory file system.
 
+import {parseArguments} from "../../src/cli/arguments.js";
+import type {CliEnvironment, CommandResult} from "../../src/cli/environment.js";
+import {runCliCommand} from "../../src/cli/run.js";
 import {streamSweepOutput} from "../../src/lib/analyses/sweep/rows.js";
-import {parseArguments} from "../../src/lib/cli/arguments.js";
-import type {CliEnvironment, CommandResult} from "../../src/lib/cli/environment.js";
-import {runCliCommand} from "../../src/lib/cli/run.js";
 import {tables} from "./config-context.js";
 import {catalog, operations, priceBook, verify} from "./library.js";
 

@@ -1,7 +1,6 @@
 // Builds the inputs that the configuration generators need in tests.
 
 import {listDataTemplates, readDataFile} from "../../src/data/read-data.js";
-import {loadConfigTables} from "../../src/lib/inputs/catalog/load.js";
 import {
   getProviderControllerId,
   getProviderMetadata,
@@ -9,22 +8,23 @@ import {
 } from "../../src/lib/inputs/catalog/vocabulary.js";
 import {capiVersions, type providers, type ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
-import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
-import type {ConfigGenerationInputs, TargetComponentVersions} from "../../src/lib/operations/config/context.js";
+import type {ConfigFile} from "../../src/operations/config/config-file.js";
+import type {ConfigGenerationInputs, TargetComponentVersions} from "../../src/operations/config/context.js";
 import {
   generateApfManifest,
   generateExternalEtcdScripts,
   generateKubeadmConfig,
   generateKubeadmPatches,
   generateSchedulerConfig
-} from "../../src/lib/operations/config/control-plane.js";
+} from "../../src/operations/config/control-plane.js";
 import {
   generateCapiOperatorProviderManifest,
   generateControllerInstallFiles
-} from "../../src/lib/operations/config/controllers/install.js";
-import {generateShardOverlays} from "../../src/lib/operations/config/controllers/kustomize.js";
-import {listControllersWithPlannedSettings} from "../../src/lib/operations/config/controllers/settings.js";
-import {getDefaultComponentVersion} from "../../src/lib/operations/config/versions.js";
+} from "../../src/operations/config/controllers/install.js";
+import {generateShardOverlays} from "../../src/operations/config/controllers/kustomize.js";
+import {listControllersWithPlannedSettings} from "../../src/operations/config/controllers/settings.js";
+import {loadConfigTables} from "../../src/operations/config/load-tables.js";
+import {getDefaultComponentVersion} from "../../src/operations/config/versions.js";
 import {catalog, reference} from "./library.js";
 
 /** The flag catalog, loaded once per test file. */

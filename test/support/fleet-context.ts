@@ -1,9 +1,9 @@
 // Builds the scenarios and contexts that the tests of generated files share.
 
 import {providers, type ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
-import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../../src/lib/operations/config/context.js";
-import {generateConfigFiles} from "../../src/lib/operations/config/files.js";
+import type {ConfigFile} from "../../src/operations/config/config-file.js";
+import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../../src/operations/config/context.js";
+import {generateConfigFiles} from "../../src/operations/config/files.js";
 import {allVersions, contextFor} from "./config-context.js";
 import {operations} from "./library.js";
 import {scenarioPresets} from "./presets.js";

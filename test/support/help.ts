@@ -1,8 +1,8 @@
 // Renders the CLI's help text for tests.
 
+import {cliCommandNames} from "../../src/cli/flags.js";
+import {formatHelp} from "../../src/cli/help.js";
 import {readHelpTemplate} from "../../src/data/tables.js";
-import {cliCommandNames} from "../../src/lib/cli/flags.js";
-import {formatHelp} from "../../src/lib/cli/help.js";
 
 /** Returns the help of every command and then the overview, without the final line break. */
 export function helpText(): string {

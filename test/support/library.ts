@@ -1,12 +1,12 @@
 // Loads the data tables and price books that tests share.
 
-import {measuredTables, type Reference} from "../../src/data/evidence/tables.js";
 import {readDataFile} from "../../src/data/read-data.js";
+import {measuredTables, type Reference} from "../../src/evidence/tables.js";
 import {loadCatalog} from "../../src/lib/inputs/catalog/load.js";
 import {type PriceBook, type PriceBookId, priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
 import {loadPriceBook} from "../../src/lib/inputs/catalog/price-tables.js";
 import type {Catalog} from "../../src/lib/inputs/catalog/tables.js";
-import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../../src/lib/operations/health-check/tables.js";
+import {type HealthCheckDefinitions, loadHealthCheckDefinitions} from "../../src/operations/health-check/tables.js";
 
 /** The tables in data/, loaded once per test file. */
 export const library = await loadCatalog(readDataFile);

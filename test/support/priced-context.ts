@@ -1,7 +1,7 @@
 // Builds generator contexts whose plans are priced, as in the CLI and on the Deploy page.
 
 import {plan} from "../../src/lib/model/plan/plan.js";
-import type {ConfigAndAlertGenerationInputs} from "../../src/lib/operations/config/context.js";
+import type {ConfigAndAlertGenerationInputs} from "../../src/operations/config/context.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalogs} from "./priced.js";
 

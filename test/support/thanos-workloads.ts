@@ -6,7 +6,7 @@ import {range} from "d3-array";
 import {parseAllDocuments} from "yaml";
 import type {LabWorkspace} from "../../lab/processes.js";
 import {formatBucketConfig, startThanos, type ThanosServer} from "../../lab/thanos.js";
-import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
+import type {ConfigFile} from "../../src/operations/config/config-file.js";
 
 /** Parses the objects in the file whose path ends with `name`. */
 export function readObjects(files: readonly ConfigFile[], name: string) {

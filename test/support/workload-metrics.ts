@@ -5,12 +5,9 @@ import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, parseAllDocuments} from "yaml";
 import {isPortInUse, type LabWorkspace, reserveFreePort, startServer} from "../../lab/processes.js";
-import {
-  type ConfigAndAlertGenerationInputs,
-  formatEnvsubstPlaceholder
-} from "../../src/lib/operations/config/context.js";
-import {generatePrometheusManifests} from "../../src/lib/operations/config/monitoring/prometheus.js";
-import {generateRemoteWriteFiles} from "../../src/lib/operations/config/monitoring/remote-write.js";
+import {type ConfigAndAlertGenerationInputs, formatEnvsubstPlaceholder} from "../../src/operations/config/context.js";
+import {generatePrometheusManifests} from "../../src/operations/config/monitoring/prometheus.js";
+import {generateRemoteWriteFiles} from "../../src/operations/config/monitoring/remote-write.js";
 
 const keyOptions = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 

@@ -1,7 +1,7 @@
 // Renders the acceptance test for etcd disks on the Storage and network page.
 
-import {buildDiskAcceptanceTest} from "../../lib/operations/health-check/disk-acceptance.js";
-import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
+import {buildDiskAcceptanceTest} from "../../operations/health-check/disk-acceptance.js";
+import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
 import {el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import type {PlanRenderContext} from "../state/live-plan.js";

@@ -4,7 +4,7 @@ import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js"
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, lowerFirst} from "../../lib/common/text/format.js";
 import {getPlanHardwareTotals} from "../../lib/model/plan/plan.js";
-import {describeProblemForLead} from "../../lib/model/plan/summary.js";
+import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";

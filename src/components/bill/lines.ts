@@ -4,8 +4,9 @@ import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
 import {describeVmManagers} from "../../lib/analyses/bom/vm-managers.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/model/cost/existing-hosts.js";
-import {describeRegionsUsingDefaultPrices} from "../../lib/model/cost/notices.js";
-import {describeNkpClusterGuidance} from "../../lib/model/plan/nkp-guidance.js";
+import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.js";
+import {describeNkpClusterGuidance} from "../../lib/notices/nkp-guidance.js";
+import {listNotices} from "../../lib/notices/plan-notices.js";
 import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";
 import {createSegmentedControl, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
@@ -32,7 +33,7 @@ export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
   registerDisplayedPlan(plan, catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
-  const isSeriesCountEstimated = plan.notices.some(({code}) => code === "series-not-measured");
+  const isSeriesCountEstimated = listNotices(plan).some(({code}) => code === "series-not-measured");
   const notes = [
     scope === "reserve" && "Monthly costs apply at this fleet size. The rest of this page describes today's fleet.",
     existingHosts && convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, catalog), currency),

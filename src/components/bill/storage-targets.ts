@@ -18,8 +18,8 @@ import {
   getPlanPathOfPerformanceTarget,
   type PerformanceTarget
 } from "../../lib/model/demand/targets.js";
-import {describeInfeasibility} from "../../lib/model/plan/headline.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
+import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";

@@ -14,7 +14,7 @@ import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {FLEET_WIDE_COST_GROUP_ID, roundPreservingTotal} from "../../lib/model/cost/cost.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/model/cost/existing-hosts.js";
 import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
-import {describeCostOnSharedHosts} from "../../lib/model/plan/headline.js";
+import {describeCostOnSharedHosts} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {createSegmentedControl, dimElementWhenStale, type ElementChild, el} from "../dom.js";

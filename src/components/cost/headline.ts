@@ -5,8 +5,8 @@ import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/comm
 import {getProviderPriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
 import {describeHybridHosting} from "../../lib/inputs/scenario/region-providers.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
-import {describePlanCost, hasAmortizedCost} from "../../lib/model/plan/headline.js";
-import {describeProblemForLead} from "../../lib/model/plan/summary.js";
+import {describePlanCost, hasAmortizedCost} from "../../lib/notices/headline.js";
+import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 

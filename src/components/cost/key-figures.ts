@@ -8,7 +8,7 @@ import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js"
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
-import {describeOnPremisesCharges} from "../../lib/model/plan/headline.js";
+import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";

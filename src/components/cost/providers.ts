@@ -13,11 +13,12 @@ import {
 import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/common/text/format.js";
 import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
+import {listNotices} from "../../lib/notices/plan-notices.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
-import {createScenarioChangeButton} from "../scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {createScenarioChangeButton} from "../state/page.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
 import {renderTcoComponentLegendLabel, tcoComponentColors} from "./tco-parts.js";
@@ -184,7 +185,7 @@ function managedServiceNotes({plan, catalog, currency}: PlanRenderContext): HTML
     `Metrics are now stored ${destination}.`
   );
 
-  const fees = plan.notices.filter(({code}) => code.startsWith("control-plane-"));
+  const fees = listNotices(plan).filter(({code}) => code.startsWith("control-plane-"));
   return [
     ...(comparison ? [el("p", "", `${convertDollarAmountsInText(comparison, currency)}. `, switchMetrics)] : []),
     ...fees.map(({message}) => el("p", "", convertDollarAmountsInText(message, currency)))

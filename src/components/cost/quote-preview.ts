@@ -1,13 +1,13 @@
 // Previews a vendor's quote, and applies its server price once the user accepts it.
 
+import {detectInventoryFormatAndColumns, type InventoryImportLookupTables} from "../../importers/list.js";
+import {parseVendorQuote} from "../../importers/quote.js";
 import type {DecodedTableText} from "../../lib/common/text/files.js";
 import {formatUpToTenDecimals, formatUsd} from "../../lib/common/text/format.js";
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
-import {detectInventoryFormatAndColumns, type InventoryImportLookupTables} from "../../lib/inputs/lists/list.js";
-import {parseVendorQuote} from "../../lib/inputs/lists/quote.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {openImportPreview} from "../import-preview.js";
-import {changeScenario} from "../scenario.js";
+import {changeScenario} from "../state/page.js";
 
 /** Opens a dialog that previews a vendor's server quote, and lets the user apply its prices to the scenario. */
 export function openVendorQuoteImportPreview(

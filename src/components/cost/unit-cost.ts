@@ -3,7 +3,7 @@
 import type {CostOfAddingClusters} from "../../lib/analyses/whatif/marginal-cost.js";
 import {formatCurrencyAmount, formatCurrencyWithDecimals} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
-import {hasAmortizedCost} from "../../lib/model/plan/headline.js";
+import {hasAmortizedCost} from "../../lib/notices/headline.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";

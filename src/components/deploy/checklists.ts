@@ -7,7 +7,7 @@ import {
   getChecklistStorageKey,
   parseCompletedStepIds,
   serializeCompletedStepIds
-} from "../../lib/operations/checklists/checklists.js";
+} from "../../operations/checklists/checklists.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {readBrowserStorage, writeBrowserStorage} from "../state/storage.js";

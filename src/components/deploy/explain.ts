@@ -1,8 +1,8 @@
 // Explains the figures on the Deploy page, whose checklists can refer to the canary management cluster.
 
+import {explain} from "../../lib/analyses/explain/explain.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {Explanation} from "../../lib/model/base/explanation.js";
-import {explain} from "../../lib/model/plan/explain.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 
 /**

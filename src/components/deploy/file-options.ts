@@ -1,14 +1,14 @@
 // Creates the inputs that select which configuration files are generated.
 
-import type {DeploymentConfigTables} from "../../lib/inputs/catalog/tables.js";
 import {listManagementClusterDemands, type Plan} from "../../lib/model/plan/plan.js";
-import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/optional-files.js";
+import {OPTIONAL_FILE_GROUPS} from "../../operations/config/optional-files.js";
+import type {DeploymentConfigTables} from "../../operations/config/tables.js";
 import {
   getDefaultComponentVersion,
   listSelectableVersions,
   type SelectedComponentVersions,
   type VersionSelectableComponent
-} from "../../lib/operations/config/versions.js";
+} from "../../operations/config/versions.js";
 import {el} from "../dom.js";
 import {syncInputWithUrl} from "../state/url-parameters.js";
 

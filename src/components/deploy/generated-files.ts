@@ -2,18 +2,18 @@
 
 import {sort} from "d3-array";
 import {targetConfigFilesAtManagementCluster} from "../../lib/model/plan/plan.js";
-import type {ConfigFile, ConfigSettingWithRationale} from "../../lib/operations/config/config-file.js";
-import type {ConfigAndAlertGenerationInputs} from "../../lib/operations/config/context.js";
-import {generateConfigFiles} from "../../lib/operations/config/files.js";
+import type {ConfigFile, ConfigSettingWithRationale} from "../../operations/config/config-file.js";
+import type {ConfigAndAlertGenerationInputs} from "../../operations/config/context.js";
+import {generateConfigFiles} from "../../operations/config/files.js";
 import {
   formatOverriddenSettingsSummary,
   listConfigNotices,
   listDistinctSettings,
   listSizingOnlyConfigNotices
-} from "../../lib/operations/config/notices.js";
-import {generateSizingOnlyConfigFiles} from "../../lib/operations/config/sizing-overlays.js";
-import {resolveTargetComponentVersions} from "../../lib/operations/config/versions.js";
-import {zipConfigFiles} from "../../lib/operations/config/zip.js";
+} from "../../operations/config/notices.js";
+import {generateSizingOnlyConfigFiles} from "../../operations/config/sizing-overlays.js";
+import {resolveTargetComponentVersions} from "../../operations/config/versions.js";
+import {zipConfigFiles} from "../../operations/config/zip.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName, renderCopyableCode} from "../files.js";
 import {collapseWithShowAllButton, renderTable} from "../table.js";

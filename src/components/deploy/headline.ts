@@ -3,8 +3,8 @@
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {getRowById} from "../../lib/inputs/catalog/lookup.js";
 import type {Catalog, OperationsTables} from "../../lib/inputs/catalog/tables.js";
-import {describeInfeasibility} from "../../lib/model/plan/headline.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
+import {describeInfeasibility} from "../../lib/notices/headline.js";
 import {el} from "../dom.js";
 
 /** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */

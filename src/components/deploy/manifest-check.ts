@@ -4,8 +4,8 @@ import {
   type FlagValidationIssue,
   formatFlagValidationCoverage,
   validateFlagsAndServiceAccounts
-} from "../../lib/operations/config/check/check.js";
-import type {ConfigGenerationInputs} from "../../lib/operations/config/context.js";
+} from "../../operations/config/check/check.js";
+import type {ConfigGenerationInputs} from "../../operations/config/context.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
 

@@ -3,8 +3,8 @@
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import type {CreationBottleneckId} from "../../lib/model/rollout/creation.js";
-import {summarizeCreationAndUpgradeTimes} from "../../lib/model/rollout/headline.js";
 import {estimateCreationAndUpgradeTimes} from "../../lib/model/rollout/rollout.js";
+import {summarizeCreationAndUpgradeTimes} from "../../lib/notices/rollout-headline.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 

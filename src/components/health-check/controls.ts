@@ -1,9 +1,9 @@
 // Creates the Health check page's controls: the scenario bar, the sample toggle and the script download buttons.
 
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
-import type {ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
-import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
-import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
+import type {ParsedHealthCheckFiles} from "../../operations/detected-scenario.js";
+import {buildPromqlScript} from "../../operations/health-check/prometheus.js";
+import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
 import {downloadFile} from "../files.js";
 import {createScenarioInput} from "../scenario.js";

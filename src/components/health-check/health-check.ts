@@ -1,17 +1,15 @@
 // Runs a health check on the user's files or on the sample. The snapshot review code loads with the first snapshot.
 
-import type {Catalog, DeploymentConfigTables} from "../../lib/inputs/catalog/tables.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {
-  inferScenarioFromHealthCheckFiles,
-  type ParsedHealthCheckFiles
-} from "../../lib/operations/detected-scenario.js";
-import {describeAssumedScenarioSettings} from "../../lib/operations/health-check/assumptions.js";
-import {parseMeasurementFiles, runHealthCheck} from "../../lib/operations/health-check/measurements.js";
-import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js";
-import type {HealthCheckDefinitions} from "../../lib/operations/health-check/tables.js";
-import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/operations/health-check/verdict.js";
-import type {ClusterReview} from "../../lib/operations/review.js";
+import type {DeploymentConfigTables} from "../../operations/config/tables.js";
+import {inferScenarioFromHealthCheckFiles, type ParsedHealthCheckFiles} from "../../operations/detected-scenario.js";
+import {describeAssumedScenarioSettings} from "../../operations/health-check/assumptions.js";
+import {parseMeasurementFiles, runHealthCheck} from "../../operations/health-check/measurements.js";
+import {createSampleSnapshots} from "../../operations/health-check/sample.js";
+import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";
+import {formatHealthCheckVerdict, type HealthCheckResults} from "../../operations/health-check/verdict.js";
+import type {ClusterReview} from "../../operations/review.js";
 import {registerDisplayedPlan, registerReadOnlyPlan} from "../explain.js";
 import {loadPricesAndComputePlan, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
@@ -99,7 +97,7 @@ async function reviewSnapshots(
   results: HealthCheckResults,
   tables: HealthCheckPageReferenceData
 ): Promise<ClusterReview> {
-  const {reviewRunningCluster} = await import("../../lib/operations/review.js");
+  const {reviewRunningCluster} = await import("../../operations/review.js");
   const original = files.baseline && (await loadPricesAndComputePlan(tables.catalog, files.baseline));
   return reviewRunningCluster(files.snapshots, plan, {
     catalog,

@@ -2,8 +2,8 @@
 
 import {formatQuantity, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";
-import type {MeasuredVsPlannedMetric, MeasuredVsPlannedObjectKind} from "../../lib/operations/health-check/compare.js";
-import type {ThresholdCheckResult} from "../../lib/operations/health-check/limits.js";
+import type {MeasuredVsPlannedMetric, MeasuredVsPlannedObjectKind} from "../../operations/health-check/compare.js";
+import type {ThresholdCheckResult} from "../../operations/health-check/limits.js";
 import type {ElementChild} from "../dom.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";

@@ -3,7 +3,7 @@
 import type {ResourceHeadroomRow} from "../../lib/analyses/growth/headroom/table.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
-import type {ClusterReview} from "../../lib/operations/review.js";
+import type {ClusterReview} from "../../operations/review.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {renderTable} from "../table.js";
@@ -25,7 +25,7 @@ export async function renderHealthCheckReportBody(check: CompletedHealthCheck | 
 
 async function reviewSections(review: ClusterReview, check: CompletedHealthCheck): Promise<ElementChild> {
   const [{formatReasonAsSentence, formatGrowthTrendTableRow}, {renderRemainingCapacityTable: roomTable}] =
-    await Promise.all([import("../../lib/operations/review.js"), import("../headroom-table.js")]);
+    await Promise.all([import("../../operations/review.js"), import("../headroom-table.js")]);
   const {room, steps, since, changes, pace, differences} = review;
   const convertAmounts = (text: string) => convertDollarAmountsInText(text, check.currency);
 

@@ -5,7 +5,7 @@ import {describeLayout, describeWorstRegionFailure} from "../../lib/analyses/lay
 import {hasRequirements} from "../../lib/analyses/search/requirements.js";
 import {evaluateAsNumbers} from "../../lib/common/engine/value.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
-import {isInfeasible} from "../../lib/model/plan/headline.js";
+import {isInfeasible} from "../../lib/notices/headline.js";
 import type {SearchResult} from "../designs/search.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";

@@ -8,8 +8,9 @@ import {
   formatLimitUsage,
   summarizeMostUtilizedLimit
 } from "../../lib/model/base/limits.js";
-import {buildQuotaTableRows} from "../../lib/model/plan/open-quotas.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
+import {buildQuotaTableRows} from "../../lib/notices/open-quotas.js";
+import {listNotices} from "../../lib/notices/plan-notices.js";
 import {el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
@@ -24,7 +25,7 @@ export function formatLimitsPageHeading({plan, catalog}: PlanRenderContext): str
 
 export function renderLimitsLeadParagraph({plan, catalog}: PlanRenderContext): HTMLElement {
   const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
-  const flags = plan.notices.find(({code}) => code === "flags-needed")?.message;
+  const flags = listNotices(plan).find(({code}) => code === "flags-needed")?.message;
   const text = [
     nearest && `${toSentenceCase(formatLimitUsage(nearest))}.`,
     nearest && describeHeadroom(nearest, plan),

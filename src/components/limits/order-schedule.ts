@@ -16,8 +16,8 @@ import {
 import {createButton, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {renderLicenseNote} from "../license-note.js";
-import {openFieldEditor} from "../scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {openFieldEditor} from "../state/page.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {renderTable} from "../table.js";
 

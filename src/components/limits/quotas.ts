@@ -5,14 +5,14 @@ import {sort} from "d3-array";
 import {renderCsv} from "../../lib/common/text/columns.js";
 import type {OperationsPageTables} from "../../lib/inputs/catalog/tables.js";
 import {listFleetProviders} from "../../lib/inputs/scenario/region-providers.js";
-import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/model/plan/open-quotas.js";
-import {checkProviderLimits} from "../../lib/operations/checklists/provider-checks.js";
+import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/notices/open-quotas.js";
 import {quotaTableColumns} from "../../lib/outputs/limits.js";
+import {checkProviderLimits} from "../../operations/checklists/provider-checks.js";
 import {createCostOrQuotaOverrideInput} from "../amounts.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
-import {openFieldEditor} from "../scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
+import {openFieldEditor} from "../state/page.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 
 export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HTMLElement {

@@ -5,13 +5,13 @@ import {describePrerequisites} from "../../lib/analyses/bom/prerequisites.js";
 import {formatActionDeadline} from "../../lib/analyses/growth/actions.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
-import {describeServersToOrder} from "../../lib/model/plan/headline.js";
+import {describeServersToOrder} from "../../lib/notices/headline.js";
 import {renderArchitectureSvg} from "../../lib/outputs/architecture-svg.js";
 import {renderAssumptionList} from "../assumptions.js";
 import {renderBomTable} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {isCurrentScenario} from "../scenario.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
+import {isCurrentScenario} from "../state/page.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 

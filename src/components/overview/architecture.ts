@@ -34,8 +34,8 @@ import {
 import {getSiteRootUrl} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {patchChildren} from "../patch.js";
-import {changeScenario} from "../scenario.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
+import {changeScenario} from "../state/page.js";
 
 /**
  * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against

@@ -1,6 +1,6 @@
 // Renders the paragraph below the Overview's heading.
 
-import {describeClusterCountReason, describeProblemForLead} from "../../lib/model/plan/summary.js";
+import {describeClusterCountReason, describeProblemForLead} from "../../lib/notices/summary.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 

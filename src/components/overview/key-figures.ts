@@ -8,8 +8,8 @@ import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} f
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
-import {describeOnPremisesCharges} from "../../lib/model/plan/headline.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
+import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {
   buildCurrentAndBaselineBoms,
   type CurrentAndBaselinePlans,

@@ -3,10 +3,11 @@
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
-import {noticeCodesDuplicatingForecastActions} from "../../lib/model/plan/notices.js";
+import {listNotices} from "../../lib/notices/plan-notices.js";
+import {noticeCodesDuplicatingForecastActions} from "../../lib/notices/sizing-notices.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {openFieldEditor} from "../scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {openFieldEditor} from "../state/page.js";
 import {collapseWithShowAllButton} from "../table.js";
 
 /**
@@ -38,7 +39,7 @@ export function renderPlanWarningsAndNotes({
     );
   };
 
-  const notices = plan.notices.filter(
+  const notices = listNotices(plan).filter(
     ({code}) => !noticeCodesDuplicatingForecastActions.includes(code) && !noticeCodesCoveredByHeadline.includes(code)
   );
   const renderNotices = (level: string) =>

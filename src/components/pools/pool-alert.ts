@@ -1,7 +1,7 @@
 // Warns on every page if a pool that the user chose is too small, and offers to enlarge it.
 
 import {formatCount} from "../../lib/common/text/format.js";
-import {describeUndersizedPools} from "../../lib/model/plan/pool-notices.js";
+import {describeUndersizedPools} from "../../lib/notices/pool-notices.js";
 import {el} from "../dom.js";
 import {patchChildren} from "../patch.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";

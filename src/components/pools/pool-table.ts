@@ -19,8 +19,8 @@ import {createButton, dimElementWhenStale, el, setText} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {createErrorMessageElement} from "../inputs.js";
 import {patchChildren} from "../patch.js";
-import {changeScenario} from "../scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {changeScenario} from "../state/page.js";
 import {createPoolRow, POOL_PLAN_NAME} from "./pool-row.js";
 import {getPoolView} from "./pool-view.js";
 

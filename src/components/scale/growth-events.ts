@@ -13,10 +13,10 @@ import {
   describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,
   describeManagementClusterCount
-} from "../../lib/model/plan/summary.js";
+} from "../../lib/notices/summary.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import {isCurrentScenario} from "../scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import {isCurrentScenario} from "../state/page.js";
 import {formatClusterAndMachineCounts} from "./readout.js";
 
 export type MonthlySizingForecastResult = BackgroundCalculationResult<readonly MonthlyManagementPlaneSize[]>;

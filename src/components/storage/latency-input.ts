@@ -47,7 +47,7 @@ export function createDiskLatencyInput(): HTMLElement & {value: number | null} {
 }
 
 async function readSlowestFsyncP99Ms(file: File): Promise<number> {
-  const {getFsyncP99LatencyMs, parseFioResults} = await import("../../lib/operations/health-check/fio.js");
+  const {getFsyncP99LatencyMs, parseFioResults} = await import("../../operations/health-check/fio.js");
   const jobs = parseFioResults(await readUploadedText(file)).flatMap(({wal}) => wal);
   const ms = max(jobs, getFsyncP99LatencyMs);
   if (!ms) throw new Error("no job reports a p99 fsync latency. Run the acceptance test on this page.");

@@ -13,7 +13,7 @@ import {formatCount, formatNumber} from "../common/text/format.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getBomTier} from "../inputs/tiers/registry.js";
 import type {Plan} from "../model/plan/plan.js";
-import {describeManagementClusterCount} from "../model/plan/summary.js";
+import {describeManagementClusterCount} from "../notices/summary.js";
 
 const getTierColor = (tier: BomTierId) => getBomTier(tier).color;
 const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", zone: "#f7f7f5", paper: "#ffffff"};

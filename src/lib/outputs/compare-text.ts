@@ -20,8 +20,8 @@ import {
 } from "../common/text/currency.js";
 import {formatNumber, joinParagraphs, upperFirst} from "../common/text/format.js";
 import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../common/text/terminal.js";
-import {formatPlanHeadline} from "../model/plan/headline.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
+import {formatPlanHeadline} from "../notices/headline.js";
 
 /**
  * The most scenarios that a terminal report compares in one table. With more scenarios, the differences between them

@@ -18,13 +18,13 @@ import {capacityLimitSeverityLabels} from "../inputs/catalog/vocabulary.js";
 import {formatScenarioQuery} from "../inputs/scenario/link.js";
 import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
+import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
 import {
   describeInfeasibility,
   formatPlanHeadline,
   formatUpfrontAndMonthlyPayments,
   isInfeasible
-} from "../model/plan/headline.js";
-import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
+} from "../notices/headline.js";
 
 /**
  * Returns one record per scenario and compared quantity, such as vCPU or cost, so that a spreadsheet can pivot them.

@@ -11,8 +11,8 @@ import {findPriceRegionMapping} from "../model/base/price-regions.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
 import {findHardwareItem} from "../model/cost/line-items.js";
 import {getCostCategoryLabel, getCostItemLabel} from "../model/cost/pricing.js";
-import {hasAmortizedCost, isOnExistingHosts} from "../model/plan/headline.js";
 import type {Plan} from "../model/plan/plan.js";
+import {hasAmortizedCost, isOnExistingHosts} from "../notices/headline.js";
 import {formatRegionList} from "./detailed-bom.js";
 
 /** A row of the cost table: either one cost line or the total. All amounts are in USD. */

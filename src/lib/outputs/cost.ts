@@ -7,8 +7,9 @@ import {
 } from "../common/text/columns.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {listCharges} from "../model/cost/line-items.js";
-import {priceWarningAndNoteCodes} from "../model/cost/notices.js";
 import type {Plan} from "../model/plan/plan.js";
+import {priceWarningAndNoteCodes} from "../notices/cost-notices.js";
+import {listNotices} from "../notices/plan-notices.js";
 import {buildCostTableColumns, type CostTableRow} from "./cost-lines.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
@@ -59,7 +60,8 @@ function machineReadableColumns(
   {sources}: Pick<Catalog, "sources">,
   permalink: string
 ): ColumnDefinitions<CostTableRow> {
-  const {cost, scenario, notices, dataVersion} = plan;
+  const {cost, scenario, dataVersion} = plan;
+  const notices = listNotices(plan);
   const warnings = notices.filter(({level, code}) => level === "warning" || priceWarningAndNoteCodes.includes(code));
 
   return {

@@ -1,6 +1,7 @@
 // Exports a growth forecast as CSV, JSON or a terminal report.
 
 import {range, sort} from "d3-array";
+import {toPlanV2} from "../analyses/explain/released-plan.js";
 import {buildActionPlan, buildHardwareAndCostForecast} from "../analyses/growth/actions.js";
 import type {OrderDeadline} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -36,9 +37,8 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
-import {listIgnoredInputWarnings} from "../model/plan/ignored-inputs.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
-import {toPlanV2} from "../model/plan/released-plan.js";
+import {listIgnoredInputWarnings} from "../notices/plan-notices.js";
 import {monthlyForecastTableColumns} from "./months.js";
 import {toReleasedCapacityForecast, toReleasedPayments} from "./released-forecast.js";
 import {type BeforeAndAfter, listReleasedPurchases, type ReleasedPurchase} from "./released-purchases.js";

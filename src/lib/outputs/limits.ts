@@ -3,7 +3,7 @@
 import {type ColumnDefinitions, defineColumn} from "../common/text/columns.js";
 import {formatPercent, formatToAboutThreeDigits} from "../common/text/format.js";
 import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
-import type {QuotaTableRow} from "../model/plan/open-quotas.js";
+import type {QuotaTableRow} from "../notices/open-quotas.js";
 
 const limitPath = (key: string) => (limit: EvaluatedCapacityLimit) => `limits.${limit.id}.${key}`;
 

@@ -42,10 +42,10 @@ import {
 } from "../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
 import {findNumericPerformanceTarget} from "../model/demand/targets.js";
-import {describePurchasedHardware, formatUpfrontAndMonthlyPayments, isOnExistingHosts} from "../model/plan/headline.js";
 import type {Plan} from "../model/plan/plan.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../model/plan/tier-quote.js";
-import {listDisabledOptionalBomTiers} from "../model/plan/tiers.js";
+import {describePurchasedHardware, formatUpfrontAndMonthlyPayments, isOnExistingHosts} from "../notices/headline.js";
+import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
+import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatAmortizationNote} from "./cost-lines.js";
 import {formatScheduleRegion} from "./schedule.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";

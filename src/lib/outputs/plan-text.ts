@@ -51,6 +51,8 @@ import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../model/cost/existing-hosts.js";
 import {selectItems} from "../model/cost/line-items.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
+import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
+import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
 import {
   describeAmortizedCost,
   describeManagementClusters,
@@ -58,13 +60,12 @@ import {
   describePlanCost,
   formatPlanHeadline,
   hasAnyPricedItem
-} from "../model/plan/headline.js";
-import {describeNkpClusterGuidance} from "../model/plan/nkp-guidance.js";
-import {buildQuotaTableRows, type QuotaTableRow} from "../model/plan/open-quotas.js";
-import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
-import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
-import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../model/plan/tier-quote.js";
-import {estimateCanaryClusterCost, listDisabledOptionalBomTiers} from "../model/plan/tiers.js";
+} from "../notices/headline.js";
+import {describeNkpClusterGuidance} from "../notices/nkp-guidance.js";
+import {buildQuotaTableRows, type QuotaTableRow} from "../notices/open-quotas.js";
+import {listNotices} from "../notices/plan-notices.js";
+import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
+import {estimateCanaryClusterCost, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
 import {
@@ -105,8 +106,8 @@ export function formatPlanReport(
   forecast?: GrowthForecastWithP90Budget,
   {details, given = {}}: PlanReportOptions = {}
 ): string {
-  const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
-  const notes = plan.notices.filter((notice) => !warnings.includes(notice));
+  const warnings = listNotices(plan).filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
+  const notes = listNotices(plan).filter((notice) => !warnings.includes(notice));
   const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
 
   return joinParagraphs(

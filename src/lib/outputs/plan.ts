@@ -1,5 +1,6 @@
 // Exports a plan as JSON, and its detailed BOM as CSV.
 
+import {type PlanV2, toPlanV2} from "../analyses/explain/released-plan.js";
 import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
 import type {FailureAnalysis} from "../analyses/failure/messages.js";
 import {
@@ -29,8 +30,8 @@ import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
 import {estimateSeriesPerWorkloadCluster} from "../model/demand/demand.js";
 import {findMaxSupportedWorkloadClusters, type MaxSupportedWorkloadClusters} from "../model/plan/capacity.js";
 import type {Plan} from "../model/plan/plan.js";
-import {type PlanV2, toPlanV2} from "../model/plan/released-plan.js";
 import {listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
+import {listNotices} from "../notices/plan-notices.js";
 import {buildDetailedBomColumns, type DetailedBomRow} from "./detailed-bom.js";
 import {type ReleasedCapacityForecast, toReleasedCapacityForecast} from "./released-forecast.js";
 
@@ -127,7 +128,8 @@ export function formatDetailedBomCsv(
   interval?: P10P90Interval,
   displayedColumns = buildDetailedBomColumns(plan)
 ): string {
-  const {cost, scenario, notices, dataVersion} = plan;
+  const {cost, scenario, dataVersion} = plan;
+  const notices = listNotices(plan);
   const warnings = notices.filter(({level, code}) => level === "warning" || code === "extrapolated");
   const loads = plan.platform && splitBomUsageIntoCapiAndPlatform(plan);
 

@@ -1,6 +1,6 @@
 import {strFromU8, unzipSync} from "fflate";
 import {describe, expect, test} from "vitest";
-import {zipConfigFiles} from "../../../src/lib/operations/config/zip.js";
+import {zipConfigFiles} from "../../../src/operations/config/zip.js";
 import {everyFile, fleetContextFor} from "../../support/fleet-context.js";
 
 const files = everyFile(fleetContextFor({clusters: 300, layout: "sharded", shards: 3}));

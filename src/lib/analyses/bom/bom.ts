@@ -18,7 +18,7 @@ import {type HardwareItem, selectItems} from "../../model/cost/line-items.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import type {PoolViolation} from "../../model/evaluation/violations.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
-import {describePoolShortfall, findPoolShortfalls} from "../../model/plan/pool-notices.js";
+import {describePoolShortfall, findPoolShortfalls} from "../../notices/pool-notices.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets, listPrerequisites} from "./prerequisites.js";
 import {listVmManagersForBomLine} from "./vm-managers.js";
 

@@ -3,8 +3,8 @@
 import type {Explanation} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {evaluateWithExplanations} from "../../model/base/explanation.js";
-import {buildExplainedPlan, isExplanation} from "../../model/plan/explain.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {buildExplainedPlan, isExplanation} from "../explain/explain.js";
 import {traceEndpointRows} from "./endpoints.js";
 import {explainPlanOrBomNumberAtPath} from "./explain.js";
 import {traceNetworkRows} from "./network.js";

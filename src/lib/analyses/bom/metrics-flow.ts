@@ -7,9 +7,9 @@ import {formatCount, formatNumber, formatToAboutThreeDigits} from "../../common/
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
-import {getRetentionDaysByResolution} from "../../inputs/tiers/thanos-blocks.js";
-import {exceedsPrometheusPair} from "../../inputs/tiers/thanos-receive.js";
 import {createSizingContext} from "../../model/base/context.js";
+import {getRetentionDaysByResolution} from "../../model/demand/thanos-blocks.js";
+import {exceedsPrometheusPair} from "../../model/demand/thanos-receive.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {BomLine} from "./bom.js";
 import {buildBom} from "./bom.js";

@@ -5,7 +5,7 @@ import {type BomTierId, bomTiers, getBomTier, listBomTierRoles} from "../../inpu
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {isXlOrExtremeScaleTier} from "../../model/base/guide.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
-import {buildGlobalTierEnablementInput} from "../../model/plan/tier-status.js";
+import {buildGlobalTierEnablementInput} from "../../notices/tier-status.js";
 import type {Bom} from "./bom.js";
 
 /** The IDs of the BOM tiers (groups of related BOM lines) that have an on/off switch in the architecture diagram. */

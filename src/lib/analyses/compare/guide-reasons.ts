@@ -12,7 +12,7 @@ import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {isXlOrExtremeScaleTier} from "../../model/base/guide.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
-import {describeClusterCountReason} from "../../model/plan/summary.js";
+import {describeClusterCountReason} from "../../notices/summary.js";
 import type {BomTierId} from "../bom/bom.js";
 import {type BomGroup, sumBomLines} from "../bom/groups.js";
 import type {MeasuredVsPredictedValue} from "./evidence.js";

@@ -13,12 +13,13 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {Notice} from "../../model/base/bill.js";
 import {listUnmodeledCosts} from "../../model/cost/cost.js";
-import {formatPriceDateRange, listEstimatedCostLines} from "../../model/cost/notices.js";
 import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../../model/plan/capacity.js";
-import {describeInfeasibility, describeManagementClusters} from "../../model/plan/headline.js";
-import {noticeCodesDuplicatingForecastActions} from "../../model/plan/notices.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../../model/plan/summary.js";
+import {formatPriceDateRange, listEstimatedCostLines} from "../../notices/cost-notices.js";
+import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
+import {listNotices} from "../../notices/plan-notices.js";
+import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notices.js";
+import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {type FailureScope, failureScopes} from "../failure/losses.js";
 import {
@@ -188,7 +189,9 @@ function listOpenIssues({plan, catalog, actions}: AnalyzedCandidatePlan): string
   const {scenario, cost} = plan;
   const omitted = [...omittedNotices, ...(actions.length ? noticeCodesDuplicatingForecastActions : [])];
   const severity = ({level, code}: Notice) => Number(level === "warning") + Number(code === "limit-hard");
-  const notices = plan.notices.filter(({code}) => !omitted.includes(code)).sort((a, b) => severity(b) - severity(a));
+  const notices = listNotices(plan)
+    .filter(({code}) => !omitted.includes(code))
+    .sort((a, b) => severity(b) - severity(a));
   const estimated = sum(listEstimatedCostLines(cost?.lines ?? []), ({month}) => month.plan) / (cost?.month.plan || 1);
   const excluded = (cost?.notIncluded ?? listUnmodeledCosts(scenario, catalog)).filter(({month}) => month === null);
 

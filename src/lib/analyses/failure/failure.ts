@@ -27,14 +27,14 @@ import type {Design} from "../../model/design/design.js";
 import {exceedsHardLimit} from "../../model/evaluation/violations.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import {estimateManagementRecoveryMinutes, needsSeparatePlatformRestore} from "../../model/placement/recovery-time.js";
-import {explain, getPlanValueAtPath, isExplanation} from "../../model/plan/explain.js";
-import {listPurchaseRegions} from "../../model/plan/headline.js";
 import {buildTraceablePlan, type Plan, type TraceablePlan} from "../../model/plan/plan.js";
 import {
   computeProvisioningRateAndDuration,
   getFleetWideMachineProvisioningSpeed
 } from "../../model/rollout/creation.js";
 import {describeMachineProvisioningSpeed} from "../../model/rollout/rollout.js";
+import {listPurchaseRegions} from "../../notices/headline.js";
+import {explain, getPlanValueAtPath, isExplanation} from "../explain/explain.js";
 import {
   computeFailoverHardwareShortfall,
   computeZoneFailureShortfall,

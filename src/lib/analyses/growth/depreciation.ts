@@ -4,8 +4,8 @@ import {mean, min, sum} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {PlanCostBreakdown} from "../../model/cost/cost.js";
 import {checkExistingHostCapacityByRegion} from "../../model/cost/existing-hosts.js";
-import {isOnExistingHosts} from "../../model/plan/headline.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {isOnExistingHosts} from "../../notices/headline.js";
 
 /**
  * Returns one month's depreciation, in USD, of the existing hosts that a plan uses. It is 0 for clouds and new servers.

@@ -17,9 +17,10 @@ import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Explanation} from "../../model/base/explanation.js";
 import {type PlanCostBreakdown, sumOneTimeCosts} from "../../model/cost/cost.js";
-import {explain} from "../../model/plan/explain.js";
-import {buildQuotaActionRequiredNotice} from "../../model/plan/open-quotas.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
+import {buildQuotaActionRequiredNotice} from "../../notices/open-quotas.js";
+import {listNotices, listWarnings} from "../../notices/plan-notices.js";
+import {explain} from "../explain/explain.js";
 import {createBucketFillCurve, priceUnbilledStorage} from "./bucket-fill.js";
 import {formatForecastDate} from "./dates.js";
 import {sumHostDepreciation} from "./depreciation.js";
@@ -355,9 +356,9 @@ function findPurchaseDeadline(
 
 /** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */
 function collectWarnings([start, ...later]: readonly GrowthForecastMonth[]): ForecastWarning[] {
-  const seenCodes = new Set([QUOTA_WARNING_CODE, ...(start?.plan.notices ?? []).map(({code}) => code)]);
+  const seenCodes = new Set([QUOTA_WARNING_CODE, ...(start ? listNotices(start.plan) : []).map(({code}) => code)]);
   return later.flatMap(({fleet: {month, date}, plan}) =>
-    plan.warnings.flatMap(({code, message}) => {
+    listWarnings(plan).flatMap(({code, message}) => {
       if (seenCodes.has(code)) return [];
       seenCodes.add(code);
       return {code, message, month, date};

@@ -26,8 +26,8 @@ import {checkExistingHostCapacityByRegion, hasExistingHostInventory} from "../..
 import {selectItems} from "../../model/cost/line-items.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
-import {isOnExistingHosts} from "../../model/plan/headline.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
+import {isOnExistingHosts} from "../../notices/headline.js";
 import {isFleetSmallerOrEqual, type MonthlyFleetSize} from "./fleet.js";
 
 /** The servers and cloud commitments, such as reserved instances, that one month's plan requires. */

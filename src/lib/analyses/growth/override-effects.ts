@@ -8,10 +8,11 @@ import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {findOverrideProblem} from "../../inputs/scenario/overrides/validate.js";
 import {isWithdrawnOverride} from "../../inputs/scenario/overrides/withdrawn.js";
 import {plan} from "../../model/plan/plan.js";
-import {toPlanV2} from "../../model/plan/released-plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../model/rollout/rollout.js";
+import {listWarnings} from "../../notices/plan-notices.js";
 import {listNetworkRows} from "../bom/network.js";
 import {listStorageRows} from "../bom/storage.js";
+import {toPlanV2} from "../explain/released-plan.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {forecastGrowth} from "./forecast.js";
 
@@ -44,7 +45,7 @@ export function findIneffectiveOverrides(input: ScenarioInput, catalog: Catalog,
 function summarizePlan(input: ScenarioInput, catalog: Catalog): string {
   const planned = plan(input, catalog);
   return serializeResults([
-    {...toPlanV2(planned, catalog), notices: planned.warnings},
+    {...toPlanV2(planned, catalog), notices: listWarnings(planned)},
     analyzeZoneClusterAndRegionOutages(planned, catalog),
     estimateCreationAndUpgradeTimes(planned, catalog),
     listStorageRows(planned, catalog),

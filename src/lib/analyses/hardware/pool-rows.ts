@@ -21,8 +21,8 @@ import {selectItems} from "../../model/cost/line-items.js";
 import type {PodUsage} from "../../model/fleet/pool-loads.js";
 import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
 import {isProvidedByManagedService} from "../../model/plan/plan.js";
-import {describePoolShortfall, findPoolShortfalls} from "../../model/plan/pool-notices.js";
 import type {Plan} from "../../model/plan/values.js";
+import {describePoolShortfall, findPoolShortfalls} from "../../notices/pool-notices.js";
 import {getBomTierNameForRole} from "../bom/bom.js";
 
 /** The use of CPU or memory on each node of a pool, with one node down. */

@@ -14,10 +14,10 @@ import {hasCanaryCluster, hasSeparatelyManagedEnvironments, splitIntoSubfleets} 
 import {getFleetControllerKind} from "../../model/cluster/shared-services.js";
 import {usesHostedControlPlanes} from "../../model/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../../model/placement/recovery-time.js";
-import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../../model/plan/headline.js";
-import {shouldUsePullBasedGitOps} from "../../model/plan/layout-notices.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
-import {diffPlans} from "../../model/plan/tiers.js";
+import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../../notices/headline.js";
+import {shouldUsePullBasedGitOps} from "../../notices/layout-notices.js";
+import {diffPlans} from "../../notices/tiers.js";
 import {describeRtoAssumptions} from "../failure/failure.js";
 import {getLayoutNameAndDescription} from "./compare.js";
 

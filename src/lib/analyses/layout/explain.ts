@@ -2,9 +2,9 @@
 
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Explanation, evaluateWithExplanations} from "../../model/base/explanation.js";
-import {getPlanValueAtPath, isExplanation} from "../../model/plan/explain.js";
 import {buildTraceablePlan, type Plan} from "../../model/plan/plan.js";
 import {explainStorageOrNetworkValue} from "../bom/explain-io.js";
+import {getPlanValueAtPath, isExplanation} from "../explain/explain.js";
 import {explainPlanOrFailureValue} from "../failure/failure.js";
 import {breakDownCost} from "./compare.js";
 import {

@@ -10,7 +10,8 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
 import {isSingleRegionLayout, type ManagementClusterLayoutId} from "../../model/placement/placement.js";
 import {type Plan, plan, type TraceablePlan} from "../../model/plan/plan.js";
-import {listInfeasibilityReasons} from "../../model/plan/violation-notices.js";
+import {listWarnings} from "../../notices/plan-notices.js";
+import {listInfeasibilityReasons} from "../../notices/violation-notices.js";
 import {computeBlastRadiusPerFailureDomain, type TraceableFailureBlastRadius} from "../failure/losses.js";
 import {findLargestBlastRadius} from "../failure/messages.js";
 import {
@@ -190,7 +191,7 @@ function findRejectionMessage(plan: Plan): string | undefined {
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   if (over) return `${formatLimitUsage(over)}.`;
   const {placement} = plan.evaluation.violations;
-  return plan.warnings.find(({code}) => placement.some((violation) => violation.code === code))?.message;
+  return listWarnings(plan).find(({code}) => placement.some((violation) => violation.code === code))?.message;
 }
 
 type ScoredLayout = Pick<EvaluatedManagementLayout, "plan" | "losses">;

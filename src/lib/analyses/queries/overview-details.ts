@@ -1,10 +1,10 @@
-import {describeCostOfEnablingBomTier} from "../../model/plan/tier-quote.js";
+import {describeCostOfEnablingBomTier} from "../../notices/tier-quote.js";
 import {
   type CanaryClusterCostEstimate,
   describeDefaultPlatformCostShare,
   estimateCanaryClusterCost,
   summarizeBomTiers
-} from "../../model/plan/tiers.js";
+} from "../../notices/tiers.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {describeFailureTolerance} from "../failure/messages.js";
 import type {GrowthForecast} from "../growth/forecast.js";

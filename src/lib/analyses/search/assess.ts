@@ -13,8 +13,8 @@ import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../.
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
 import type {ManagementClusterLayoutId} from "../../model/placement/placement.js";
-import {isOnExistingHosts} from "../../model/plan/headline.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {isOnExistingHosts} from "../../notices/headline.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {computeDeliveryDate} from "../growth/fleet.js";

@@ -5,7 +5,7 @@ import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../../model/plan/summary.js";
+import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
 import {buildBom} from "../bom/bom.js";
 import {type BomTotals, sumBomLines} from "../bom/groups.js";
 

@@ -24,6 +24,7 @@ import {
   resolvePriceBookIds
 } from "../../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
+import {listNotices} from "../../notices/plan-notices.js";
 import {
   countSweepScenarios,
   getSweepCoordinates,
@@ -98,7 +99,7 @@ const resultColumns: ColumnDefinitions<Plan> = {
     limits.flatMap((limit) => (limit.status === "over" && limit.class === limitClass ? [limit.id] : [])).join(" ")
   ),
   ...byClass("needed_management_clusters", ({needed}, limitClass) => needed[limitClass].managementClusters),
-  notices: ({notices}) => [...new Set(notices.map(({code}) => code))].join(" "),
+  notices: (planned) => [...new Set(listNotices(planned).map(({code}) => code))].join(" "),
   error: () => undefined,
   book_version: ({cost}) => cost?.bookVersion,
   data_version: ({dataVersion}) => dataVersion,

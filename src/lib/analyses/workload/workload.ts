@@ -20,8 +20,8 @@ import {
   getNearLimitUtilizationThreshold,
   type UtilizationStatus
 } from "../../model/base/limits.js";
-import {isExplanation} from "../../model/plan/explain.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {isExplanation} from "../explain/explain.js";
 import {applyWorkloadClusterDefaults, type PartialWorkloadClusterSettings} from "./fields.js";
 import {
   createWorkloadClusterFormulaEvaluator,

@@ -3,7 +3,6 @@
 import type {z} from "zod";
 import * as demand from "./demand-schemas.js";
 import {etcdDiskLatencySchema} from "./etcd-disk-schema.js";
-import * as configuration from "./flag-schemas.js";
 import * as operations from "./operations-schemas.js";
 import * as platform from "./platform-schemas.js";
 import type {CloudProvider, PriceBook} from "./price-books.js";
@@ -26,7 +25,7 @@ export interface DataTableDefinition<Row extends z.ZodType<{id: string}> = z.Zod
   readonly parts?: readonly string[];
 }
 
-function defineTable<Row extends DataTableDefinition["row"]>(
+export function defineTable<Row extends DataTableDefinition["row"]>(
   file: string,
   schema: Row,
   requiredProviders?: RequiredProviders
@@ -138,53 +137,6 @@ export const referenceTableDefinitions = {
   notPredicted: defineTable("not-predicted.csv", guide.excludedMeasurementSchema)
 };
 
-/** The tables from which deployment configuration is generated. Pages load them only if needed. */
-export const deploymentConfigTableDefinitions = {
-  flags: defineTable("flags/flags.csv", configuration.componentFlagSchema, "versioned"),
-  changedDefaults: defineTable("flags/changed-defaults.csv", configuration.changedFlagDefaultSchema, "none"),
-  wrongFlags: defineTable("flags/wrong-flags.csv", configuration.flagNameCorrectionRowSchema, "none"),
-  featureGates: defineTable("flags/feature-gates.csv", configuration.featureGateSchema, "none"),
-  admissionPlugins: defineTable("flags/admission-plugins.csv", configuration.featureGateSchema),
-  flagRanges: defineTable("flags/flag-ranges.csv", configuration.flagAllowedValuesSchema, "none"),
-  componentNames: defineTable("flags/component-names.csv", configuration.componentAliasSchema),
-  oldestVersions: defineTable(
-    "flags/oldest-versions.csv",
-    configuration.oldestVersionWithKnownFlagsSchema,
-    "versioned"
-  ),
-  configVersions: defineTable("flags/versions.csv", configuration.componentVersionSchema),
-  managers: defineTable("flags/managers.csv", configuration.controllerDeploymentSchema, "versioned"),
-  capiSupport: defineTable("flags/capi-support.csv", configuration.capiKubernetesSupportSchema),
-  providerContracts: defineTable("providers/*/contracts.csv", configuration.providerMinCapiVersionSchema, "versioned"),
-  operators: defineTable("providers/*/operators.csv", configuration.providerRequiredOperatorVersionSchema, "none"),
-  providerReconcilers: defineTable(
-    "providers/*/reconcilers.csv",
-    configuration.providerReconcilerObjectKindSchema,
-    "none"
-  ),
-  infrastructure: defineTable(
-    "providers/*/infrastructure.csv",
-    configuration.providerCrdKindsByVersionRowSchema,
-    "versioned"
-  ),
-  providerTemplates: defineTable(
-    "providers/*/template.yaml",
-    configuration.providerClusterManifestTemplateSchema,
-    "versioned"
-  ),
-  platformCharts: defineTable("flags/platform-charts.yaml", configuration.platformComponentHelmChartSchema),
-  platformSetups: defineTable("flags/platform-setups.yaml", configuration.platformInstallInstructionsSchema),
-  controlPlaneProviders: defineTable("flags/control-plane-providers.yaml", configuration.controlPlaneProviderSchema),
-  variables: defineTable("flags/variables.yaml", configuration.shellScriptVariableSchema, "none"),
-  objects: defineTable("flags/objects.yaml", configuration.kubernetesManifestTemplatesSchema, "none"),
-  addons: defineTable("providers/*/addons.csv", configuration.clusterAddonSchema, "versioned"),
-  stateMetrics: defineTable("flags/state-metrics.csv", configuration.kubeStateMetricDefinitionSchema),
-  panels: defineTable("flags/panels.csv", configuration.dashboardPanelSchema),
-  settings: defineTable("flags/settings.yaml", configuration.deploymentConfigSettingTemplateSchema),
-  priorityLevels: defineTable("flags/priority-levels.csv", configuration.apiPriorityLevelSchema),
-  configRules: defineTable("flags/rules.csv", guide.modelParameterSchema)
-};
-
 /** The tables of runbooks, alerts, purchase order text and inventory import rules. Pages load them only if needed. */
 export const operationsTableDefinitions = {
   stepLists: defineTable("operations/lists.csv", operations.checklistSchema),
@@ -233,18 +185,6 @@ export type Catalog = RowsByTableName<typeof sizingTableDefinitions> & {
 
 export type ReferenceTables = RowsByTableName<typeof referenceTableDefinitions>;
 
-/** A Kubernetes manifest from data/manifests. */
-export interface BundledKubernetesManifest {
-  /** The comment at the top of the file, which says what the manifest is and how to apply it. */
-  readonly about: string;
-  readonly documents: readonly object[];
-}
-
-export type DeploymentConfigTables = RowsByTableName<typeof deploymentConfigTableDefinitions> & {
-  /** The text of each file in data/scripts, keyed by relative file path. */
-  readonly scripts: Readonly<Record<string, string>>;
-  readonly manifests: Readonly<Record<string, BundledKubernetesManifest>>;
-};
 export type OperationsTables = RowsByTableName<typeof operationsTableDefinitions>;
 
 /** The tables that the Operations page loads: the operations tables and the Prism Central sizes. */

@@ -1,8 +1,8 @@
 // Declares what a BOM tier must define. The catalog and the scenario derive their roles and settings from the tiers, so
 // this directory cannot import them. Instead, the model passes each tier the values that it needs.
 
-import type {LowLikelyHigh, LowPlanHigh} from "../../common/engine/estimates.js";
-import type {ModelValue, Operand} from "../../common/engine/value.js";
+import type {LowLikelyHigh} from "../../common/engine/estimates.js";
+import type {ModelValue} from "../../common/engine/value.js";
 
 /**
  * The definition of a BOM tier, which is a section of the BOM such as Control plane or Thanos. `Role` lists the kinds
@@ -42,7 +42,7 @@ export interface BomComponentRoleDefinition {
 
 /**
  * A section of the BOM that is a node pool in each management cluster, such as Control plane. It is priced as VMs with
- * disks. It has no sizing function: load moves between pools, so all pools are sized together.
+ * disks.
  */
 export interface NodePoolTierDefinition<Role extends string = string, Setting extends string = string>
   extends TierIdentity<Role> {
@@ -74,7 +74,6 @@ export interface GlobalVmTierDefinition<Role extends string = string, Setting ex
   extends GlobalTierIdentity<Role> {
   readonly storage: "block";
   readonly switch: BomTierToggleDefinition<Setting>;
-  readonly sizeComponents: (context: GlobalTierSizingContext) => readonly SharedServiceComponentSize<Role>[];
 }
 
 /**
@@ -90,8 +89,6 @@ export interface ObjectStorageTierDefinition<Role extends string = string, Setti
    * diagram.
    */
   readonly retentionSetting?: Setting;
-  readonly sizeBucket: (context: GlobalTierSizingContext) => ObjectStorageBucketSize<Role>;
-  readonly estimateRequests: (context: BucketRequestEstimateInput) => MonthlyBucketRequests;
 }
 
 /**
@@ -197,68 +194,4 @@ export interface SizingParameterGetters {
   readonly rule: (id: string) => ModelValue;
   /** Returns the low, likely and high value of a row in data/demand/constants.csv. */
   readonly constant: (id: string) => LowLikelyHigh<ModelValue>;
-}
-
-/**
- * The inputs for sizing Thanos: the scenario and model parameters, plus the whole fleet's series and metrics storage.
- */
-export interface ThanosSizingInput extends SizingParameterGetters {
-  readonly managementClusters: ModelValue;
-  /** Returns the metric series and object storage (TB) of all management clusters together. */
-  readonly demand: () => Readonly<Record<"series" | "objectStorageTB", LowLikelyHigh<ModelValue>>>;
-}
-
-/** The inputs for sizing a service that all management clusters share, such as Thanos. */
-export interface GlobalTierSizingContext extends ThanosSizingInput {
-  readonly isHierarchical: boolean;
-  /** The CPU and memory that the kubelet and the DaemonSets use on each node. */
-  readonly nodeOverhead: Readonly<Record<"vcpu" | "memoryGiB", ModelValue>>;
-  /** Returns the node count and node size of the smallest worker pool that Headroom plans. */
-  readonly getMinimumWorkers: () => Readonly<Record<"nodes" | "vcpu" | "memoryGiB" | "storageGB", ModelValue>>;
-  /** Returns the size and the write rate of the objects in all management clusters. */
-  readonly getStoredObjects: () => Readonly<Record<"logicalMB" | "peakWritesPerSecond", LowLikelyHigh<ModelValue>>>;
-}
-
-interface LineIdentity<Role extends string> {
-  readonly role: Role;
-  /**
-   * The write load, such as samples per second, from which the disk's IOPS and throughput targets are computed. Set it
-   * only if the role has a row in data/demand/disk-writes.csv.
-   */
-  readonly writeLoad?: ModelValue;
-}
-
-/**
- * The size of one component of a fleet-wide service, such as Thanos Query. It has one instance, unless `nodes` or
- * `instances` is set.
- */
-export interface SharedServiceComponentSize<Role extends string = string> extends LineIdentity<Role> {
-  /** The node count, if the component is a Kubernetes node pool. */
-  readonly nodes?: Operand;
-  /** The instance count, if the component runs as pods and scales out. */
-  readonly instances?: Operand;
-  readonly vcpu: Operand;
-  readonly memoryGiB: Operand;
-  /** The data disk of each node or instance. Omit it if the component is stateless. */
-  readonly storageGB?: Operand;
-}
-
-/** The capacity of an object storage bucket. */
-export interface ObjectStorageBucketSize<Role extends string = string> extends LineIdentity<Role> {
-  readonly objectTB: Operand;
-}
-
-/** The inputs for estimating the read and write requests to an object storage bucket. */
-export interface BucketRequestEstimateInput extends ThanosSizingInput {
-  readonly objectTB: LowPlanHigh<ModelValue>;
-  /** Returns the low, likely and high value of a row in data/prices/traffic.csv. */
-  readonly traffic: (name: string) => LowLikelyHigh<ModelValue>;
-  /** Returns the total number of instances of a role in the BOM. `label` names the result in explanations. */
-  readonly countInstances: (label: string, role: string) => ModelValue;
-}
-
-/** The requests to a bucket, in thousands per month. Writes include list requests. */
-export interface MonthlyBucketRequests {
-  readonly reads: Operand;
-  readonly writes: Operand;
 }

@@ -33,6 +33,8 @@ type Intersection<Union> = (Union extends unknown ? (member: Union) => void : ne
   : never;
 
 export type BomTierId = Definition["id"];
+/** The ID of a global tier with the given kind of storage. */
+export type GlobalTierId<Storage> = Extract<Definition, {scope: "global"; storage: Storage}>["id"];
 /** The kind of a BOM line, such as "control-plane" or "thanos-query". Each role belongs to one BOM tier. */
 export type BomComponentRole = KeysOfEach<Definition["roles"]>;
 

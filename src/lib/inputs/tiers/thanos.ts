@@ -5,12 +5,9 @@
 import type {
   BomTierEnablementDecision,
   GlobalTierEnablementInput,
-  GlobalTierSizingContext,
   GlobalTierSwitchState,
-  GlobalVmTierDefinition,
-  SharedServiceComponentSize
+  GlobalVmTierDefinition
 } from "./definition.js";
-import {sizeCompactors, sizeQueriers, sizeStoreGateways} from "./thanos-components.js";
 
 const roles = {
   "central-observability": {name: "Central observability", isDivisible: true},
@@ -22,8 +19,6 @@ const roles = {
   "thanos-compactor": {name: "Thanos Compactor"}
 } as const;
 
-type Component = SharedServiceComponentSize<keyof typeof roles>;
-
 export const thanosBomTier = {
   id: "thanos",
   name: "Thanos",
@@ -33,8 +28,7 @@ export const thanosBomTier = {
   isInGuide: true,
   followsResidency: true,
   roles,
-  switch: {kind: "setting", setting: "centraliseMetrics", decide, describeLock},
-  sizeComponents
+  switch: {kind: "setting", setting: "centraliseMetrics", decide, describeLock}
 } as const satisfies GlobalVmTierDefinition<keyof typeof roles>;
 
 function decide({isRequested}: GlobalTierEnablementInput): BomTierEnablementDecision {
@@ -44,8 +38,4 @@ function decide({isRequested}: GlobalTierEnablementInput): BomTierEnablementDeci
 function describeLock({isOn, isRequested, isAboveLargeScaleTier, basis, guideLock}: GlobalTierSwitchState): string {
   const isFromGuide = isOn && (!isRequested || isAboveLargeScaleTier);
   return isFromGuide || basis === "guide" ? guideLock : "";
-}
-
-function sizeComponents(context: GlobalTierSizingContext): Component[] {
-  return [sizeQueriers(context), sizeStoreGateways(context), sizeCompactors(context)];
 }

@@ -13,11 +13,6 @@ import {
 } from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import type {
-  GlobalTierSizingContext,
-  ObjectStorageBucketSize,
-  SharedServiceComponentSize
-} from "../../inputs/tiers/definition.js";
 import {
   type BomComponentRole,
   type GlobalBomTier,
@@ -27,6 +22,12 @@ import {
 import {createBomLineHardware, type TraceableBomLine} from "../base/bill.js";
 import type {SizingContext} from "../base/context.js";
 import {mapNodeGroupSizeFields, type NodeGroupSizeField, nodeGroupSizeFieldLabels} from "../base/guide.js";
+import {getBucketFormulas, getServiceFormulas} from "../demand/global-tier-formulas.js";
+import type {
+  GlobalTierSizingContext,
+  ObjectStorageBucketSize,
+  SharedServiceComponentSize
+} from "../demand/global-tier-types.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
 import {getMinimumWorkerCountAndSize} from "../nodes/node-sizes.js";
 import {estimateComponentDiskWrites} from "./disk-writes.js";
@@ -70,8 +71,10 @@ export function buildSharedServiceBomLines(
         getStoredObjects: demand
       };
       return tier.storage === "object"
-        ? buildBucketLine(tier.sizeBucket(tierContext), setting, scope, context)
-        : tier.sizeComponents(tierContext).map((size) => buildComponentLine(size, scope, context));
+        ? buildBucketLine(getBucketFormulas(tier.id).sizeBucket(tierContext), setting, scope, context)
+        : getServiceFormulas(tier.id)
+            .sizeComponents(tierContext)
+            .map((size) => buildComponentLine(size, scope, context));
     });
   });
 }

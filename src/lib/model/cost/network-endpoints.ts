@@ -2,11 +2,11 @@
 
 import {createValueCitingScenarioField, figure, type ModelValue} from "../../common/engine/value.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
-import {exceedsPrometheusPair} from "../../inputs/tiers/thanos-receive.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {countHostedControlPlanes, getHostedControlPlaneRequirement} from "../demand/hosted-control-planes.js";
+import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
 import {
   attributeCostToBomLine,
   findPriceTiers,

@@ -6,12 +6,13 @@ import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {createValueCitingScenarioField, figure, type ModelValue, type Operand} from "../../common/engine/value.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../../inputs/tiers/definition.js";
 import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import {countFleetMachines, createSizingContext} from "../base/context.js";
 import {findPriceRegion} from "../base/price-regions.js";
 import {estimateWorkloadClusterSeries} from "../demand/demand.js";
+import {getBucketFormulas} from "../demand/global-tier-formulas.js";
+import type {BucketRequestEstimateInput, MonthlyBucketRequests} from "../demand/global-tier-types.js";
 import {
   attributeCostToBomLine,
   attributeCostToRegion,
@@ -87,7 +88,7 @@ export function estimateBucketRequests(
   const takeShare = <Total extends Operand>(label: string, unit: string, total: Total) =>
     (share === false ? total : figure(label, unit)`{fleet total}${total} × {share}${share}`) as Total;
 
-  return tier.estimateRequests({
+  return getBucketFormulas(tier.id).estimateRequests({
     scenario: pricing.scenario,
     demand: () => ({
       series: takeShare("Series in this bucket", "series", plan.demand.fleet.series),

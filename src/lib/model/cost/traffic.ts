@@ -9,10 +9,10 @@ import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {PriceRow} from "../../inputs/catalog/price-schemas.js";
 import {includesBomTier} from "../../inputs/tiers/registry.js";
-import {exceedsPrometheusPair} from "../../inputs/tiers/thanos-receive.js";
 import {createSizingContext, getLoadCoefficientEstimate, type SizingContext} from "../base/context.js";
 import {findPriceRegion} from "../base/price-regions.js";
 import {estimateMetricSeriesBySource, type TraceableManagementClusterDemand} from "../demand/demand.js";
+import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
 import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 import {listRegionsAcrossEnvironments} from "../placement/placement.js";
 import {

@@ -9,12 +9,12 @@ import {
   toLowLikelyHigh,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
+import {type ClusterContext, evaluateLoadMetricFormula, type SizingContext} from "../base/context.js";
 import {
   downsampledToRawSizeRatioFormula,
   estimateCompactorScratchDiskGB,
   estimateStoredDaysByResolution
-} from "../../inputs/tiers/thanos-blocks.js";
-import {type ClusterContext, evaluateLoadMetricFormula, type SizingContext} from "../base/context.js";
+} from "./thanos-blocks.js";
 
 /** The storage that Thanos needs to retain a management cluster's metrics. */
 export interface ThanosStorageDemand {

@@ -4,11 +4,11 @@
 import {sum} from "d3-array";
 import type {Operand} from "../../common/engine/value.js";
 import {toLowLikelyHigh, toNumberFromOneSample} from "../../common/engine/value.js";
-import type {PodScheduling} from "../../inputs/tiers/pods.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {IdenticalVmGroup} from "./bin-packing.js";
 import {canFitVmsOnHosts} from "./bin-packing.js";
+import type {PodScheduling} from "./pods.js";
 import type {PoolLoad} from "./pool-load.js";
 import {isPlacedIndividually} from "./pool-load.js";
 

@@ -12,11 +12,11 @@ import {
   toLowLikelyHigh,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
-import type {PodGroup, PodScheduling} from "../../inputs/tiers/pods.js";
 import type {ClusterContext} from "../base/context.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
 import {FIXED_RESERVATION, getKubeletReservation, type KubeletReservation} from "./kubelet-reservation.js";
+import type {PodGroup, PodScheduling} from "./pods.js";
 import {countZoneAsOneNode, getZonesToSurvive} from "./zone-failure.js";
 
 /** The total requests of a pool's pods for one resource, by how they respond to a node failure. */

@@ -6,7 +6,6 @@ import {memoize} from "../../common/engine/memoize.js";
 import type {ModelValue, Operand} from "../../common/engine/value.js";
 import {createValueCitingScenarioField, figure, toLowLikelyHigh} from "../../common/engine/value.js";
 import {auxiliaryControllerLabels, capiControllerManagerDisplayNames} from "../../inputs/catalog/vocabulary.js";
-import type {PodGroup} from "../../inputs/tiers/pods.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {BomLineHardware} from "../base/bill.js";
@@ -33,6 +32,7 @@ import {
 } from "../demand/platform.js";
 import {lowerTargetForHeadroom} from "./margins.js";
 import {listMonitoringPods} from "./monitoring-pods.js";
+import type {PodGroup} from "./pods.js";
 import type {PoolContents, PoolLoad} from "./pool-load.js";
 import {createPoolLoad, getTotalRequests} from "./pool-load.js";
 import {

@@ -3,12 +3,12 @@
 
 import {productFormula, sumValues} from "../../common/engine/common-formulas.js";
 import {figure, type ModelValue, type Operand, toLowLikelyHigh} from "../../common/engine/value.js";
-import {sizeSiteQuerierGiB} from "../../inputs/tiers/thanos-components.js";
-import {countMinimumIngesters, estimateIngesterUsage, estimateRouterUsage} from "../../inputs/tiers/thanos-receive.js";
 import type {ClusterContext} from "../base/context.js";
 import type {CpuAndMemory} from "../base/resources.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {estimateMetricSeriesBySource, metricSeriesMemoryGBFormula} from "../demand/demand.js";
+import {sizeSiteQuerierGiB} from "../demand/thanos-components.js";
+import {countMinimumIngesters, estimateIngesterUsage, estimateRouterUsage} from "../demand/thanos-receive.js";
 
 /** The total requests of a component's pods, and their number. */
 export interface PodTotals {

@@ -1,20 +1,18 @@
 // Runs the model's pipeline: demand, design, evaluation and prices. See docs/contributing/architecture.md.
 
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
-import {defineLazyProperties, evaluateAsNumbers, lazy, toNumberBranchingOnSamples} from "../../common/engine/value.js";
-import {getRowById} from "../../inputs/catalog/lookup.js";
+import type {Evaluator} from "../../common/engine/value.js";
+import {defineLazyProperties, evaluateAsNumbers, getActiveEvaluator, lazy} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {getRegionPriceBookId, viewFromRegion} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
-import {isReplaceableByManagedControlPlane, type Notice, type TraceableBomLine} from "../base/bill.js";
+import {isReplaceableByManagedControlPlane, type TraceableBomLine} from "../base/bill.js";
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type NodeGroupSizeField} from "../base/guide.js";
-import {createNotice} from "../base/notices.js";
 import {findLargestManagementCluster} from "../cluster/size-cluster.js";
-import {buildPriceWarningsAndNotes} from "../cost/notices.js";
 import {price} from "../cost/price.js";
 import {createPricingContext} from "../cost/pricing.js";
 import {provisionDesign} from "../cost/provision.js";
@@ -24,10 +22,8 @@ import {evaluate} from "../evaluation/evaluate.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
 import {resolveDesign} from "../fleet/resolve-design.js";
+import type {UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {summarizeDesign} from "../fleet/size-fleet.js";
-import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
-import {buildPlanNotices, sortWarningsFirst} from "./notices.js";
-import {buildPoolNotices} from "./pool-notices.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
 export type {Plan, TraceablePlan};
@@ -76,50 +72,27 @@ export function buildTraceablePlan(
     selectedClusterId: () => findLargestManagementCluster(sizing.sized)?.fleetShare.id ?? "",
     publishedSizes: () => findPublishedSizes(findLargestManagementCluster(sizing.sized)?.fleetShare, sizing.context),
     quotas: () => quotaReport().quotas,
-    uncheckedQuotas: () => quotaReport().unchecked,
-    notices: () =>
-      addPricedNotices(addBenchmarkLimitNotices(buildPlanNotices(planned, sizing), planned, catalog), planned, catalog),
-    warnings: () => addPricedNotices(buildPlanNotices(planned, sizing, true), planned, catalog).filter(isWarning)
+    uncheckedQuotas: () => quotaReport().unchecked
   });
+  origins.set(evaluation, {planned, sizing, catalog, evaluator: getActiveEvaluator()});
   return planned;
 }
 
-/** Adds the notices that depend on what the plan buys, and puts the warnings first. */
-function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, catalog: Catalog): Notice[] {
-  const {cost} = planned;
-  return sortWarningsFirst([
-    ...notices,
-    ...buildPoolNotices(planned, catalog),
-    ...buildOverriddenSettingNotices(planned, catalog),
-    ...(cost && catalog.prices ? buildPriceWarningsAndNotes(planned, cost, catalog.prices, catalog) : [])
-  ]);
+/** A plan with the intermediate results from which it was built. */
+export interface PlanOrigin {
+  readonly planned: TraceablePlan;
+  readonly sizing: UnpricedPlanWithSizingDetails;
+  readonly catalog: Catalog;
+  readonly evaluator: Evaluator;
 }
 
-const isWarning = ({level}: Notice) => level === "warning";
+// The key is the evaluation, because copies of a plan share it.
+const origins = new WeakMap<object, PlanOrigin>();
 
-/**
- * Adds a message to `notices` if the plan has extra management clusters only because no benchmark has tested more
- * machines on one. The message states how many are extra and what they cost.
- */
-function addBenchmarkLimitNotices(notices: readonly Notice[], current: TraceablePlan, catalog: Catalog): Notice[] {
-  return notices.flatMap((notice) => {
-    if (notice.code !== "raised-by-limit") return notice;
-
-    const clusters = toNumberBranchingOnSamples(current.management.clusters);
-    const unrestricted = plan(current.scenario, catalog, {ignoresMachineBenchmark: true});
-    const extraClusters = clusters - unrestricted.management.clusters;
-    if (extraClusters <= 0) return notice;
-
-    const usd =
-      current.cost && unrestricted.cost
-        ? Math.max(0, Math.round(toNumberBranchingOnSamples(current.cost.month.plan) - unrestricted.cost.month.plan))
-        : 0;
-    const maxMachines = getRowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
-    return [
-      notice,
-      createNotice(catalog, "not-measured-further", {clusters, more: extraClusters, most: maxMachines, usd})
-    ];
-  });
+export function getPlanOrigin({evaluation}: Pick<TraceablePlan, "evaluation">): PlanOrigin {
+  const origin = origins.get(evaluation);
+  if (!origin) throw new Error("The plan was not made by plan()");
+  return origin;
 }
 
 function findPublishedSizes(

@@ -1,7 +1,6 @@
 // Declares the type of a plan, which the pages, the CLI and the library all read.
 
 import type {ModelValuesAsNumbers} from "../../common/engine/value.js";
-import type {Notice} from "../base/bill.js";
 import type {PublishedControlPlaneSizes} from "../base/guide.js";
 import type {TraceablePlanCost} from "../cost/cost.js";
 import type {TraceableLineItem} from "../cost/line-items.js";
@@ -11,10 +10,7 @@ import type {TraceableEvaluation} from "../evaluation/evaluate.js";
 import type {QuotaWithUnknownLimitOrUsage, TraceableProviderQuotaUsage} from "../fleet/quotas.js";
 import type {TraceableUnpricedPlan} from "../fleet/size-fleet.js";
 
-/**
- * A complete plan: sizing, quotas, cost, warnings and informational messages. `toPlanV2()` converts it to
- * the released format.
- */
+/** A complete plan: sizing, quotas and cost. `toPlanV2()` converts it to the released format. */
 export interface TraceablePlan extends TraceableUnpricedPlan, PlanInternals {
   /**
    * Control plane sizes from the tables of the article "Cluster API Scaling: Known Solutions", for the whole fleet and
@@ -32,7 +28,6 @@ export interface TraceablePlan extends TraceableUnpricedPlan, PlanInternals {
   readonly cost?: TraceablePlanCost;
   /** The instances, servers and disks that the plan buys. It is absent if the scenario's price book is not loaded. */
   readonly provisioned?: TraceableProvisionedHardware;
-  readonly notices: readonly Notice[];
 }
 
 /** A complete plan with plain numbers, as `plan()` returns it. */
@@ -49,8 +44,6 @@ export interface PlanInternals {
   readonly selectedClusterId: string;
   /** The evaluation of the design at its specified node sizes, which needs no prices. */
   readonly evaluation: TraceableEvaluation;
-  /** The warnings in `notices`. They are much faster to compute, because some other notices require a second plan. */
-  readonly warnings: readonly Notice[];
   /** The ID of the limit that made the plan add management clusters, or `undefined` if no limit did. */
   readonly scaleOutLimitId: string | undefined;
 }

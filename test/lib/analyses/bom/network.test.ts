@@ -4,7 +4,7 @@ import {listEndpointRows} from "../../../../src/lib/analyses/bom/endpoints.js";
 import {listNetworkRows} from "../../../../src/lib/analyses/bom/network.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../../src/operations/config/files.js";
 import {contextFor} from "../../../support/config-context.js";
 import {operations} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/priced.js";

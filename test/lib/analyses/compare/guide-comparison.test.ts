@@ -1,14 +1,14 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {buildEvidence} from "../../../../src/data/evidence/compare.js";
+import {buildEvidence} from "../../../../src/evidence/compare.js";
 import {
   compareWithScalingGuide,
   type ScalingGuideComparison
 } from "../../../../src/lib/analyses/compare/guide-comparison.js";
 import {sizingMethods} from "../../../../src/lib/analyses/compare/guide-designs.js";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {scaleTierPresets} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {catalog, reference} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/priced.js";
 

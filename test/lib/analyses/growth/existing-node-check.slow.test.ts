@@ -13,12 +13,12 @@ import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../../src/li
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
 import {findRequiredNodePoolResizes} from "../../../../src/lib/model/plan/existing-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
+import {runHealthCheck} from "../../../../src/operations/health-check/measurements.js";
 import {
   computeNodeCountAndMeanSizeByRole,
   inferScenarioFromSnapshot,
   parseClusterSnapshot
-} from "../../../../src/lib/operations/health-check/snapshot.js";
+} from "../../../../src/operations/health-check/snapshot.js";
 import {formatSnapshot, lines} from "../../../support/cluster-snapshot.js";
 import {catalog, verify} from "../../../support/library.js";
 

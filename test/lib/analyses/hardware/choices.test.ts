@@ -20,6 +20,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {isFeasible} from "../../../../src/lib/model/evaluation/violations.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import type {Plan} from "../../../../src/lib/model/plan/values.js";
+import {listWarnings} from "../../../../src/lib/notices/plan-notices.js";
 import {commandLine} from "../../../support/cli-files.js";
 import {aws, onprem} from "../../../support/priced.js";
 
@@ -27,7 +28,7 @@ const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
 const fleet: ScenarioInput = {clusters: 600, machines: 12_000, provider: "vsphere", regions, layout: "regional"};
 
 const findLine = (planned: Plan, id: string) => buildBom(planned).lines.find((line) => line.id === id);
-const listWarnings = ({warnings}: Plan) => warnings.map(({code}) => code);
+const listWarningCodes = (planned: Plan) => listWarnings(planned).map(({code}) => code);
 
 describe("a chosen pool", () => {
   test("keeps what the user chose and leaves the rest automatic", () => {
@@ -35,7 +36,7 @@ describe("a chosen pool", () => {
     expect(findLine(planned, "mc1-control-plane")).toMatchObject({quantity: 5, vcpu: 8, memoryGiB: 32, diskGiB: 250});
     expect(findLine(planned, "mc2-platform")).toMatchObject({region: "eu", quantity: 6, vcpu: 16, memoryGiB: 64});
     expect(findLine(planned, "mc1-platform")?.quantity).toBeLessThan(6);
-    expect(listWarnings(planned)).not.toContain("pool-too-small");
+    expect(listWarningCodes(planned)).not.toContain("pool-too-small");
   });
 
   test("is priced as the chosen instance type, even outside the allowed families", () => {
@@ -69,7 +70,7 @@ describe("a chosen pool", () => {
   ])("%s is reported as too small until it is fixed", (pool) => {
     const input = {...fleet, centraliseMetrics: true, pools: [pool]};
     const planned = plan(input, onprem);
-    expect(listWarnings(planned)).toContain("pool-too-small");
+    expect(listWarningCodes(planned)).toContain("pool-too-small");
     expect(isFeasible(planned.evaluation.violations)).toBe(false);
     expect(buildBom(planned).lines.some(({shortfall}) => shortfall)).toBe(true);
 
@@ -87,7 +88,7 @@ describe("a chosen pool", () => {
     };
     const fullAt = findPoolCapacities(plan(input, onprem), onprem)["platform@region-1"] ?? 0;
     const isTooSmall = (clusters: number) =>
-      listWarnings(plan({...input, clusters, machines: 20 * clusters}, onprem)).includes("pool-too-small");
+      listWarningCodes(plan({...input, clusters, machines: 20 * clusters}, onprem)).includes("pool-too-small");
     expect([fullAt, fullAt + 1].map(isTooSmall)).toEqual([false, true]);
   });
 });
@@ -134,7 +135,7 @@ describe("the user's VM sizes", () => {
   });
 
   test("name the pod that none of them can hold", () => {
-    const {warnings} = plan({clusters: 900, machines: 15_000, layout: "single", vmSizes: ["2x4"]}, onprem);
+    const warnings = listWarnings(plan({clusters: 900, machines: 15_000, layout: "single", vmSizes: ["2x4"]}, onprem));
     expect(warnings.map(({message}) => message).join()).toMatch(
       /No available size is large enough .* needs a node with [\d.]+ vCPU and [\d.]+ GiB/
     );

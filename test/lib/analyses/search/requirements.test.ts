@@ -11,7 +11,7 @@ import {findRequirementMisses} from "../../../../src/lib/analyses/search/require
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {getLargestManagementClusterLoad} from "../../../../src/lib/operations/config/context.js";
+import {getLargestManagementClusterLoad} from "../../../../src/operations/config/context.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 const TODAY = "2026-12-28";

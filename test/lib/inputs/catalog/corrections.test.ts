@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
+import {explainScalingGuideTotal} from "../../../../src/lib/analyses/explain/explain.js";
 import {recomputeScalingGuideTotals} from "../../../../src/lib/inputs/catalog/stated-totals.js";
-import {explainScalingGuideTotal} from "../../../../src/lib/model/plan/explain.js";
 import {evaluate} from "../../../support/explanation-checker.js";
 import {catalog, reference} from "../../../support/library.js";
 

@@ -1,6 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../../src/data/read-data.js";
-import {findRowsDueForReview, loadCatalog, loadConfigTables} from "../../../../src/lib/inputs/catalog/load.js";
+import {findRowsDueForReview, loadCatalog} from "../../../../src/lib/inputs/catalog/load.js";
+import {loadConfigTables} from "../../../../src/operations/config/load-tables.js";
 import {catalog, library, reference} from "../../../support/library.js";
 
 const loadEditedCatalog = (file: string, from: string, to: string) =>

@@ -30,7 +30,8 @@ import {widenPromqlRangeWindows} from "../../../../src/lib/model/demand/targets.
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout/rollout.js";
 import {scheduleUpgradeStages} from "../../../../src/lib/model/rollout/upgrade-order.js";
-import {generateSchedulerConfig} from "../../../../src/lib/operations/config/control-plane.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {generateSchedulerConfig} from "../../../../src/operations/config/control-plane.js";
 import {contextFor} from "../../../support/config-context.js";
 import {catalog, reference} from "../../../support/library.js";
 import {catalogs} from "../../../support/priced.js";
@@ -102,6 +103,7 @@ function computeAllResults(tracked: Catalog): void {
     // Serializing evaluates the lazy properties.
     JSON.stringify([
       planned,
+      listNotices(planned),
       analyzeZoneClusterAndRegionOutages(planned, priced),
       estimateCreationAndUpgradeTimes(planned, priced),
       listStorageRows(planned, priced),

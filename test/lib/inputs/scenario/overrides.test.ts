@@ -1,5 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {listScenarioSettingsForPrintout} from "../../../../src/lib/analyses/compare/assumptions.js";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {findIneffectiveOverrides} from "../../../../src/lib/analyses/growth/override-effects.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
@@ -12,8 +13,8 @@ import {indexOverridableParameters} from "../../../../src/lib/inputs/scenario/ov
 import {findOverridableScenarioEntry} from "../../../../src/lib/inputs/scenario/overrides/targets.js";
 import {findOverrideProblem} from "../../../../src/lib/inputs/scenario/overrides/validate.js";
 import type {Explanation} from "../../../../src/lib/model/base/explanation.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {commandLine, commandOutput} from "../../../support/cli-files.js";
 import {catalog, priceBook} from "../../../support/library.js";
 import {onprem} from "../../../support/priced.js";
@@ -184,7 +185,7 @@ describe("a withdrawn ID", () => {
 
   test("still opens from a link, and the plan names its replacement", () => {
     expect(parseScenarioQuery(formatScenarioQuery(input, catalog), catalog)).toMatchObject({input, problems: []});
-    expect(plan(input, catalog).notices.find(({code}) => code === "overrides")?.message).toContain(
+    expect(listNotices(plan(input, catalog)).find(({code}) => code === "overrides")?.message).toContain(
       "ignored; use constant/bytes-per-sample"
     );
   });

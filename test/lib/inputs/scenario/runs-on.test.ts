@@ -1,10 +1,11 @@
 import {describe, expect, test} from "vitest";
-import {parseArguments} from "../../../../src/lib/cli/arguments.js";
+import {parseArguments} from "../../../../src/cli/arguments.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {getInfrastructureOption, infrastructureOptions} from "../../../../src/lib/inputs/scenario/runs-on.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const getChoiceName = (input: ScenarioInput) => getInfrastructureOption(completeScenario(input, catalog)).name;
@@ -23,7 +24,7 @@ describe("provider and managed service choices", () => {
     for (const {name, input} of infrastructureOptions) {
       expect(getChoiceName(parseScenarioQuery(formatScenarioQuery(input, catalog), catalog).input)).toBe(name);
       expect(
-        plan(input, catalog).notices.filter(({level, code}) => level === "warning" && code.includes("pools"))
+        listNotices(plan(input, catalog)).filter(({level, code}) => level === "warning" && code.includes("pools"))
       ).toEqual([]);
     }
   });

@@ -7,7 +7,7 @@ import {
   scaleTierPresets
 } from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {describeInfeasibilityOrExceededLimit} from "../../../../src/lib/model/plan/summary.js";
+import {describeInfeasibilityOrExceededLimit} from "../../../../src/lib/notices/summary.js";
 import {catalog} from "../../../support/library.js";
 
 const getPreset = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};

@@ -1,5 +1,6 @@
 // Follows the recipe for a new tier in docs/contributing/architecture.md on a copy of the model, and checks the result.
 
+import {randomUUID} from "node:crypto";
 import {readFileSync, rmSync} from "node:fs";
 import {resolve} from "node:path";
 import {sum} from "d3-array";
@@ -11,7 +12,7 @@ import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {BomTierDefinition} from "../../../../src/lib/inputs/tiers/definition.js";
 import type {BomTierId} from "../../../../src/lib/inputs/tiers/registry.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {type BomTierSummary, summarizeBomTiers} from "../../../../src/lib/model/plan/tiers.js";
+import {type BomTierSummary, summarizeBomTiers} from "../../../../src/lib/notices/tiers.js";
 import {logStorageTier} from "./log-storage.js";
 
 const modules = [
@@ -19,7 +20,7 @@ const modules = [
   "inputs/catalog/price-tables",
   "inputs/scenario/link",
   "model/plan/plan",
-  "model/plan/tiers",
+  "notices/tiers",
   "analyses/bom/architecture",
   "analyses/bom/bom",
   "analyses/bom/switches",
@@ -31,23 +32,25 @@ type Model = typeof import("../../../../src/lib/inputs/catalog/load.js") &
   typeof import("../../../../src/lib/inputs/catalog/price-tables.js") &
   typeof import("../../../../src/lib/inputs/scenario/link.js") &
   typeof import("../../../../src/lib/model/plan/plan.js") &
-  typeof import("../../../../src/lib/model/plan/tiers.js") &
+  typeof import("../../../../src/lib/notices/tiers.js") &
   typeof import("../../../../src/lib/analyses/bom/architecture.js") &
   typeof import("../../../../src/lib/analyses/bom/bom.js") &
   typeof import("../../../../src/lib/analyses/bom/switches.js") &
   typeof import("../../../../src/lib/outputs/architecture-svg.js") &
   typeof import("../../../../src/lib/outputs/bom.js");
 
-/** Bundles the model with one edited file in src/lib/inputs/tiers. */
-async function buildModel(file: string, edit: (source: string) => string): Promise<Model> {
-  const outfile = resolve(`node_modules/.cache/headroom/tiers-${file}-${process.pid}.mjs`);
+/** Bundles the model with edits, which are keyed by the end of a file's path. */
+async function buildModel(edits: Readonly<Record<string, (source: string) => string>>): Promise<Model> {
+  const outfile = resolve(`node_modules/.cache/headroom/tiers-${randomUUID()}-${process.pid}.mjs`);
   const plugin: Plugin = {
     name: "edit",
-    setup: ({onLoad}) =>
-      onLoad({filter: new RegExp(`tiers/${file}$`)}, ({path}) => ({
-        contents: edit(readFileSync(path, "utf8")),
-        loader: "ts"
-      }))
+    setup({onLoad}) {
+      for (const [file, edit] of Object.entries(edits))
+        onLoad({filter: new RegExp(`/${file}$`)}, ({path}) => ({
+          contents: edit(readFileSync(path, "utf8")),
+          loader: "ts"
+        }));
+    }
   };
   const contents = modules.map((name) => `export * from "./src/lib/${name}.js";`).join("\n");
   const options = {bundle: true, format: "esm", platform: "node", packages: "external"} as const;
@@ -82,12 +85,12 @@ async function loadPricedCatalog(model: Model, book: "onprem" | "aws"): Promise<
   return {...catalog, prices: await model.loadPriceBook(book, readWithRows)};
 }
 
-const model = await buildModel(
-  "registry.ts",
-  (source) =>
-    `import {logStorageTier} from "../../../../test/lib/inputs/tiers/log-storage.js";
-    ${source.replace("\n] as const;", ", logStorageTier$&")}`
-);
+const EXAMPLE = `import * as example from "../../../../test/lib/inputs/tiers/log-storage.js";`;
+const model = await buildModel({
+  "tiers/registry.ts": (source) => EXAMPLE + source.replace("\n] as const;", ", example.logStorageTier$&"),
+  "global-tier-formulas.ts": (source) =>
+    EXAMPLE + source.replace('"object-storage": {', '"log-storage": example.logStorageFormulas, $&')
+});
 const onprem = await loadPricedCatalog(model, "onprem");
 const aws = await loadPricedCatalog(model, "aws");
 
@@ -213,24 +216,16 @@ describe("an incomplete BOM tier definition", () => {
   const register = (tier: BomTierDefinition<"log-storage">) => tier;
 
   test("does not compile", () => {
-    const {estimateRequests, ...withoutPricing} = logStorageTier;
-    const {sizeBucket, ...withoutSizing} = logStorageTier;
     const {storage, ...withoutStorage} = logStorageTier;
     const {name, ...withoutLabel} = logStorageTier;
     const {switch: tierSwitch, ...withoutSwitch} = logStorageTier;
 
-    // @ts-expect-error A bucket must estimate its requests.
-    register(withoutPricing);
-    // @ts-expect-error A tier must be sized.
-    register(withoutSizing);
     // @ts-expect-error A tier must declare its storage kind.
     register(withoutStorage);
     // @ts-expect-error A tier must have a label.
     register(withoutLabel);
     // @ts-expect-error A tier must have a switch.
     register(withoutSwitch);
-    // @ts-expect-error A tier with block storage must size VMs instead of a bucket.
-    register({...logStorageTier, storage: "block"});
 
     expect(register(logStorageTier)).toBe(logStorageTier);
   });
@@ -239,7 +234,7 @@ describe("an incomplete BOM tier definition", () => {
 describe("an example rule that requires dedicated etcd from 5,000 machines", async () => {
   const rule =
     '({machines, rule}) => ({reason: "many-machines", load: machines, threshold: rule("etcd-from-machines")})';
-  const withRule = await buildModel("etcd.ts", (source) => source.replace(/rules: \[\w+/, `$&, ${rule}`));
+  const withRule = await buildModel({"tiers/etcd.ts": (source) => source.replace(/rules: \[\w+/, `$&, ${rule}`)});
   const catalog = await loadPricedCatalog(withRule, "onprem");
   const findEtcdRow = (clusters: number) =>
     withRule.summarizeBomTiers(withRule.plan({clusters}, catalog), catalog).find(({id}) => id === "etcd");

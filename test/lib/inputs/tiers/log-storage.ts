@@ -2,6 +2,7 @@
 
 import {figure} from "../../../../src/lib/common/engine/value.js";
 import type {ObjectStorageTierDefinition} from "../../../../src/lib/inputs/tiers/definition.js";
+import type {BucketFormulas} from "../../../../src/lib/model/demand/global-tier-types.js";
 
 export const logStorageTier = {
   id: "log-storage",
@@ -24,7 +25,10 @@ export const logStorageTier = {
     kind: "setting",
     setting: "logStorage",
     decide: ({isRequested}) => ({isOn: isRequested, reason: isRequested ? "logs" : "logs-off"})
-  },
+  }
+} as const satisfies ObjectStorageTierDefinition<"log-storage">;
+
+export const logStorageFormulas: BucketFormulas<"log-storage"> = {
   sizeBucket: ({input, rule}) => ({
     role: "log-storage",
     objectTB: figure("Log storage", "TB")`
@@ -34,4 +38,4 @@ export const logStorageTier = {
     reads: figure("Log reads per month", "thousand requests")`${input("clusters")} × ${rule("log-reads")}`,
     writes: figure("Log writes per month", "thousand requests")`${input("clusters")} × ${rule("log-writes")}`
   })
-} as const satisfies ObjectStorageTierDefinition<"log-storage">;
+};

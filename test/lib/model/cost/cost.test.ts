@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import {beforeAll, describe, expect, test} from "vitest";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {lowPlanHighKeys} from "../../../../src/lib/common/engine/estimates.js";
 import {roundToCents} from "../../../../src/lib/common/engine/formula-compiler.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
@@ -13,7 +14,6 @@ import {
   type PlanCostBreakdown
 } from "../../../../src/lib/model/cost/cost.js";
 import {createPricingContext} from "../../../../src/lib/model/cost/pricing.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {createExplanationChecker} from "../../../support/explanation-checker.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";

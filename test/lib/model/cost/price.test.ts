@@ -1,5 +1,6 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {toPlanV2} from "../../../../src/lib/analyses/explain/released-plan.js";
 import {createExactLowPlanHigh} from "../../../../src/lib/common/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
@@ -9,7 +10,6 @@ import {createPricingContext} from "../../../../src/lib/model/cost/pricing.js";
 import type {Design} from "../../../../src/lib/model/design/design.js";
 import {estimateDemand} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {toPlanV2} from "../../../../src/lib/model/plan/released-plan.js";
 import {aws, catalogs, onprem} from "../../../support/priced.js";
 
 type Clusters = Design["subfleets"][number]["clusters"];

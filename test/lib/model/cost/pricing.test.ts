@@ -3,6 +3,7 @@ import type {PriceBook} from "../../../../src/lib/inputs/catalog/price-books.js"
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {mapToPriceRegion} from "../../../../src/lib/model/base/price-regions.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {pricedCatalog} from "../../../support/library.js";
 import {aws, azure, gcp, onprem} from "../../../support/price-books.js";
 
@@ -82,8 +83,8 @@ describe("plan() with a region missing from the price book", () => {
     );
     expect(byPriceRegion.cost?.unpriced).toEqual([]);
     expect(byPriceRegion.cost?.month).toEqual(byName.cost?.month);
-    const warnings = [byName, byPriceRegion].map(({notices}) =>
-      notices.find(({code}) => code === "price-region-nearest")
+    const warnings = [byName, byPriceRegion].map((planned) =>
+      listNotices(planned).find(({code}) => code === "price-region-nearest")
     );
     expect(warnings.map((notice) => notice && `${notice.level}: ${notice.message}`)).toMatchInlineSnapshot(`
     [

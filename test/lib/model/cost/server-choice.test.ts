@@ -6,12 +6,13 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {loadPriceBook} from "../../../../src/lib/inputs/catalog/price-tables.js";
 import type {Scenario, ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const onprem = {...catalog, prices: await loadPriceBook("onprem", readDataFile)};
 const planServers = (input: ScenarioInput) => plan({provider: "metal3", clusters: 50, ...input}, onprem);
 const getModel = ({cost}: Plan) => cost?.hosts[0]?.server;
-const findNotice = ({notices}: Plan) => notices.find(({code}) => code === "server-settings");
+const findNotice = (planned: Plan) => listNotices(planned).find(({code}) => code === "server-settings");
 
 describe("the server model chosen for a plan", () => {
   test.each<ScenarioInput>([

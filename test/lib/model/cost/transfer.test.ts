@@ -9,6 +9,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import type {CostLineItem} from "../../../../src/lib/model/cost/cost.js";
 import {priceDataTransfer} from "../../../../src/lib/model/cost/traffic.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const [_onprem, aws, gcp, azure] = await Promise.all([
@@ -201,7 +202,7 @@ describe("NAT processing for metrics uploads", () => {
   });
 
   test("is not part of the saving that a private network offers", () => {
-    const {notices} = plan({...xl, provider: "aws", remoteWritePath: "private"}, {...catalog, prices: aws});
+    const notices = listNotices(plan({...xl, provider: "aws", remoteWritePath: "private"}, {...catalog, prices: aws}));
     expect(notices.map(({code}) => code)).not.toContain("remote-write-nat");
   });
 });

@@ -5,8 +5,9 @@ import {describeWorstRegionFailure} from "../../../../src/lib/analyses/layout/co
 import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/layout/layouts.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {formatPlanHeadline, isInfeasible} from "../../../../src/lib/model/plan/headline.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {formatPlanHeadline, isInfeasible} from "../../../../src/lib/notices/headline.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {formatPlanComparisonSummary} from "../../../../src/lib/outputs/compare.js";
 import {catalog} from "../../../support/library.js";
 import {onprem as priced} from "../../../support/priced.js";
@@ -25,7 +26,8 @@ describe("data residency", () => {
   test("adds regional management clusters when a secondary region requires residency", () => {
     for (const basis of ["demand", "guide", "larger"] as const) {
       const planned = plan({...withResidency, basis}, catalog);
-      const {management, notices} = planned;
+      const {management} = planned;
+      const notices = listNotices(planned);
       expect(
         management.regions.map(({managementClusters}) => managementClusters),
         basis

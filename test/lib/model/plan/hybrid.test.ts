@@ -1,6 +1,7 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {projectMonthlyFleets} from "../../../../src/lib/analyses/growth/growth-path.js";
@@ -14,7 +15,6 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {regionFormsBySetting} from "../../../../src/lib/inputs/scenario/forms/region-forms.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {completeScenario, findConflictBetweenScenarioFields} from "../../../../src/lib/inputs/scenario/scenario.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog as tables} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/price-books.js";

@@ -1,9 +1,9 @@
 // Checks the adapter that writes headroom.plan/2.
 
 import {describe, expect, test} from "vitest";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
+import {toPlanV2} from "../../../../src/lib/analyses/explain/released-plan.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {toPlanV2} from "../../../../src/lib/model/plan/released-plan.js";
 import {commandOutput} from "../../../support/cli-files.js";
 import {onprem} from "../../../support/priced.js";
 

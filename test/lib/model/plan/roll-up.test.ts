@@ -1,8 +1,8 @@
 import * as aq from "arquero";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {bomLineRoleIds, getBomRoleDisplayName} from "../../../../src/lib/inputs/catalog/vocabulary.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {type BomSubtotal, groupIdenticalBomLines} from "../../../../src/lib/model/plan/roll-up.js";
 import {billRecords} from "../../../support/bill-records.js";

@@ -4,6 +4,7 @@ import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices, listWarnings} from "../../../../src/lib/notices/plan-notices.js";
 import {onprem} from "../../../support/priced.js";
 
 const regions = createEqualRegions(3);
@@ -14,9 +15,9 @@ describe("plan.warnings", () => {
     {clusters: 900, basis: "guide", edition: "pro", provider: "aws", priceBook: "onprem"},
     {clusters: 300, hostedControlPlanes: "hypershift", hosts: "new", regions}
   ])("returns only the plan's warning-level messages for %j", (input) => {
-    const warnings = plan(input, onprem).notices.filter(({level}) => level === "warning");
+    const warnings = listNotices(plan(input, onprem)).filter(({level}) => level === "warning");
     expect(warnings).not.toEqual([]);
-    expect(plan(input, onprem).warnings).toEqual(warnings);
+    expect(listWarnings(plan(input, onprem))).toEqual(warnings);
   });
 });
 

@@ -5,7 +5,8 @@ import {type PriceBookId, priceBookIds} from "../../../../src/lib/inputs/catalog
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {findLargestManagementClusterDemand, type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {summarizeBomTiers} from "../../../../src/lib/model/plan/tiers.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {summarizeBomTiers} from "../../../../src/lib/notices/tiers.js";
 import {catalogs} from "../../../support/priced.js";
 import {tries} from "../../../support/tries.js";
 
@@ -41,7 +42,7 @@ function crossesAnnouncedStep(before: Plan, after: Plan, catalog: Catalog): bool
   const [sizes, metrics] = ["control-plane", "observability"].map((wanted) =>
     [before, after].map(({bill}) => bill.find(({role}) => role === wanted)?.vcpu.plan)
   );
-  if (sizes?.[0] !== sizes?.[1]) return before.notices.some(({code}) => code === "platform-next-size");
+  if (sizes?.[0] !== sizes?.[1]) return listNotices(before).some(({code}) => code === "platform-next-size");
   if (before.scenario.platform !== "rancher" || metrics?.[0] !== undefined || metrics?.[1] === undefined) return false;
   const row = summarizeBomTiers(before, catalog).find(({id}) => id === "observability");
   expect(Number(row?.thresholdClusters) / Number(findLargestManagementClusterDemand(after)?.clusters)).toBeCloseTo(
@@ -137,7 +138,7 @@ describe("plan() when the fleet grows slightly", () => {
     const [before, after] = [300, 301].map((clusters) =>
       plan({clusters, machines: clusters, platform: "rancher"}, catalogs.onprem)
     );
-    expect(before?.notices.find(({code}) => code === "platform-next-size")?.message).toBe(
+    expect(listNotices(before ?? expect.unreachable()).find(({code}) => code === "platform-next-size")?.message).toBe(
       "Rancher needs its next deployment size above 300 clusters or 3,000 machines per management cluster. That size has 3 nodes with 16 vCPU and 64 GiB RAM each, up from 8 vCPU and 32 GiB."
     );
     expect([before, after].map((planned) => planned?.bill[0]?.vcpu.plan)).toEqual([8, 16]);

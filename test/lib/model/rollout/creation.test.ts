@@ -2,6 +2,7 @@ import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout/rollout.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const planRollout = (input: ScenarioInput) => estimateCreationAndUpgradeTimes(plan(input, catalog), catalog);
@@ -102,7 +103,9 @@ describe("machine provisioning time", () => {
     expect(hours).toBeCloseTo((1_000 * 20) / 20 / 60, 9);
     const [cluster] = plan(fleet, catalog).demand.managementClusters;
     expect([cluster?.provisioningHours.low, cluster?.provisioningHours.high]).toEqual([2.5, 37.5]);
-    expect(plan({...fleet, upgradeWindowHours: 2}, catalog).notices.map(({code}) => code)).toContain("upgrade-window");
+    expect(listNotices(plan({...fleet, upgradeWindowHours: 2}, catalog)).map(({code}) => code)).toContain(
+      "upgrade-window"
+    );
   });
 
   test("matches the provisioning hours and IP address count that plan() gives for the largest management cluster", () => {

@@ -1,7 +1,8 @@
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {generatePlatformPodMemoryLimitScript} from "../../../../src/lib/operations/config/controllers/memory-limits.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {generatePlatformPodMemoryLimitScript} from "../../../../src/operations/config/controllers/memory-limits.js";
 import {fleetContextFor} from "../../../support/fleet-context.js";
 import {catalog} from "../../../support/library.js";
 
@@ -33,12 +34,12 @@ describe("auxiliary controllers, such as IPAM", () => {
       .find((line) => line.includes(label));
 
     expect(Number(command?.split(" ").at(-1))).toBeGreaterThanOrEqual(2 * defaultMiB);
-    expect(config.plan.notices).toContainEqual(expect.objectContaining({code: "controller-memory-limit", source}));
+    expect(listNotices(config.plan)).toContainEqual(expect.objectContaining({code: "controller-memory-limit", source}));
   });
 
   test("keep their default memory limit if it is high enough", () => {
     const config = fleetContextFor({...small, provider: "proxmox"});
     expect(generatePlatformPodMemoryLimitScript(config)).toEqual([]);
-    expect(config.plan.notices.map(({code}) => code)).not.toContain("controller-memory-limit");
+    expect(listNotices(config.plan).map(({code}) => code)).not.toContain("controller-memory-limit");
   });
 });

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {getPlanner} from "../../../../src/lib/model/base/planner.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 import {numberedRegions} from "../../analyses/layout/fleets.js";

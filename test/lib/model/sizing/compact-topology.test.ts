@@ -1,14 +1,15 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {createSweepPlanner} from "../../../../src/lib/analyses/sweep/rows.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {countManagementNodes} from "../../../../src/lib/operations/config/bootstrap.js";
-import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
-import {listConfigNotices} from "../../../../src/lib/operations/config/notices.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {countManagementNodes} from "../../../../src/operations/config/bootstrap.js";
+import {generateConfigFiles} from "../../../../src/operations/config/files.js";
+import {listConfigNotices} from "../../../../src/operations/config/notices.js";
 import {fleetContextFor} from "../../../support/fleet-context.js";
 import {catalog, priceBook, pricedCatalog} from "../../../support/library.js";
 
@@ -18,7 +19,7 @@ const startup = {clusters: 15, provider: "hetzner", platform: "flux"} as const;
 
 const listNodes = ({bill}: Plan) =>
   bill.map(({role, nodes, vcpu, memoryGiB}) => [role, nodes.plan, vcpu.plan, memoryGiB.plan]);
-const listTopologyNotices = ({notices}: Plan) => notices.filter(({code}) => code.startsWith("compact-"));
+const listTopologyNotices = (planned: Plan) => listNotices(planned).filter(({code}) => code.startsWith("compact-"));
 
 describe("sizing a compact management cluster (three control plane nodes, no workers)", () => {
   test("sizes three nodes for the load with one node down", () => {
@@ -81,7 +82,7 @@ describe("sizing a compact management cluster (three control plane nodes, no wor
   test('omits the "Three small VMs are enough" note that small fleets otherwise get', () => {
     const fleet = {clusters: 5, provider: "vsphere", platform: "flux", hosts: "existing"} as const;
     const hasAdvice = (input: ScenarioInput) =>
-      plan({...fleet, ...input}, catalog).notices.some(({code}) => code === "small-fleet");
+      listNotices(plan({...fleet, ...input}, catalog)).some(({code}) => code === "small-fleet");
     expect([hasAdvice({}), hasAdvice(compact)]).toEqual([true, false]);
   });
 

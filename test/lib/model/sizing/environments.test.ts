@@ -8,6 +8,7 @@ import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/input
 import {parseFieldText} from "../../../../src/lib/inputs/scenario/parse.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 import {decidedScenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";
@@ -62,7 +63,7 @@ describe("planning with environments", () => {
   test("treats cluster counts as proportions when the fleet size is also set", () => {
     const {input} = openLink("clusters=60&environments=a:70,b:30");
     const again = plan(parseScenarioQuery(formatScenarioQuery(input, catalog), catalog).input, catalog);
-    expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
+    expect(listNotices(again).find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
   });
 
   test("splits unassigned cluster profiles among the environments that list none", () => {

@@ -5,6 +5,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {convertVcpuToCores} from "../../../../src/lib/model/cost/host-packing.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout/rollout.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog, pricedCatalog} from "../../../support/library.js";
 import {tries} from "../../../support/tries.js";
 
@@ -70,7 +71,7 @@ describe("hosted control plane sizing", () => {
 
 const kubermatic = {...hosted, clusters: 100, machines: 300, hostedControlPlanes: "kkp"} as const;
 const findMessage = (input: ScenarioInput, code: string) =>
-  plan({...kubermatic, ...input}, catalog).notices.find((notice) => notice.code === code)?.message;
+  listNotices(plan({...kubermatic, ...input}, catalog)).find((notice) => notice.code === code)?.message;
 
 describe("the volume attachment check for hosted control planes", () => {
   // In Karpenter issue 2287, AWS attaches 27 devices per node, so 300 volumes require 12 nodes. The plan uses the

@@ -6,6 +6,7 @@ import type {Design} from "../../../../src/lib/model/design/design.js";
 import {hasCapacity} from "../../../../src/lib/model/evaluation/violations.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 import {scenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";
@@ -36,9 +37,11 @@ describe("the capacity limit check", () => {
     const planned = buildPlan({clusters: 15_000, machines: 100_000, layout: "single", basis: "guide"});
     expect(exceededLimits(planned, "hard")).toContain("api-memory");
     expect(planned.needed.policy).toEqual({managementClusters: 30, limit: "clusters-per-management-cluster"});
-    expect(planned.notices.filter(({code}) => code === "limit-hard").map(({message}) => message)).toContainEqual(
-      expect.stringContaining("Each control plane node requires")
-    );
+    expect(
+      listNotices(planned)
+        .filter(({code}) => code === "limit-hard")
+        .map(({message}) => message)
+    ).toContainEqual(expect.stringContaining("Each control plane node requires"));
   });
 
   test("adds the fewest management clusters needed to stay within hard limits", () => {
@@ -46,7 +49,7 @@ describe("the capacity limit check", () => {
     const planned = buildPlan(input);
     expect(planned.management.raised).toBe(true);
     expect(exceededLimits(planned, "hard")).toEqual([]);
-    expect(planned.notices.map(({code}) => code)).toContain("raised-by-limit");
+    expect(listNotices(planned).map(({code}) => code)).toContain("raised-by-limit");
     const fewer = buildPlan({...input, layout: "multi", managementClusters: planned.management.clusters - 1});
     expect(exceededLimits(fewer, "hard")).not.toEqual([]);
     expect(buildPlan({...input, layout: "single"}).management.clusters).toBe(1);

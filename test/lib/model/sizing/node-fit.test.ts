@@ -4,6 +4,7 @@ import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {aws, onprem} from "../../../support/priced.js";
 
 describe("a Red Hat ACM hub", () => {
@@ -31,7 +32,7 @@ describe("a Red Hat ACM hub", () => {
     [500, false]
   ])("warns only if it reaches the largest node size (%i clusters, warning: %s)", (clusters, warns) => {
     const fleet = {clusters, machines: clusters, controlPlaneMachines: 1, headroomPercent: 40};
-    const {notices} = plan({...fleet, provider: "vsphere", platform: "acm", layout: "single"}, onprem);
+    const notices = listNotices(plan({...fleet, provider: "vsphere", platform: "acm", layout: "single"}, onprem));
     expect(notices.some(({code}) => code === "largest-node-reached")).toBe(warns);
   });
 });

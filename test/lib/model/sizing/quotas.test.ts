@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {
@@ -16,9 +17,9 @@ import {
   sumManagementResourcesByRegion
 } from "../../../../src/lib/model/fleet/quotas.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
-import {buildQuotaTableRows} from "../../../../src/lib/model/plan/open-quotas.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildQuotaTableRows} from "../../../../src/lib/notices/open-quotas.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const planQuotas = (input: ScenarioInput) => plan(input, catalog).quotas;
@@ -180,7 +181,7 @@ function quotasAt(planned: Plan, clusters: number) {
 
 describe("the quota warning", () => {
   test("asks for an increase now when the fleet already exceeds a default quota", () => {
-    const {notices} = plan({clusters: 180, provider: "aws"}, catalog);
+    const notices = listNotices(plan({clusters: 180, provider: "aws"}, catalog));
     const {message} = notices.find(({code}) => code === "quotas") ?? {};
     // Each workload cluster and the management cluster use three Elastic IPs.
     expect(message).toMatch(
@@ -191,7 +192,7 @@ describe("the quota warning", () => {
 });
 
 const findMessage = (input: ScenarioInput, code = "quotas") =>
-  plan(input, catalog).notices.find((notice) => notice.code === code)?.message;
+  listNotices(plan(input, catalog)).find((notice) => notice.code === code)?.message;
 const smallAzureFleet = {provider: "azure", clusters: 3, machines: 18, platform: "cluster-api"} as const;
 
 describe("the check of vCPU quotas and user-entered quotas", () => {

@@ -2,6 +2,7 @@ import {describe, expect, test} from "vitest";
 import {lowLikelyHighKeys} from "../../../../src/lib/common/engine/estimates.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const buildPlan = (input: ScenarioInput) => plan(input, catalog);
@@ -57,7 +58,9 @@ describe("the load model for operators that run alongside Cluster API", () => {
 
   test("warns when custom operators cannot reconcile all objects within one resync", () => {
     const queue = (ownTenant: ScenarioInput["ownTenant"]) => {
-      const {notices} = buildPlan({clusters: 500, machines: 500, tenants: {own: 6}, ...(ownTenant && {ownTenant})});
+      const notices = listNotices(
+        buildPlan({clusters: 500, machines: 500, tenants: {own: 6}, ...(ownTenant && {ownTenant})})
+      );
       return notices.find(({code}) => code === "own-queue")?.message;
     };
     // The 3,000 objects take 100 minutes at 2 s each. Ten workers finish within the 10-minute resync period.

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario as xl} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
-import {explain} from "../../../../src/lib/model/plan/explain.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
 import {pricedCatalog} from "../../../support/library.js";

@@ -4,10 +4,10 @@ import {join} from "node:path";
 import {afterAll, describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../../src/operations/config/files.js";
+import {createFleetFolder} from "../../../operations/config/fake-programs.js";
 import {fleetContextFor} from "../../../support/fleet-context.js";
 import {catalog} from "../../../support/library.js";
-import {createFleetFolder} from "../../operations/config/fake-programs.js";
 
 const parent = mkdtempSync(join(tmpdir(), "headroom-watchers-"));
 afterAll(() => rmSync(parent, {recursive: true, force: true}));

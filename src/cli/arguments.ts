@@ -1,0 +1,390 @@
+// Parses and validates the command line: the command name, positional arguments, flags and flag combinations.
+
+import type {ImportableScenarioFieldKey} from "../importers/lists.js";
+import {MAX_COMPARED_SCENARIOS} from "../lib/analyses/compare/comparison.js";
+import {
+  findTooManyScenariosError,
+  isSweepListOrRange,
+  parseRegionCountAxis,
+  parseSweepAxis,
+  REGION_COUNT_CLI_FLAG,
+  type SweepAxis
+} from "../lib/analyses/sweep/grid.js";
+import {formatList} from "../lib/common/text/format.js";
+import {unwrapParseResult, withErrorPrefix} from "../lib/common/text/parse.js";
+import {suggestClosestName} from "../lib/common/text/suggest.js";
+import {fieldKeys, type ScenarioInput, scenarioFields, toFlagName} from "../lib/inputs/scenario/fields.js";
+import {modernizeLegacyFlagName, toLegacyFlagName, toLegacyFlagValue} from "../lib/inputs/scenario/flag-names.js";
+import {parseFieldText} from "../lib/inputs/scenario/parse.js";
+import {findInfrastructureOptionByName} from "../lib/inputs/scenario/runs-on.js";
+import {
+  type CliFlagDefinition,
+  type CliFlagKey,
+  cliCommandNames,
+  cliFlagDefinitions,
+  getDefaultOutputFormatForTty
+} from "./flags.js";
+import {applySetFlag} from "./set-flag.js";
+
+type FlagValue<Key extends CliFlagKey> =
+  (typeof cliFlagDefinitions)[Key] extends CliFlagDefinition<infer Value> ? Value : never;
+
+/** The parsed value of each flag, by its camelCase name. A repeatable flag holds a list of file paths. */
+type FlagValues = {
+  readonly [Key in CliFlagKey]?: Key extends "cluster" | "fio" | "prometheus" | "objects" ? string[] : FlagValue<Key>;
+};
+
+/** A parsed command line: the command name, its arguments and the values of its flags. */
+export interface ParsedCommand extends FlagValues {
+  readonly name: string;
+  /**
+   * The positional arguments: files for `compare`, a dotted path such as `totals.nodes.plan` for `explain`, or a topic
+   * for `help`.
+   */
+  readonly positionals: readonly string[];
+  /** The scenario settings given as flags. They override the settings in a scenario file. */
+  readonly input: ScenarioInput;
+  /** Whether command-line price overrides are merged with the scenario file's (--set) or replace them (--prices). */
+  readonly keepsSavedPrices?: boolean;
+  /** The settings that `headroom sweep` varies, each with its list of values. */
+  readonly axes: readonly SweepAxis[];
+  /** The file path for each list setting that was given as a file instead of inline, such as `--classes fleet.csv`. */
+  readonly lists?: Readonly<Partial<Record<ImportableScenarioFieldKey, string>>>;
+  /** The legacy flag names on the command line, such as "own-hosts", so that errors can quote flags as typed. */
+  readonly releasedNames?: readonly string[];
+  /** Messages about parts of flag values that were ignored. */
+  readonly warnings?: readonly string[];
+}
+
+/** The internal name of the repeatable --set flag, which overrides prices and model parameters. */
+const SET_FLAG = "overrides";
+
+const flagsByName = new Map<string, CliFlagDefinition & {readonly key: string}>(
+  Object.entries(cliFlagDefinitions).map(([key, flag]) => [toFlagName(key), {...flag, key}])
+);
+const findFieldKey = (flag: string) => fieldKeys.find((key) => toFlagName(key) === flag);
+
+/** Matches a flag value that names a file: a spreadsheet, "-" for standard input, or a path such as /dev/fd/63. */
+const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx|json|ya?ml|md)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
+
+/**
+ * Matches growth milestones (date:clusters:machines) that are given inline, such as 2027-01:300:6000, rather than as a
+ * file name.
+ */
+const INLINE_MILESTONES = /^$|^\d[^/\\]*:/;
+
+export interface ParseArgumentsOptions {
+  /** Whether standard output is a terminal, in which case the default output format is a table. */
+  readonly isTerminal?: boolean;
+}
+
+/**
+ * Parses the command-line arguments, and fills in the default output format.
+ *
+ * @throws Error with a one-line message that names the invalid flag and the values it accepts.
+ */
+export function parseArguments(
+  args: readonly string[],
+  {isTerminal = false}: ParseArgumentsOptions = {}
+): ParsedCommand {
+  const {givenFlags, positionals: positional} = splitArguments(args);
+  if (givenFlags.some(({flag}) => flag === "help") || positional[0] === "help" || positional.includes("-h"))
+    return helpCommand(positional);
+
+  const [name = "", ...positionals] = positional;
+  const reject = (problem: string | undefined) => rejectUsage(problem, name);
+  if (name) reject(checkCommandName(name));
+  for (const givenFlag of givenFlags) reject(checkFlag(givenFlag, name));
+  reject(checkCommandName(name));
+  rejectRepeatedStdin(givenFlags, positionals);
+  reject(checkPositionalArguments(name, positionals));
+
+  const releasedNames = givenFlags.flatMap(({flag, typedName}) =>
+    typedName === modernizeLegacyFlagName(flag) ? [] : flag
+  );
+  let command: ParsedCommand = {
+    name,
+    positionals,
+    input: {},
+    axes: [],
+    ...(releasedNames.length > 0 && {releasedNames})
+  };
+  // Read --set last in its group, because it adds to the values of other flags.
+  const ordered = givenFlags.toSorted(
+    (a, b) => a.group - b.group || Number(a.flag === SET_FLAG) - Number(b.flag === SET_FLAG)
+  );
+  for (const {flag, typedName, text = ""} of ordered) {
+    if (isIgnored(flag, name)) continue;
+    command = {
+      ...command,
+      ...withErrorPrefix(`--${typedName}`, () => readFlag(flag, toLegacyFlagValue(flag, text), command))
+    };
+  }
+  reject(findConflict(command));
+
+  const defaultFormat = isTerminal
+    ? getDefaultOutputFormatForTty(name)
+    : cliFlagDefinitions.format.choices?.[name]?.[0];
+  const format = impliedFormats(command)[0]?.format ?? defaultFormat;
+  return {format, rows: cliFlagDefinitions.rows.choices?.[name]?.[0], ...command} as ParsedCommand;
+}
+
+/**
+ * Returns the flag for a setting key, such as "--price-file". If the user typed the flag's legacy name, it returns that
+ * name instead.
+ */
+export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<ParsedCommand, "releasedNames">): string {
+  const flag = toFlagName(key);
+  return `--${releasedNames.includes(flag) ? flag : modernizeLegacyFlagName(flag)}`;
+}
+
+function helpCommand(positional: readonly string[]): ParsedCommand {
+  const topic = positional.find((word) => word !== "help" && word !== "-h");
+  if (topic !== undefined) rejectUsage(checkCommandName(topic), "");
+  return {name: "help", positionals: topic === undefined ? [] : [topic], input: {}, axes: []};
+}
+
+/**
+ * Throws `problem` as an error that points to the help for the command `name`. Does nothing if `problem` is undefined.
+ */
+function rejectUsage(problem: string | undefined, name: string): void {
+  if (!problem) return;
+  const help = cliCommandNames.includes(name) ? `headroom ${name} --help` : "headroom --help";
+  throw new Error(`${problem}${problem.endsWith("?") ? "" : "."} See "${help}".`);
+}
+
+/** One flag as it appears on the command line, before validation. */
+interface GivenFlag {
+  /** The flag's internal name, without "--". A renamed flag keeps its old name here, such as "own-hosts". */
+  readonly flag: string;
+  /** The name that the user typed, which can be an alias of `flag`. */
+  readonly typedName: string;
+  /** The flag's unparsed value, or undefined if none was given. */
+  readonly text: string | undefined;
+  /** The number of --replace flags up to this flag. */
+  readonly group: number;
+}
+
+/**
+ * Separates flags from positional arguments. A value follows "=" or a space, and can start with a single hyphen. A flag
+ * that is repeated after --replace is left out.
+ */
+function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; positionals: string[]} {
+  const rest = [...args];
+  const givenFlags: GivenFlag[] = [];
+  const positionals: string[] = [];
+  let group = 0;
+
+  for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
+    const [, typedName, assigned] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
+    if (typedName === undefined) {
+      positionals.push(arg);
+      continue;
+    }
+
+    const flag = toLegacyFlagName(typedName);
+    if (flag === "replace") group++;
+
+    const {value} = flagsByName.get(flag) ?? {};
+    const earlier =
+      value !== "FILE..." &&
+      flag !== SET_FLAG &&
+      flag !== toFlagName("pools") &&
+      givenFlags.find((other) => other.flag === flag);
+    if (earlier && earlier.group < group) givenFlags.splice(givenFlags.indexOf(earlier), 1);
+    else if (earlier) {
+      const alias = earlier.typedName === typedName ? "" : ` (--${earlier.typedName} is the same flag)`;
+      throw new Error(`--${typedName} is specified twice${alias}`);
+    }
+
+    const takesNext = value !== "" && !rest[0]?.startsWith("--");
+    givenFlags.push({flag, typedName, text: assigned ?? (takesNext ? rest.shift() : undefined), group});
+
+    // The shell expands --cluster *.txt to several files.
+    while (flag === "cluster" && /^[^-].*[.]txt$/.test(rest[0] ?? ""))
+      givenFlags.push({flag, typedName, text: rest.shift(), group});
+  }
+  return {givenFlags, positionals};
+}
+
+/** Throws if more than one flag or argument reads from standard input. */
+function rejectRepeatedStdin(given: readonly GivenFlag[], positional: readonly string[]): void {
+  const takesFile = (flag: string) =>
+    ["classes", "own-hosts", "milestones"].includes(flag) || flagsByName.get(flag)?.value.startsWith("FILE");
+  const readers = [
+    ...given.flatMap(({flag, typedName, text}) => (text === "-" && takesFile(flag) ? `--${typedName}` : [])),
+    ...positional.filter((word) => word === "-")
+  ];
+  if (readers.length > 1)
+    throw new Error(
+      `standard input can be read only once, but ${formatList(readers)} each read it. Use files instead.`
+    );
+}
+
+function checkCommandName(name: string): string | undefined {
+  if (cliCommandNames.includes(name)) return undefined;
+  const suggestion = name && suggestClosestName(name, [...cliCommandNames, "help"]);
+  if (suggestion) return `unknown command ${JSON.stringify(name)}. Did you mean "${suggestion}"?`;
+  const problem = name ? `unknown command ${JSON.stringify(name)}` : "missing command";
+  return `${problem}. Use ${formatList(cliCommandNames, "or")}`;
+}
+
+function checkPositionalArguments(name: string, positional: readonly string[]): string | undefined {
+  if (name === "explain")
+    return positional.length === 1 ? undefined : "explain requires exactly one path, such as totals.nodes.plan";
+  if (name === "compare" && (positional.length < 2 || positional.length > MAX_COMPARED_SCENARIOS))
+    return `compare requires 2 to ${MAX_COMPARED_SCENARIOS} scenario files, got ${positional.length}`;
+  if (name === "compare" || !positional.length) return undefined;
+  const hint = name === "verify" ? ". Repeat the flag for each file" : "";
+  return `unexpected argument ${JSON.stringify(positional[0])}${hint}`;
+}
+
+/** Returns the commands that accept a flag, or undefined if the flag is unknown. */
+function findCommandsForFlag(flag: string): readonly string[] | undefined {
+  if (findFieldKey(flag)) return cliCommandNames.filter((name) => name !== "prices");
+  return flagsByName.get(flag)?.commands;
+}
+
+/**
+ * Returns whether a command accepts a flag but ignores it. Only `headroom cluster` does so, for the flags that CI
+ * pipelines pass to every command, such as --format and --fail-on.
+ */
+function isIgnored(flag: string, name: string): boolean {
+  return name === "cluster" && ["format", "book", "fail-on"].includes(flag);
+}
+
+/** Returns an error message if a flag is invalid for the command `name` ("" for no command), or else undefined. */
+function checkFlag({flag, typedName, text}: GivenFlag, name: string): string | undefined {
+  const owners = findCommandsForFlag(flag);
+  if (!owners) return describeUnknownFlag(typedName, name);
+
+  const isSwitch = flagsByName.get(flag)?.value === "";
+  if (isSwitch && text !== undefined) return `--${typedName} does not accept a value`;
+  if (!isSwitch && text === undefined) return `--${typedName} requires a value`;
+
+  if (!name || owners.includes(name) || isIgnored(flag, name)) return undefined;
+  const isWidelyUsed = owners.length > cliCommandNames.length / 2;
+  return isWidelyUsed
+    ? `--${typedName} cannot be used with ${name}`
+    : `--${typedName} applies only to ${formatList(owners)}`;
+}
+
+function describeUnknownFlag(typed: string, name: string): string {
+  const available = [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
+    (flag) => !name || findCommandsForFlag(flag)?.includes(name)
+  );
+  const suggestion = suggestClosestName(typed, [...available.map(modernizeLegacyFlagName), ...available]);
+  return `unknown flag --${typed}${suggestion ? `. Did you mean --${modernizeLegacyFlagName(suggestion)}?` : ""}`;
+}
+
+/** Parses one flag's value, and returns the `ParsedCommand` properties that the flag sets. */
+function readFlag(flag: string, text: string, command: ParsedCommand): Partial<ParsedCommand> {
+  const {name, input, axes} = command;
+  if (flag === SET_FLAG)
+    return {input: applySetFlag(text, input), keepsSavedPrices: command.keepsSavedPrices ?? !input.prices};
+  if (flag === REGION_COUNT_CLI_FLAG) return {axes: [...axes, parseRegionCountAxis(text)]};
+
+  const definition = flagsByName.get(flag);
+  if (definition?.value === "FILE...") return {[definition.key]: [...(command[definition.key as "fio"] ?? []), text]};
+  if (definition) return {[definition.key]: definition.read(text, name)};
+
+  const key = findFieldKey(flag) ?? "name";
+  const isFile =
+    key === "milestones" ? !INLINE_MILESTONES.test(text) : /^(?:classes|ownHosts)$/.test(key) && TABLE_FILE.test(text);
+  if (isFile) return {lists: {...command.lists, [key]: text}};
+
+  if (key === "pools") {
+    const entries = [...(input.pools ?? []), text].join(",");
+    return {input: {...input, pools: unwrapParseResult(parseFieldText(scenarioFields.pools, entries)) as string[]}};
+  }
+  if (name === "sweep" && isSweepListOrRange(scenarioFields[key], text))
+    return {axes: [...axes, parseSweepAxis(key, text)]};
+  const service = key === "provider" && findInfrastructureOptionByName(text);
+  // An explicit flag overrides what a managed service implies, regardless of their order.
+  if (service) return {input: {...service.input, ...input}};
+
+  const parsed = parseFieldText(scenarioFields[key], text);
+  const warning = "value" in parsed && parsed.warning && `${formatFlagAsTyped(key, command)} ${parsed.warning}.`;
+  return {
+    input: {...input, [key]: unwrapParseResult(parsed)},
+    ...(warning && {warnings: [...(command.warnings ?? []), warning]})
+  };
+}
+
+/**
+ * Lists the given flags that require a specific output format, each with that format. For example, --rows requires CSV.
+ */
+function impliedFormats({neededBy, rows, details}: ParsedCommand): {flag: string; format: string}[] {
+  return [
+    ...(neededBy ? [{flag: "--needed-by", format: "order"}] : []),
+    ...(rows ? [{flag: "--rows", format: "csv"}] : []),
+    ...(details ? [{flag: "--details", format: "table"}] : [])
+  ];
+}
+
+/** Describes the first invalid combination of flags, or returns undefined if there is none. */
+function findConflict(command: ParsedCommand): string | undefined {
+  const {name, out, force, job} = command;
+  const implied = impliedFormats(command);
+  const format = command.format ?? implied[0]?.format;
+  const mismatch = implied.find((entry) => entry.format !== format);
+  if (mismatch) return `${mismatch.flag} requires --format ${mismatch.format}`;
+
+  if (command.columns && !(command.lists?.classes ?? command.lists?.ownHosts ?? command.book))
+    return "--columns requires a file for --classes, --existing-hosts or --price-file";
+  if (out === "") return `--out requires a ${name === "config" ? "directory" : "file"} name`;
+  if (force && out === undefined && job === undefined) return "--force requires --out";
+  return conflictChecks[name]?.(command);
+}
+
+/** The flags that cannot be combined with --job, each with the reason for the error message. */
+const jobConflicts = {
+  shard: "each pod runs its own shard",
+  out: "the pods write to the volume claim",
+  force: "the pods always overwrite the output of earlier attempts",
+  book: "the pods cannot read that file. Pass your prices with --prices instead"
+} as const;
+
+const firstGiven = <Key extends CliFlagKey>(command: ParsedCommand, ...keys: Key[]) =>
+  keys.find((key) => command[key] !== undefined);
+
+/** The check for missing and conflicting flags, by command name. Each returns an error message or undefined. */
+const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string | undefined>> = {
+  config({out, check, diff, format}) {
+    if (diff === "") return "--diff requires a directory name";
+    if (diff !== undefined && (out ?? check) !== undefined) return "--diff cannot be combined with --out or --check";
+    if (check !== undefined && out !== undefined) return "--check cannot be combined with --out";
+    if (format === "json") return out && "--format json cannot be combined with --out";
+    return (out ?? diff ?? check) ? undefined : "config requires --out DIR, --diff DIR, --check FILE or --format json";
+  },
+  verify(command) {
+    const result = firstGiven(command, "fio", "prometheus", "objects", "cluster");
+    if (!command.cluster && (command.madeBy !== undefined || command.format === "markdown"))
+      return `${command.madeBy === undefined ? "--format markdown" : formatFlagAsTyped("madeBy", command)} requires --cluster`;
+    if (!command.print)
+      return result ? undefined : "verify requires --cluster, --fio, --prometheus, --objects or --print";
+    if (result) return `--print cannot be combined with --${result}`;
+    const unused = firstGiven(command, "format", "managementCluster", "failOn");
+    return unused && `--print cannot be combined with --${toFlagName(unused)}`;
+  },
+  sweep(command) {
+    const {axes, input, book, parquet, out, format, job} = command;
+    if (input.regions && axes.some(({flag}) => flag === REGION_COUNT_CLI_FLAG))
+      return `--${REGION_COUNT_CLI_FLAG} cannot be combined with --regions`;
+    if (book !== undefined && axes.some(({key, points}) => key === "priceBook" && points.length > 1))
+      return `${formatFlagAsTyped("book", command)} cannot be combined with multiple --price-book values`;
+    if (parquet && (!out || format === "ndjson")) return "--parquet requires --out and CSV output";
+    const jobOnlyFlag = job === undefined && firstGiven(command, "image", "claim", "parallelism");
+    if (jobOnlyFlag) return `--${jobOnlyFlag} requires --job`;
+    const unused = job !== undefined && firstGiven(command, "shard", "out", "force", "book");
+    return unused
+      ? `${formatFlagAsTyped(unused, command)} cannot be combined with --job because ${jobConflicts[unused]}`
+      : findTooManyScenariosError({axes});
+  },
+  prices({cloud, region = [], keyFile}) {
+    if (!cloud) return `--cloud must be one of ${cliFlagDefinitions.cloud.choices?.prices?.join(", ")}`;
+    if (!region.length) return "--region must list one or more regions, such as westeurope";
+    if (cloud !== "gcp" || keyFile !== undefined) return undefined;
+    return "--cloud gcp requires --key-file with the path of a file that contains an API key";
+  }
+};

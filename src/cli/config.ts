@@ -1,0 +1,198 @@
+// Implements `headroom config`, which generates configuration files, diffs them, or validates component flags.
+
+import {buildExportedGrowthForecast, formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
+import {specifiesGrowth} from "../lib/analyses/growth/fleet.js";
+import {formatCount} from "../lib/common/text/format.js";
+import {withErrorPrefix} from "../lib/common/text/parse.js";
+import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
+import {listManagementClusterDemands, plan, targetConfigFilesAtManagementCluster} from "../lib/model/plan/plan.js";
+import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
+import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";
+import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
+import {
+  formatGeneratedConfigSummary,
+  listConfigNotices,
+  listSizingOnlyConfigNotices
+} from "../operations/config/notices.js";
+import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
+import {generateSizingOnlyConfigFiles} from "../operations/config/sizing-overlays.js";
+import type {DeploymentConfigTables} from "../operations/config/tables.js";
+import {
+  formatConfigDiffReport,
+  formatConfigFilesWrittenReport,
+  formatFlagValidationReport
+} from "../operations/config/terminal-report.js";
+import {
+  type ConfigFolderUpdate,
+  type OutputFileReader,
+  prepareConfigFolderUpdate
+} from "../operations/config/user-values/update-folder.js";
+import {
+  parseComponentVersion,
+  resolveTargetComponentVersions,
+  type SelectedComponentVersions,
+  VERSION_SELECTABLE_COMPONENTS
+} from "../operations/config/versions.js";
+import type {ParsedCommand} from "./arguments.js";
+import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {getExitCode} from "./exit-codes.js";
+import {parseFlagChoice} from "./flags.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
+import {buildScenarioFromFlagsAndFiles, type CliInvocation, readWithErrorPrefix} from "./inputs.js";
+
+/** Runs `headroom config` in the mode that --check, --diff, --out or --format json selects. */
+export async function runConfigCommand(call: CliInvocation): Promise<PartialCommandResult> {
+  const {command, files: io, today} = call;
+  validateOnlyFlag(command);
+  const input = await buildScenarioFromFlagsAndFiles(call);
+  const tables = io.loadConfigTables();
+  const catalog = applyOverrides(call.catalog, input);
+  const fleetPlan = plan(input, command.check === undefined ? await call.loadPricedCatalog(input) : catalog);
+  printIgnoredInputs(fleetPlan, io);
+  const ids = listManagementClusterDemands(fleetPlan).map(({id}) => id);
+  const {managementCluster: requestedId} = command;
+  const id =
+    requestedId === undefined
+      ? undefined
+      : withErrorPrefix("--management-cluster", () => parseFlagChoice(ids, requestedId));
+  const clusterPlan = targetConfigFilesAtManagementCluster(fleetPlan, id ?? fleetPlan.selectedClusterId);
+
+  const growthSummary = specifiesGrowth(input)
+    ? buildExportedGrowthForecast(fleetPlan.scenario, await call.loadPricedCatalog(input), today)
+    : undefined;
+  const actions = growthSummary?.actions.map((action) => formatActionWithDeadlineAndReason(action, today)) ?? [];
+  const versions = resolveTargetComponentVersions(clusterPlan.scenario, parseVersionFlags(command, tables), tables);
+
+  const {check, diff, out} = command;
+  if (check !== undefined)
+    return checkFile(command, check, {...versions, explicitFields: listExplicitVersions(command)}, io);
+
+  const context = {plan: clusterPlan, catalog, tables, versions, operations: io.loadOperationsTables(), actions};
+  const optionalParts = (command.with ?? []).map((part) =>
+    withErrorPrefix("--with", () => parseFlagChoice(OPTIONAL_FILE_GROUP_NAMES, part))
+  );
+  if (diff !== undefined) return diffFolder(diff, context, optionalParts, call);
+  if (out !== undefined) return writeFolder(out, context, optionalParts, call);
+
+  const files = command.only ? generateSizingOnlyConfigFiles(context) : generateConfigFiles(context, optionalParts);
+  const notices = listNotices(command, context);
+  const managementCluster = clusterPlan.selectedClusterId;
+  const {scenario} = clusterPlan;
+  return {
+    output: formatJsonOutput({schema: "headroom.config/1", versions, scenario, managementCluster, notices, files})
+  };
+}
+
+function validateOnlyFlag({only, with: groups, check}: ParsedCommand): void {
+  if (only === undefined) return;
+  withErrorPrefix("--only", () => parseFlagChoice(["sizing"], only));
+  if (groups || check !== undefined) throw new Error(`--only cannot be combined with ${groups ? "--with" : "--check"}`);
+}
+
+const listNotices = ({only}: ParsedCommand, context: ConfigAndAlertGenerationInputs) =>
+  only ? listSizingOnlyConfigNotices(context) : listConfigNotices(context);
+
+/**
+ * Returns the files that `--only sizing` writes. Throws if the output directory already holds a full deployment
+ * configuration, because they would overwrite some of its files.
+ */
+function computeSizingUpdate(context: ConfigAndAlertGenerationInputs, read: OutputFileReader): ConfigFolderUpdate {
+  if (read("up.sh") !== undefined)
+    throw new Error("contains a full configuration. Use another directory for --only sizing");
+  return {files: generateSizingOnlyConfigFiles(context), keptPaths: [], notices: []};
+}
+
+/** Reports how regenerating the configuration would change the files in a directory, without writing anything. */
+async function diffFolder(
+  directory: string,
+  context: ConfigAndAlertGenerationInputs,
+  optionalParts: readonly string[],
+  {command, files: io}: CliInvocation
+): Promise<PartialCommandResult> {
+  const flag = `--diff ${directory}`;
+  const before = await readWithErrorPrefix(flag, () => io.readFolder(directory));
+  if (!before.size) throw new Error(`${flag}: contains no configuration files`);
+
+  const read: OutputFileReader = (path) => io.readIfPresent(directory, path);
+  const {files, keptPaths, notices} = await readWithErrorPrefix(flag, () =>
+    command.only ? computeSizingUpdate(context, read) : prepareConfigFolderUpdate(context, optionalParts, read)
+  );
+  const changes = diffConfigFiles(new Map([...before].filter(([path]) => !keptPaths.includes(path))), files);
+
+  if (command.format === "json")
+    return {output: formatJsonOutput({schema: "headroom.config-diff/1", changes, notices})};
+  return {output: `${formatConfigDiffReport(changes, notices)}\n`};
+}
+
+/** Writes the generated files to a directory, and reports them together with any backup that was made. */
+async function writeFolder(
+  directory: string,
+  context: ConfigAndAlertGenerationInputs,
+  optionalParts: readonly string[],
+  {command, files: io}: CliInvocation
+): Promise<PartialCommandResult> {
+  // Without --force the directory must be empty, so there is nothing to read.
+  const force = command.force ?? false;
+  const read: OutputFileReader = (path) => (force ? io.readIfPresent(directory, path) : undefined);
+  const update = await readWithErrorPrefix(`--out ${directory}`, () =>
+    command.only ? computeSizingUpdate(context, read) : prepareConfigFolderUpdate(context, optionalParts, read)
+  );
+
+  const backup = io.write(directory, update.files, force);
+
+  const notices = [...listNotices(command, context), ...update.notices];
+  if (backup !== undefined) {
+    const message = `The replaced files, with any other edits you made to them, are saved in ${directory}/${backup}.`;
+    notices.push({level: "note", code: "backup", message});
+  }
+  return {
+    output: `${formatConfigFilesWrittenReport(formatGeneratedConfigSummary(update.files, context), update.files, notices, directory)}\n`
+  };
+}
+
+/** Parses the component versions that flags set, such as --etcd-version. */
+function parseVersionFlags(command: ParsedCommand, tables: DeploymentConfigTables): SelectedComponentVersions {
+  const versions = VERSION_SELECTABLE_COMPONENTS.flatMap((component) => {
+    const text = command[`${component}Version`];
+    const parsed = text === undefined ? undefined : parseComponentVersion(tables, component, text);
+    if (parsed && "problem" in parsed) throw new Error(`--${component}-version ${parsed.problem}`);
+    return parsed ? [[component, parsed.version]] : [];
+  });
+  return Object.fromEntries(versions);
+}
+
+/** Runs `config --check`, which validates the etcd, Kubernetes and Cluster API command-line flags that a file sets. */
+async function checkFile(
+  {format}: ParsedCommand,
+  file: string,
+  versions: VersionsToValidateAgainst,
+  {read, loadConfigTables: tables}: CliEnvironment
+): Promise<PartialCommandResult> {
+  const [text, result] = await readWithErrorPrefix(`--check ${file}`, () => {
+    const text = read(file);
+    return [text, validateFlagsAndServiceAccounts(text, versions, tables())] as const;
+  });
+
+  const output =
+    format === "json"
+      ? formatJsonOutput({schema: "headroom.config-check/1", ...result})
+      : `${formatFlagValidationReport(result)}\n`;
+  const emptyMessage = text.trim() ? "nothing was checked" : "the file is empty, so nothing was checked";
+  if (result.isEmpty) return {output, over: `${file}: ${emptyMessage}`, exitCode: getExitCode("nothingChecked")};
+  const noun = result.findings.every(({name}) => name.startsWith("-")) ? "invalid flags" : "invalid settings";
+  return {output, over: result.wrong ? `${file}: ${formatCount(result.wrong, noun)}` : ""};
+}
+
+/**
+ * Lists the components whose version was set by a flag such as --etcd-version. `config --check` prefers these versions
+ * to any that the checked file names.
+ */
+function listExplicitVersions({
+  etcdVersion: etcd,
+  kubernetesVersion: kubernetes,
+  input
+}: ParsedCommand): (keyof TargetComponentVersions)[] {
+  const {capiVersion: capi, providerVersion: provider} = input;
+  const given = {capi, provider, bmo: provider, etcd, kubernetes};
+  return (Object.keys(given) as (keyof typeof given)[]).filter((key) => given[key] !== undefined);
+}

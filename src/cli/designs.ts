@@ -1,0 +1,20 @@
+// Implements `headroom designs`, which ranks the designs that meet the requirements.
+
+import {buildDesignReport} from "../lib/analyses/search/report.js";
+import {getDisplayCurrency} from "../lib/common/text/currency.js";
+import {plan} from "../lib/model/plan/plan.js";
+import {buildDesignsJson, formatDesignReport, formatDesignsCsv} from "../lib/outputs/designs.js";
+import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
+import {type CliInvocation, loadScenarioAndPricedCatalog} from "./inputs.js";
+
+export async function runDesignsCommand(call: CliInvocation): Promise<PartialCommandResult> {
+  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
+  printIgnoredInputs(plan(input, catalog), call.files);
+  const report = buildDesignReport(input, catalog, call.today);
+
+  const {format, input: given} = call.command;
+  if (format === "json") return {output: formatJsonOutput(buildDesignsJson(report, given))};
+  if (format === "csv") return {output: formatDesignsCsv(report, given)};
+  return {output: `${formatDesignReport(report, getDisplayCurrency(input), catalog, given)}\n`};
+}

@@ -1,0 +1,118 @@
+// Declares what CLI commands return, and the interface through which they reach files, the network and the clock.
+// src/cli.ts implements that interface, which keeps src/lib free of I/O.
+
+import type {InventoryImportLookupTables} from "../importers/list.js";
+import type {SweepFormat, SweepOutputStream, SweepRunInputs} from "../lib/analyses/sweep/rows.js";
+import type {DecodedTableText} from "../lib/common/text/files.js";
+import type {TableParseOptions} from "../lib/common/text/tables.js";
+import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
+import type {InstanceTypeRow} from "../lib/inputs/catalog/price-schemas.js";
+import type {OperationsTables} from "../lib/inputs/catalog/tables.js";
+import type {CommitmentTerm} from "../lib/inputs/catalog/vocabulary.js";
+import type {ConfigFile} from "../operations/config/config-file.js";
+import type {DeploymentConfigTables} from "../operations/config/tables.js";
+import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
+import type {ParsedCommand} from "./arguments.js";
+import type {ExitCode} from "./exit-codes.js";
+
+/** The result of a CLI command: what to print and which exit code to use. */
+export interface CommandResult {
+  /** The text for standard output. */
+  readonly output: string;
+  /** The failure message for standard error, such as an exceeded --fail-on limit, or "" if the command succeeded. */
+  readonly over: string;
+  /** The exit code to use if a check failed. The default is 3. */
+  readonly exitCode?: ExitCode;
+  /** Output to write line by line, for results that are too large to hold in memory. */
+  readonly stream?: LineStreamedCommandOutput;
+}
+
+/** The result that a command handler returns. An omitted output or failure message defaults to "". */
+export type PartialCommandResult = Partial<CommandResult>;
+
+/** Serializes a value as indented JSON with a trailing newline. */
+export const formatJsonOutput = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
+
+/** The file, network and clock access that CLI commands use. Tests substitute their own implementation. */
+export interface CliEnvironment {
+  /** Reads a table from a delimited text file, or from the workbook sheet that has the expected columns. */
+  readonly readTable: (file: string, form: TableParseOptions) => Promise<DecodedTableText>;
+  /** Loads a built-in price book. */
+  readonly book: (id: PriceBookId) => Promise<PriceBook>;
+  /** Loads the client for a cloud's public price list. */
+  readonly priceList: (cloud: CloudWithPublicPriceList) => Promise<PriceListClient>;
+  /** Loads the queries, scripts and messages of the health check. */
+  readonly loadHealthCheckTables: () => HealthCheckDefinitions;
+  /** Serves the built site until the process exits, and returns its URL. */
+  readonly serve: (address: {readonly port: number; readonly host: string}) => Promise<string>;
+  readonly runSweep: ParameterSweepRunner;
+  /** The current ISO date, in UTC. */
+  readonly today: string;
+  /** Prints a warning or progress message to standard error. */
+  readonly log: (message: string) => void;
+  /** Reads a text file, or standard input if the name is "-". */
+  readonly read: (file: string, maxBytes?: number) => string;
+  /** Loads the data for `headroom config`: the known component flags and the file templates. */
+  readonly loadConfigTables: () => DeploymentConfigTables;
+  readonly loadOperationsTables: () => Pick<
+    OperationsTables,
+    "alerts" | "queries" | "orders" | keyof InventoryImportLookupTables
+  >;
+  /** Reads the configuration files below a directory, keyed by their relative paths. */
+  readonly readFolder: (directory: string) => ReadonlyMap<string, string>;
+  /** Returns the text of a file below a directory, or undefined if the file does not exist. */
+  readonly readIfPresent: (directory: string, path: string) => string | undefined;
+  /** Lists the paths of the files in a directory, or returns undefined if the path is not a readable directory. */
+  readonly listFiles: (path: string) => readonly string[] | undefined;
+  /**
+   * Writes files to a directory, which must be empty unless `force` is set. Returns the name of the folder that holds
+   * backups of the overwritten files, or undefined if no backup was made.
+   */
+  readonly write: (directory: string, files: readonly ConfigFile[], force: boolean) => string | undefined;
+}
+
+/** The output lines of a running `headroom sweep`, with counts of the rows and errors so far. */
+export type ParameterSweepOutputLines = Pick<SweepOutputStream, "rows" | "errors"> &
+  Pick<LineStreamedCommandOutput, "lines">;
+
+/** A function that runs `headroom sweep` and returns its CSV or NDJSON lines. It may use several threads. */
+export type ParameterSweepRunner = (sweep: SweepRunInputs, format: SweepFormat) => ParameterSweepOutputLines;
+
+/** Command output that is written line by line as it is calculated. */
+export interface LineStreamedCommandOutput {
+  readonly lines: Iterable<string> | AsyncIterable<string>;
+  /** The --out, --force and --parquet flags, which say where and how to write. Without --out, output goes to stdout. */
+  readonly to: Pick<ParsedCommand, "out" | "force" | "parquet">;
+  /** Returns the messages to print to standard error after the last line. */
+  readonly notes: () => readonly string[];
+  /** Returns whether planning failed for every output row. Call it only after the last line has been read. */
+  readonly failed?: () => boolean;
+}
+
+/** A client that downloads instance prices from one cloud's public API. */
+export interface PriceListClient {
+  readonly name: string;
+  /** The default URL of the price list, which --from can override. */
+  readonly address: string;
+  readonly read: (request: PriceListRequest) => Promise<CloudListPrice[]>;
+}
+
+/** A request for the prices of the given instance types in one cloud region. */
+export interface PriceListRequest {
+  readonly region: string;
+  readonly shapes: readonly InstanceTypeRow[];
+  readonly address: string;
+  readonly today: string;
+  readonly download: {readonly headers: Readonly<Record<string, string>>; readonly log: (message: string) => void};
+}
+
+/** A cloud's list price for one instance type and commitment term. */
+export interface CloudListPrice {
+  readonly instance: string;
+  readonly term: CommitmentTerm;
+  /** The price in USD per hour. An upfront payment is spread over the hours of the commitment term. */
+  readonly usd: number;
+  readonly allUpfront: boolean;
+  /** The ISO date on which the list was published or the price took effect. */
+  readonly asOf: string;
+}

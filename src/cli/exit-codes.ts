@@ -1,0 +1,155 @@
+// Defines the CLI's exit codes, and evaluates the conditions of --fail-on.
+
+import {greatest} from "d3-array";
+import {findRequirementMisses, hasRequirements} from "../lib/analyses/search/requirements.js";
+import type {LowPlanHigh} from "../lib/common/engine/estimates.js";
+import {escapeMarkdown, formatCount, formatUsd, lowerFirst} from "../lib/common/text/format.js";
+import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {toFlagName} from "../lib/inputs/scenario/fields.js";
+import {listFleetProviders} from "../lib/inputs/scenario/region-providers.js";
+import {formatLimitUsage} from "../lib/model/base/limits.js";
+import type {PlanCostBreakdown} from "../lib/model/cost/cost.js";
+import {isLimitAtLeastAsSevereAs} from "../lib/model/plan/capacity.js";
+import type {Plan} from "../lib/model/plan/plan.js";
+import {buildQuotaTableRows} from "../lib/notices/open-quotas.js";
+import {describeUndersizedPools} from "../lib/notices/pool-notices.js";
+import {describeBlockingPlacement} from "../lib/notices/violation-notices.js";
+import type {FailOnConditions} from "./flags.js";
+
+/** The exit code for each way a command can end. The codes must not change; data/text/help.txt documents them. */
+const exitCodes = {done: 0, nothingDone: 1, badInput: 2, failed: 3, nothingChecked: 4} as const;
+
+export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
+
+/** Returns the process exit code for the way a command ended. */
+export const getExitCode = (outcome: keyof typeof exitCodes): ExitCode => exitCodes[outcome];
+
+/**
+ * Returns an error message if the amortized monthly cost exceeds `maxUsdPerMonth`, or cannot be checked because a BOM
+ * item has no price. Returns undefined if the check passes or either argument is undefined.
+ */
+export function describeCostLimitFailure(
+  cost: Pick<PlanCostBreakdown, "month" | "unpriced"> | undefined,
+  maxUsdPerMonth: number | undefined
+): string | undefined {
+  if (maxUsdPerMonth === undefined || !cost) return undefined;
+
+  const {month, unpriced} = cost;
+  if (month.plan > maxUsdPerMonth)
+    return `${formatUsd(month.plan)}/month exceeds the limit of ${formatUsd(maxUsdPerMonth)}/month`;
+
+  const [first] = unpriced;
+  if (!first) return undefined;
+  const itemCount = formatCount(unpriced.length, "BOM items");
+  return `cannot check the limit of ${formatUsd(maxUsdPerMonth)}/month because ${itemCount} ${unpriced.length === 1 ? "has" : "have"} no price: ${first.message.replace(/\.$/, "")}`;
+}
+
+/**
+ * A plan to check against --fail-on. For a month of a growth forecast, it also has the date and that month's cost,
+ * which includes hardware bought earlier.
+ */
+interface CheckedPlan {
+  readonly plan: Plan;
+  readonly fleet?: {readonly date: string};
+  readonly cost?: LowPlanHigh | undefined;
+}
+
+interface CheckContext {
+  readonly command: {readonly failOn?: FailOnConditions | undefined};
+  readonly files: {readonly log: (message: string) => void};
+}
+
+const FAILURE_PREFIX = "check failed: ";
+
+/**
+ * Returns one line that lists the --fail-on checks that failed, or "" if all passed. For a forecast, it also gives the
+ * first month in which each check fails.
+ */
+export function describeTriggeredFailOnConditions(
+  months: readonly CheckedPlan[],
+  catalog: Catalog,
+  {command, files}: CheckContext
+): string {
+  const {limit: limitClass, quota, requirements, usdPerMonth} = command.failOn ?? {};
+  const largest = quota && greatest(months, ({plan}) => plan.scenario.clusters);
+  if (largest) files.log(describeCheckedQuotas(largest.plan, catalog));
+
+  const firstFailure = (name: string, listProblems: (month: CheckedPlan) => readonly string[]) => {
+    const month = months.find((candidate) => listProblems(candidate).length);
+    const subject = [name, month?.fleet && `from ${month.fleet.date}`].filter(Boolean).join(" ");
+    return month ? listProblems(month).map((problem) => (subject ? `${subject}: ${problem}` : problem)) : [];
+  };
+  const exceededLimits = ({plan}: CheckedPlan) =>
+    limitClass
+      ? plan.limits.filter((limit) => limit.status === "over" && isLimitAtLeastAsSevereAs(limit, limitClass))
+      : [];
+
+  const failures = [
+    // An infeasible plan counts as exceeding a hard limit, which every limit class includes.
+    ...(limitClass ? firstFailure("", ({plan}) => listLayoutFailures(plan, catalog)) : []),
+    ...[...new Set(months.flatMap(exceededLimits).map(({id}) => id))].flatMap((id) =>
+      firstFailure(id, (month) =>
+        exceededLimits(month).flatMap((limit) => (limit.id === id ? formatLimitUsage(limit) : []))
+      )
+    ),
+    ...(quota ? firstFailure("", ({plan}) => listExceededQuotas(plan, catalog)) : []),
+    ...(requirements ? listMissedRequirements(months, catalog, files.log) : []),
+    ...firstFailure("cost", ({plan, cost}) => {
+      const monthCost = plan.cost && {month: cost ?? plan.cost.month, unpriced: plan.cost.unpriced};
+      return [describeCostLimitFailure(monthCost, usdPerMonth) ?? []].flat();
+    })
+  ];
+  return failures.length ? `${FAILURE_PREFIX}${failures.join("; ")}` : "";
+}
+
+/** Returns the closing paragraph of a Markdown report that fails `--fail-on`, or "" if it passes. */
+export function formatFailOnResultMarkdown(failure: string): string {
+  return failure && `\n**Check failed:** ${escapeMarkdown(failure.replace(FAILURE_PREFIX, ""))}\n`;
+}
+
+/** Lists the missed requirements, each as "flag: miss". It warns if the scenario has none to check. */
+function listMissedRequirements(
+  months: readonly CheckedPlan[],
+  catalog: Catalog,
+  log: (message: string) => void
+): string[] {
+  if (!months.some(({plan}) => hasRequirements(plan.scenario)))
+    log("--fail-on requirements has no effect without --survive, --rto-minutes, --max-blast-radius or --budget");
+
+  return findRequirementMisses(months, catalog).map(
+    ({requirement, message}) => `${toFlagName(requirement)}: ${lowerFirst(message).replace(/\.$/, "")}`
+  );
+}
+
+/** Lists why a plan's layout or pools are infeasible, each as "code: reason". Exceeded limits are reported separately. */
+function listLayoutFailures(plan: Plan, catalog: Catalog): string[] {
+  return [...describeBlockingPlacement(plan, catalog), ...describeUndersizedPools(plan, catalog)].map(
+    ({code, obstacle = ""}) => `${code}: ${obstacle.replace(/\.$/, "")}`
+  );
+}
+
+/** Lists the exceeded provider quotas, such as "aws/vpcs (Ask AWS for 101 VPCs)". */
+function listExceededQuotas(plan: Plan, catalog: Catalog): string[] {
+  return buildQuotaTableRows(plan, catalog).flatMap(({id, status, action}) =>
+    status === "over" ? `${id} (${action})` : []
+  );
+}
+
+/**
+ * Returns a message that says how many provider quotas the plan was checked against, and why any remaining quotas could
+ * not be checked.
+ */
+function describeCheckedQuotas(plan: Plan, catalog: Catalog): string {
+  const lines = buildQuotaTableRows(plan, catalog);
+  const unchecked = lines.flatMap(({id, status, demand, noun}) => {
+    if (status !== "raised" && status !== "unchecked") return [];
+    return formatMessage(catalog, "quota/unchecked", {id, noun, demand: Math.ceil(demand ?? 0)});
+  });
+  const checked = lines.length - unchecked.length;
+  return formatMessage(catalog, "quota/checked", {
+    provider: listFleetProviders(plan.scenario).join(", "),
+    checked,
+    open: unchecked.join("; ")
+  });
+}

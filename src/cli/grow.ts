@@ -1,0 +1,126 @@
+// Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
+
+import {type GrowthForecastInputs, specifiesGrowth} from "../lib/analyses/growth/fleet.js";
+import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
+import {forecastRemainingCapacity} from "../lib/analyses/growth/headroom/table.js";
+import {addIdleCostToPercentiles} from "../lib/analyses/growth/limit-timelines.js";
+import {buildOrderSchedule} from "../lib/analyses/growth/schedule/schedule.js";
+import {simulateP90Budget} from "../lib/analyses/risk/budget.js";
+import {listGrowthRateParameters, simulateGrowthRisk} from "../lib/analyses/risk/growth-risk.js";
+import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
+import {findRequirementMisses} from "../lib/analyses/search/requirements.js";
+import {getDisplayCurrency} from "../lib/common/text/currency.js";
+import {formatList} from "../lib/common/text/format.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {toFlagName} from "../lib/inputs/scenario/fields.js";
+import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.js";
+import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
+import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
+import {type Plan, plan} from "../lib/model/plan/plan.js";
+import {formatMissedRequirements} from "../lib/outputs/designs.js";
+import {
+  buildForecastJson,
+  formatForecastCsv,
+  formatForecastReport,
+  formatForecastRiskReport,
+  formatPaymentsCsv,
+  formatPurchasesCsv
+} from "../lib/outputs/growth.js";
+import {formatScheduleCsv} from "../lib/outputs/schedule.js";
+import type {ParsedCommand} from "./arguments.js";
+import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {describeTriggeredFailOnConditions} from "./exit-codes.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
+import {type CliInvocation, loadScenarioAndPricedCatalog, resolveMonteCarloSettings} from "./inputs.js";
+
+/** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */
+export async function runGrowCommand(call: CliInvocation): Promise<PartialCommandResult> {
+  const {command, files, today} = call;
+  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
+  if (input.mode === "milestones" && !input.milestones?.length)
+    throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
+
+  const forecast = forecastGrowth(input, catalog, today);
+  for (const sentence of describeUnusedFlags(command, forecast.growth)) files.log(sentence);
+  const [firstMonth] = forecast.months;
+  if (firstMonth && command.format === "csv") printIgnoredInputs(firstMonth.plan, files);
+  if (firstMonth) await printWhetherExistingNodesSuffice(firstMonth.plan, catalog, files, forecast);
+
+  const link = formatScenarioQuery(input, catalog);
+  return {
+    output: formatGrowOutput(command, forecast, link),
+    over: describeTriggeredFailOnConditions(forecast.months, catalog, call)
+  };
+}
+
+/** Formats the output of `headroom grow`, with Monte Carlo results if --uncertain, --draws or --seed is set. */
+function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link: string): string {
+  const {format, rows, uncertain, draws, seed} = command;
+  const {growth, months, catalog} = forecast;
+  const parameters = () => [
+    ...listUncertainModelParameters(plan(growth.scenario, catalog), catalog, {}),
+    ...listGrowthRateParameters(growth, {})
+  ];
+  const uncertainty =
+    (uncertain ?? draws ?? seed) === undefined ? undefined : resolveMonteCarloSettings(command, parameters());
+  const simulation = uncertainty && simulateGrowthRisk(growth, catalog, uncertainty);
+  const risk = simulation && {...simulation, bands: addIdleCostToPercentiles(simulation.bands, months)};
+
+  const missedRequirements = findRequirementMisses(months, catalog);
+  const missed = formatMissedRequirements(missedRequirements, getDisplayCurrency(growth.scenario));
+
+  if (format === "json") return formatJsonOutput({...buildForecastJson(forecast, catalog), risk, missedRequirements});
+  if (format === "table")
+    return `${missed && `${missed}\n\n`}${formatForecastReport(forecast, catalog, simulateP90Budget(forecast, uncertainty))}${risk ? `\n\n${formatForecastRiskReport(risk, forecast, catalog)}` : ""}\n`;
+  if (rows === "months") return formatForecastCsv(forecast, catalog, link, risk?.bands);
+  if (rows === "schedule") return formatScheduleCsv(buildOrderSchedule(forecast), getDisplayCurrency(growth.scenario));
+  return (rows === "purchases" ? formatPurchasesCsv : formatPaymentsCsv)(forecast, catalog, link);
+}
+
+/** Returns warnings about flags that have no effect, each with the reason. */
+function describeUnusedFlags(
+  {input, step}: ParsedCommand,
+  {settings: {mode, milestones}, scenario, start}: GrowthForecastInputs
+): string[] {
+  const [first] = milestones;
+  const findFlags = (isUnused: (key: string) => boolean) =>
+    Object.keys({...input, ...(step && {step})}).flatMap((key) => (isUnused(key) ? `--${toFlagName(key)}` : []));
+  const warnNoEffect = (flags: string[], reason: string) =>
+    flags.length ? [`${formatList(flags)} ${flags.length === 1 ? "has" : "have"} no effect ${reason}`] : [];
+
+  const isReplaced = mode === "milestones" && first !== undefined && first.date <= start;
+  const fleetSizeFlags = findFlags((key) => isReplaced && ["clusters", "machines"].includes(key));
+  const otherModeFlags = findFlags(
+    (key) => isFieldSpecificToGrowthMode(key) && !fieldsByGrowthMode[mode].includes(key)
+  );
+  const leadTimeFlags = findFlags(
+    (key) => scenario.priceBook !== "onprem" && ["leadMonths", "leadDays", "startsOnDelivery", "step"].includes(key)
+  );
+
+  const overrideReason = `the first milestone (${first?.date}) is on or before the start date (${start})`;
+  return [
+    ...(fleetSizeFlags.length
+      ? [`the milestones override ${formatList(fleetSizeFlags)} because ${overrideReason}`]
+      : []),
+    ...warnNoEffect(otherModeFlags, `with --mode ${mode}`),
+    ...warnNoEffect(leadTimeFlags, "with a cloud price book")
+  ];
+}
+
+/**
+ * Prints whether the management nodes that the user already has can run the fleet, and until which date. Prints nothing
+ * if the scenario lists no existing nodes.
+ */
+export async function printWhetherExistingNodesSuffice(
+  currentPlan: Plan,
+  catalog: Catalog,
+  {log, today}: Pick<CliEnvironment, "log" | "today">,
+  knownForecast?: GrowthForecast
+): Promise<void> {
+  const {scenario} = currentPlan;
+  if (!listExistingNodeGroups(scenario).length) return;
+
+  const forecast = knownForecast ?? (specifiesGrowth(scenario) ? forecastGrowth(scenario, catalog, today) : undefined);
+  const {checkExistingNodeCapacity: nodesVerdict} = await import("../lib/analyses/growth/existing-node-check.js");
+  log(nodesVerdict(currentPlan, catalog, forecast && forecastRemainingCapacity(forecast)).sentence);
+}

@@ -1,0 +1,63 @@
+// Imports the files that list flags such as --classes name, and prints how each file was interpreted.
+
+import {normalizeColumnHeading} from "../importers/column-mapping.js";
+import {describeInventoryFormatAndColumns} from "../importers/list.js";
+import {
+  getTableParseOptionsForField,
+  type ImportableScenarioFieldKey,
+  importScenarioFieldFromFile
+} from "../importers/lists.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import type {CliEnvironment} from "./environment.js";
+
+/**
+ * Reads the tables given to flags such as `--classes fleet.csv`, and returns them as scenario settings.
+ *
+ * @throws Error if a file is invalid, or if a column mapping in --columns applies to none of the files
+ */
+export async function importScenarioListsFromFiles(
+  command: ParsedCommand,
+  scenario: ScenarioInput,
+  files: CliEnvironment
+): Promise<ScenarioInput> {
+  const {lists = {}, columns = {}} = command;
+  const options = {columns, scenario, keepsRegions: command.input.regions !== undefined};
+  const input: ScenarioInput = {};
+  const appliedPairs = new Set<string>();
+
+  for (const [key, file] of Object.entries(lists) as [ImportableScenarioFieldKey, string][]) {
+    const label = `${formatFlagAsTyped(key, command)} ${file}`;
+    try {
+      const contents = await files.readTable(
+        file,
+        getTableParseOptionsForField(key, files.loadOperationsTables(), options)
+      );
+      const {
+        input: imported,
+        layout,
+        notes,
+        totals
+      } = importScenarioFieldFromFile(key, contents, files.loadOperationsTables(), options);
+      const summary = layout ? [...describeInventoryFormatAndColumns(layout), ...notes, `total: ${totals}`] : notes;
+      for (const line of summary) files.log(`${label}: ${line}`);
+      for (const {heading, field} of layout?.columns ?? [])
+        appliedPairs.add(`${normalizeColumnHeading(heading)}=${field}`);
+      Object.assign(input, imported);
+    } catch (error) {
+      throw new Error(`${label}: ${getErrorMessage(error).replaceAll("\n", "; ")}`);
+    }
+  }
+
+  const unused = Object.entries(columns).find(
+    ([heading, field]) => !appliedPairs.has(`${normalizeColumnHeading(heading)}=${field}`)
+  );
+  if (unused) {
+    const problem = `--columns ${unused.join("=")}: no imported list has both that heading and that field`;
+    // The pair may be meant for a quote, which is read later.
+    if (command.book === undefined) throw new Error(problem);
+    files.log(problem);
+  }
+  return input;
+}

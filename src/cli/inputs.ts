@@ -1,0 +1,342 @@
+// Resolves a command's inputs. It merges snapshots, scenario files and flags into one scenario, and loads price books.
+
+import type {InventoryImportOptions} from "../importers/list.js";
+import {findDistributionOverrideProblem} from "../lib/analyses/risk/overrides.js";
+import {
+  defaultSimulationSettings,
+  type SimulationSettings,
+  type UncertainModelParameter
+} from "../lib/analyses/risk/parameters.js";
+import {memoize} from "../lib/common/engine/memoize.js";
+import {formatList, truncateErrorMessageList} from "../lib/common/text/format.js";
+import {getErrorMessage} from "../lib/common/text/parse.js";
+import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../lib/inputs/catalog/price-books.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {
+  type ParsedGrowthSettingsFile,
+  parseGrowthSettingsFile,
+  parseScenarioFile
+} from "../lib/inputs/scenario/file.js";
+import {CURRENT_DEFAULTS_VERSION, inferOnPremPriceBookFromOverrides} from "../lib/inputs/scenario/legacy-defaults.js";
+import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
+import {findOverrideProblem} from "../lib/inputs/scenario/overrides/validate.js";
+import {formatNameNumberPairs} from "../lib/inputs/scenario/parse.js";
+import {formatPoolChoices, listPoolChoices} from "../lib/inputs/scenario/pool-choices.js";
+import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
+import {
+  completeScenario,
+  findConflictBetweenScenarioFields,
+  resolvePriceBookIds
+} from "../lib/inputs/scenario/scenario.js";
+import {loadCustomPriceBook} from "../lib/model/cost/custom-price-book.js";
+import {findSuspiciousPrices} from "../lib/model/cost/price-table.js";
+import {getOverridablePriceIds} from "../lib/model/cost/pricing.js";
+import {findUnusableHardwareChoice} from "../lib/model/plan/unusable-hardware.js";
+import {findUnknownQuotaName} from "../lib/notices/open-quotas.js";
+import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
+import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import {describeFileFromEarlierRelease} from "./earlier-release.js";
+import type {CliEnvironment} from "./environment.js";
+import {describeMilestoneConflict, sizeFleetFromMilestones} from "./milestones.js";
+import {printOverrideNotices} from "./override-notices.js";
+
+/**
+ * The parsed command line and input loaders that every command handler receives. On bad input, the loaders throw an
+ * Error with a one-line message that names the flag or file.
+ */
+export interface CliInvocation {
+  /** The parsed command line. Its `input` also includes settings read from files, such as --growth and --classes. */
+  readonly command: ParsedCommand;
+  readonly catalog: Catalog;
+  readonly files: CliEnvironment;
+  /** The ISO date to plan from: the value of --today, or else the current date. */
+  readonly today: string;
+  /** Loads a price book, with any custom prices from --price-file applied. */
+  readonly loadPriceBook: (id: PriceBookId) => Promise<PriceBook>;
+  /** The snapshots of a running management cluster that --cluster names, oldest first. */
+  readonly snapshots: readonly SnapshotWithFileName[];
+  /** Returns the catalog together with the price book that a scenario uses. */
+  readonly loadPricedCatalog: (input: ScenarioInput) => Promise<Catalog>;
+  /** Overrides a saved scenario's settings with the command-line flags, and validates the result. */
+  readonly withFlags: (saved: ScenarioInput) => ScenarioInput;
+  /**
+   * Throws if --prices contains an unknown price ID. It searches the price book `bookId`, or all price books by
+   * default. IDs from links and files are not checked, because they may belong to another price book.
+   */
+  readonly rejectUnknownPrice: (input: ScenarioInput, bookId?: PriceBookId) => Promise<void>;
+}
+
+/** Reads the files given to --growth, --cluster and list flags such as --classes, and returns the command's context. */
+export async function createCliInvocation(
+  parsedCommand: ParsedCommand,
+  catalog: Catalog,
+  environment: CliEnvironment
+): Promise<CliInvocation> {
+  // Imports also need the scenario file, which may be a pipe that can be read only once.
+  const readOnce = memoize((file: string) => environment.read(file));
+  const files: CliEnvironment = {
+    ...environment,
+    read: (file, maxBytes) => (file === parsedCommand.scenario ? readOnce(file) : environment.read(file, maxBytes))
+  };
+  const importScenario = await readScenarioForImports(parsedCommand, catalog, files);
+  const growth = await readGrowthFile(parsedCommand.growth, files);
+  const command = {...parsedCommand, input: await readFlagInput(parsedCommand, growth.input, importScenario, files)};
+
+  // Compared plans can open the same price file, so print each warning only once.
+  const log = memoize(files.log);
+  const book = memoize((id: PriceBookId) => loadBook(id, command, importScenario, {...files, log}));
+
+  // A custom price file replaces prices in the first book only.
+  const loadBooks = (ids: readonly PriceBookId[]) =>
+    Promise.all(ids.map((id, index) => (index ? files.book(id) : book(id))));
+  const today = command.today ?? files.today;
+  return {
+    command,
+    catalog,
+    files,
+    today,
+    loadPriceBook: book,
+    snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
+    loadPricedCatalog: async (input: ScenarioInput) =>
+      applyOverrides(withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), input),
+    withFlags(saved: ScenarioInput): ScenarioInput {
+      // Region counts from flags replace a saved fleet size. Saved counts scale with --clusters.
+      const {clusters: _clusters, machines: _machines, ...unsized} = saved;
+      const base = command.input.regionClusters ? unsized : expandRegionShorthands(saved);
+      const merged = {...growth.defaults, ...base, ...command.input};
+      const {overrides, prices, pools} = command.input;
+      if (pools?.length) merged.pools = formatPoolChoices(listPoolChoices([...(saved.pools ?? []), ...pools]));
+      if (overrides) merged.overrides = {...saved.overrides, ...overrides};
+      if (prices && command.keepsSavedPrices) merged.prices = {...saved.prices, ...prices};
+      const overrideProblem = findOverrideProblem(merged, catalog);
+      if (overrideProblem)
+        throw new Error(`${formatFlagAsTyped(overrideProblem.field, command)} ${overrideProblem.message}`);
+
+      const input = command.input.prices ? inferOnPremPriceBookFromOverrides(merged) : merged;
+      const problem = findConflictBetweenScenarioFields(input);
+      if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+      return sizeFleetFromMilestones(expandRegionShorthands(input), catalog, today);
+    },
+    async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
+      if (!prices) return;
+      const books = await Promise.all(
+        bookId ? [book(bookId)] : priceBookIds.map((id) => book(id).catch(() => files.book(id)))
+      );
+      const unknown = Object.keys(prices).find(
+        (id) => !books.some((candidate) => getOverridablePriceIds(candidate).has(id))
+      );
+      if (unknown === undefined) return;
+      const bookName = bookId ? `the ${bookId} price book` : "a price book";
+      throw new Error(
+        `${command.keepsSavedPrices ? "--set price/ID" : "--prices"} must use price IDs from ${bookName}, got ${JSON.stringify(unknown)}. To find an ID, download the price book from the Cost page and see its id column`
+      );
+    }
+  };
+}
+
+/** Runs `read`, and rethrows any error as a single line that starts with the flag and file name. */
+export async function readWithErrorPrefix<T>(flagAndFile: string, read: () => T | Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (error) {
+    throw new Error(`${flagAndFile}: ${getErrorMessage(error).replaceAll("\n", "; ")}`);
+  }
+}
+
+/** Returns the scenario to plan. Flags override the --scenario file, which overrides the --cluster snapshots. */
+export async function buildScenarioFromFlagsAndFiles(call: CliInvocation): Promise<ScenarioInput> {
+  const {snapshots, command} = call;
+  const saved = await readScenarioFileIfGiven(call);
+  const input = snapshots.length
+    ? (await import("./cluster.js")).deriveScenarioFromClusterSnapshots(snapshots, saved, call)
+    : call.withFlags(saved);
+
+  const [bookId, ...otherBooks] = resolvePriceBookIds(input);
+  await call.rejectUnknownPrice(command.input, otherBooks.length ? undefined : bookId);
+  const {quota = {}, quotaEach = {}} = command.input;
+  const problem = findUnknownQuotaName(
+    {...completeScenario(input, call.catalog), quota, quotaEach},
+    call.catalog,
+    true
+  );
+  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+
+  // The grow command reports only the forecast, and says which flags the milestones override.
+  const conflict = command.name !== "grow" && describeMilestoneConflict(input, call.catalog, call.today);
+  if (conflict) call.files.log(conflict);
+
+  await rejectImpossibleHardware(input, call);
+  await printOverrideNotices(input, call);
+  return input;
+}
+
+/** Throws if --pool or --instance-families names something unknown, or gives stacked etcd an even number of members. */
+async function rejectImpossibleHardware(
+  input: ScenarioInput,
+  {command, loadPricedCatalog}: CliInvocation
+): Promise<void> {
+  const {pools = [], instanceFamilies = []} = command.input;
+  if (!pools.length && !instanceFamilies.length) return;
+
+  const problem = findUnusableHardwareChoice(command.input, input, await loadPricedCatalog(input));
+  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
+}
+
+/** Returns the scenario to plan, and the catalog with that scenario's price book loaded. */
+export async function loadScenarioAndPricedCatalog(
+  call: CliInvocation
+): Promise<{input: ScenarioInput; catalog: Catalog}> {
+  const input = await buildScenarioFromFlagsAndFiles(call);
+  return {input, catalog: await call.loadPricedCatalog(input)};
+}
+
+/** Reads the file that --scenario names, or returns an empty scenario if that flag is not set. */
+export async function readScenarioFileIfGiven(call: CliInvocation): Promise<ScenarioInput> {
+  const {scenario} = call.command;
+  return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
+}
+
+/** Reads a scenario file, and warns if it is old or ambiguous. `label` identifies the file in messages. */
+export async function readScenarioFromFile(
+  file: string,
+  label: string,
+  {catalog, files}: CliInvocation
+): Promise<ScenarioInput> {
+  const parsed = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
+  const {input, readings = [], earlierRelease} = parsed;
+  if (earlierRelease)
+    files.log(`${label}: ${await describeFileFromEarlierRelease(input, earlierRelease, catalog, files)}`);
+  for (const {note, fileProperty: written} of readings)
+    files.log(`${label}: ${note}. To use the other interpretation, add ${written} to the file.`);
+  return input;
+}
+
+/**
+ * Returns the settings needed to interpret imported inventory and price files: the --scenario file, overridden by
+ * flags. If nothing is imported, it skips the file and returns only the flags' settings.
+ */
+async function readScenarioForImports(
+  {scenario: file, lists, book, input}: ParsedCommand,
+  catalog: Catalog,
+  files: CliEnvironment
+): Promise<ScenarioInput> {
+  if (file === undefined || !(lists || book)) return input;
+  const saved = await readWithErrorPrefix(`--scenario ${file}`, () => parseScenarioFile(files.read(file), catalog));
+  return {...saved.input, ...input};
+}
+
+async function readGrowthFile(file: string | undefined, files: CliEnvironment): Promise<ParsedGrowthSettingsFile> {
+  if (file === undefined) return {input: {}, defaults: {}};
+  const growth = await readWithErrorPrefix(`--growth ${file}`, () => parseGrowthSettingsFile(files.read(file)));
+  if (Object.keys(growth.defaults).length)
+    files.log(
+      `--growth ${file}: using the defaults of an earlier version. To use the current defaults, set "version": ${CURRENT_DEFAULTS_VERSION} in the file.`
+    );
+  return growth;
+}
+
+/**
+ * Returns the `saved` settings, overridden by flags and by imported files such as `--classes fleet.csv`. Growth
+ * milestones imply the "milestones" growth mode, unless a mode is given with them.
+ */
+async function readFlagInput(
+  command: ParsedCommand,
+  saved: ScenarioInput,
+  importScenario: ScenarioInput,
+  files: CliEnvironment
+): Promise<ScenarioInput> {
+  const {input, lists, step} = command;
+  const flagInput = {...input, ...(typeof step === "number" && {purchaseMonths: step})};
+
+  if (lists) {
+    const {importScenarioListsFromFiles} = await import("./import-lists.js");
+    Object.assign(flagInput, await importScenarioListsFromFiles(command, importScenario, files));
+  }
+
+  const withMode = (settings: ScenarioInput): ScenarioInput =>
+    settings.milestones?.length ? {mode: "milestones", ...settings} : settings;
+  return {...withMode(saved), ...withMode(flagInput)};
+}
+
+/**
+ * Loads a built-in price book and applies --price-file. Warns about implausible prices not listed in --confirm-prices.
+ */
+async function loadBook(
+  id: PriceBookId,
+  command: ParsedCommand,
+  scenario: ScenarioInput,
+  files: CliEnvironment
+): Promise<PriceBook> {
+  const {book: file, input, confirmPrices: confirmed = []} = command;
+  const builtIn = await files.book(id);
+  const flag = formatFlagAsTyped("book", command);
+  const book =
+    file === undefined
+      ? builtIn
+      : await readWithErrorPrefix(`${flag} ${file}`, () =>
+          readCustomBook(flag, file, builtIn, {columns: command.columns, scenario}, files)
+        );
+  if (confirmed.includes("all") || (book === builtIn && !input.prices)) return book;
+
+  const warnings = [...findSuspiciousPrices(book, input.prices ?? {}, builtIn)].flatMap(([price, warning]) =>
+    confirmed.includes(price) ? [] : `${warning}. If the price is correct, add --confirm-prices ${price}`
+  );
+  for (const warning of truncateErrorMessageList(warnings)) files.log(warning);
+  return book;
+}
+
+/**
+ * Reads the user's price book from a file. If the file is a hardware vendor's price quote instead, throws an error that
+ * suggests the equivalent --prices flag.
+ */
+async function readCustomBook(
+  flag: string,
+  file: string,
+  builtIn: PriceBook,
+  options: InventoryImportOptions,
+  files: CliEnvironment
+): Promise<PriceBook> {
+  const {readTable: table, log} = files;
+  const {buildPriceTableParseOptions, parseVendorQuote} = await import("../importers/quote.js");
+  const {describeInventoryFormatAndColumns} = await import("../importers/list.js");
+  const {text, notes} = await table(file, buildPriceTableParseOptions(files.loadOperationsTables(), options));
+
+  const quote = parseVendorQuote(text, builtIn, files.loadOperationsTables(), options);
+  for (const line of quote ? [...describeInventoryFormatAndColumns(quote.layout), ...notes] : [])
+    log(`${flag} ${file}: ${line}`);
+  const prices = quote && formatNameNumberPairs(quote.prices);
+  if (quote)
+    throw new Error(
+      quote.lines.join("\n") +
+        (prices && ` --prices ${prices}. If these prices are correct, use that flag instead of ${flag}.`)
+    );
+
+  const {book, ignoredColumns} = loadCustomPriceBook(text, builtIn, {name: file});
+  const columns = formatList(ignoredColumns.map((column) => JSON.stringify(column)));
+  for (const note of notes) log(`${flag} ${file}: ${note}`);
+  if (columns) log(`${flag} ${file}: ignored unknown ${ignoredColumns.length === 1 ? "column" : "columns"} ${columns}`);
+  return book;
+}
+
+/**
+ * Returns the simulation settings from --uncertain, --draws and --seed.
+ *
+ * @throws Error if --uncertain names an unknown parameter or gives an invalid range for it.
+ */
+export function resolveMonteCarloSettings(
+  command: ParsedCommand,
+  parameters: readonly UncertainModelParameter[]
+): SimulationSettings {
+  const {
+    uncertain: marks = {},
+    draws = defaultSimulationSettings.draws,
+    seed = defaultSimulationSettings.seed
+  } = command;
+  for (const [id, distribution] of Object.entries(marks)) {
+    const problem = findDistributionOverrideProblem(id, distribution, parameters);
+    if (problem) throw new Error(`--uncertain ${id} ${problem}`);
+  }
+  return {marks, draws, seed};
+}

@@ -1,0 +1,141 @@
+// Formats the output of `headroom layouts`.
+
+import {countMaxClustersDown} from "../lib/analyses/failure/messages.js";
+import {answerLayoutQuestions, describeAdvisedLayout} from "../lib/analyses/layout/advice.js";
+import {
+  buildLayoutCostTable,
+  describeAmortizedVsPaidCost,
+  getLayoutNameAndDescription
+} from "../lib/analyses/layout/compare.js";
+import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../lib/analyses/layout/layouts.js";
+import {searchDesigns} from "../lib/analyses/search/search.js";
+import {
+  formatCount,
+  formatList,
+  formatNumber,
+  formatTwoDecimals,
+  joinParagraphs,
+  upperFirst
+} from "../lib/common/text/format.js";
+import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../lib/common/text/terminal.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {scheduleUpgradeStages} from "../lib/model/rollout/upgrade-order.js";
+import {formatFlagsForText} from "../lib/outputs/flags-to-add.js";
+import type {ParsedCommand} from "./arguments.js";
+import {formatJsonOutput} from "./environment.js";
+
+const layoutNames = {
+  single: "Single",
+  sharded: "Sharded",
+  multi: "Centralized",
+  regional: "Regional",
+  hierarchical: "Hierarchical"
+} as const;
+
+/** Formats the layout recommendation, the upgrade order and the cost of every layout, as JSON or a terminal report. */
+export function formatLayoutsCommandOutput(
+  input: ScenarioInput,
+  catalog: Catalog,
+  today: string,
+  {format, input: given}: Pick<ParsedCommand, "format" | "input">
+): string {
+  const options = planAllLayouts(input, catalog);
+  const current = options.find(({isCurrent}) => isCurrent)?.plan;
+  const [best] = searchDesigns(input, catalog, today).designs;
+  const advice = {
+    ...describeAdvisedLayout(input, best?.changes ?? {}, catalog),
+    ...answerLayoutQuestions(input, catalog)
+  };
+  const upgrades = current ? scheduleUpgradeStages(current, catalog) : [];
+  const costs = buildLayoutCostTable(options, catalog);
+
+  const layouts = options.map(({id, isCurrent, hypothetical, plan, losses}) => ({
+    id,
+    isCurrent,
+    hypothetical,
+    name: getLayoutNameAndDescription(plan, catalog).name,
+    fault: explainWhyLayoutIsRuledOut(plan),
+    managementClusters: plan.management.clusters,
+    usdPerMonth: plan.cost?.month.plan ?? 0,
+    apiServersLost: {
+      managementCluster: countMaxClustersDown(losses, "management-cluster"),
+      region: countMaxClustersDown(losses, "region")
+    }
+  }));
+  if (format === "json") return formatJsonOutput({schema: "headroom.layouts/1", advice, upgrades, layouts, costs});
+
+  const questions = advice.questions.map(({question, reason, answers}) => {
+    const currentAnswers = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
+    const alternatives = answers.flatMap(({answer, instead}) =>
+      instead
+        ? wrapText(
+            `Alternative: ${answer} (${formatFlagsForText(omitUnchangedLayout(instead.changes, input), given)}). ${instead.outcome}.`,
+            "  - "
+          )
+        : []
+    );
+    return [wrapText(`${question} ${currentAnswers.join("; ")}.`), wrapText(reason, "  "), ...alternatives].join("\n");
+  });
+  const sites = advice.sites.map(({name, pull, reach}) =>
+    formatTitledSection(
+      name,
+      formatBulletList([`Without a management cluster: ${pull}`, `With a management cluster: ${reach}`])
+    )
+  );
+
+  const upgradeRows = upgrades.map(({who, managementClusters, from, days}) => [
+    upperFirst(who),
+    formatList(managementClusters),
+    String(from),
+    formatCount(days, "days")
+  ]);
+
+  const row = (name: string, cell: (layout: (typeof layouts)[number]) => string) => [name, ...layouts.map(cell)];
+  const comparison = formatTerminalTable(
+    row("METRIC", ({id, isCurrent}) => `${isCurrent ? "(this plan)\n" : ""}${layoutNames[id].toUpperCase()}`),
+    [
+      row("Management clusters", ({managementClusters}) => formatNumber(managementClusters)),
+      "Workload clusters down:",
+      row("Management cluster failure", ({apiServersLost}) => formatNumber(apiServersLost.managementCluster)),
+      row("Region failure", ({apiServersLost}) => formatNumber(apiServersLost.region)),
+      "Amortized monthly:",
+      ...costs.map(({name, cells}) => [name, ...cells.map(({usd}) => `$${formatTwoDecimals(usd)}`)]),
+      row("Total", ({usdPerMonth}) => `$${formatTwoDecimals(usdPerMonth)}`)
+    ]
+  );
+  const notes = [
+    ...(current ? [describeAmortizedVsPaidCost(current, catalog)] : []),
+    ...layouts
+      .filter(({fault, hypothetical}) => fault || hypothetical)
+      .map(({id, fault}) => `${layoutNames[id]}: ${fault || "assumes a second region."}`)
+  ];
+
+  const text = joinParagraphs(
+    wrapText(
+      advice.changes
+        ? `${advice.sentence} To use it, add ${formatFlagsForText(advice.changes, given)}.`
+        : advice.sentence
+    ),
+    ...sites,
+    ...questions,
+    advice.rule && wrapText(advice.rule),
+    advice.fleetController && wrapText(advice.fleetController),
+    formatTitledSection(
+      "Upgrade order",
+      formatTerminalTable(["STAGE", "MANAGEMENT CLUSTERS", "START DAY", "DURATION"], upgradeRows)
+    ),
+    formatTitledSection("Layout comparison", comparison),
+    formatTitledSection("Notes", formatBulletList(notes.filter(Boolean)))
+  );
+  return `${text}\n`;
+}
+
+/** Removes the settings that return the layout to automatic, if it already is. */
+function omitUnchangedLayout(
+  changes: ScenarioInput,
+  {layout = "auto", managementClusters = "auto"}: ScenarioInput
+): ScenarioInput {
+  const current: Readonly<Record<string, unknown>> = {layout, managementClusters};
+  return Object.fromEntries(Object.entries(changes).filter(([key, value]) => current[key] !== value));
+}

@@ -1,0 +1,228 @@
+// Dispatches a parsed command to its handler, and implements the plan, explain, compare and risk commands.
+
+import {buildBom} from "../lib/analyses/bom/bom.js";
+import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
+import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
+import {buildExportedGrowthForecast} from "../lib/analyses/growth/actions.js";
+import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
+import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
+import {explainPlanValueInAnyLayout} from "../lib/analyses/layout/explain.js";
+import {listSimulationOutcomes} from "../lib/analyses/queries/protocol.js";
+import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
+import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
+import {simulateCostPercentiles, simulatePlanRisk} from "../lib/analyses/risk/risk.js";
+import {computeOutcomeSensitivity, planAtParameterExtremes} from "../lib/analyses/risk/sensitivity.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {getProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
+import {completeScenario} from "../lib/inputs/scenario/scenario.js";
+import {type Plan, plan} from "../lib/model/plan/plan.js";
+import {formatBomAsCsv} from "../lib/outputs/bom.js";
+import {formatPlanComparisonCsv, formatPlanDiffPullRequestComment} from "../lib/outputs/compare.js";
+import {formatPlanComparisonReport} from "../lib/outputs/compare-text.js";
+import {formatExplanationJson, formatExplanationTree} from "../lib/outputs/explanation.js";
+import {formatPurchaseOrderCsv} from "../lib/outputs/order.js";
+import {formatDetailedBomCsv, formatPlanJson} from "../lib/outputs/plan.js";
+import {formatPlanReport} from "../lib/outputs/plan-text.js";
+import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../lib/outputs/risk.js";
+import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
+import {formatNetworkCsv, formatStorageCsv, listPlansToExport} from "../lib/outputs/storage-network.js";
+import type {ParsedCommand} from "./arguments.js";
+import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {describeTriggeredFailOnConditions, formatFailOnResultMarkdown} from "./exit-codes.js";
+import {printWhetherExistingNodesSuffice, runGrowCommand} from "./grow.js";
+import {printIgnoredInputs} from "./ignored-inputs.js";
+import {
+  buildScenarioFromFlagsAndFiles,
+  type CliInvocation,
+  createCliInvocation,
+  loadScenarioAndPricedCatalog,
+  readScenarioFromFile,
+  resolveMonteCarloSettings
+} from "./inputs.js";
+import {printOverrideNotices} from "./override-notices.js";
+
+/** The handler of each command. Less common handlers are imported on demand, so that `plan` starts quickly. */
+const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<PartialCommandResult>>> = {
+  plan: runPlan,
+  compare: runCompare,
+  explain: runExplain,
+  risk: runRisk,
+  grow: runGrowCommand,
+  sweep: async (call) => (await import("./sweep.js")).runSweepCommand(call),
+  designs: async (call) => (await import("./designs.js")).runDesignsCommand(call),
+  async layouts(call) {
+    const [{formatLayoutsCommandOutput: layoutsOutput}, {input, catalog}] = await Promise.all([
+      import("./layouts.js"),
+      loadScenarioAndPricedCatalog(call)
+    ]);
+    return {output: layoutsOutput(input, catalog, call.today, call.command)};
+  },
+  config: async (call) => (await import("./config.js")).runConfigCommand(call),
+  verify: async (call) => (await import("./verify.js")).runVerifyCommand(call),
+  cluster: async ({files}) => ({output: files.loadHealthCheckTables().clusterScript}),
+  prices: async ({command, files}) => (await import("./prices.js")).runPricesCommand(command, files),
+  async serve(call) {
+    const {port = 3000, host = "127.0.0.1"} = call.command;
+    const input = await buildScenarioFromFlagsAndFiles(call);
+    // A query would replace the site's opening scenario with the CLI's defaults.
+    const hasScenario = call.command.scenario !== undefined || Object.keys(input).length > 0;
+    const link = hasScenario ? formatScenarioQuery(input, call.catalog) : "";
+    return {output: `${await call.files.serve({port, host})}${link}\n`};
+  }
+};
+
+/**
+ * Runs a parsed command and returns its output.
+ *
+ * @throws Error with a one-line message that names the invalid file or flag and the values it accepts.
+ */
+export async function runCliCommand(
+  command: ParsedCommand,
+  catalog: Catalog,
+  files: CliEnvironment
+): Promise<CommandResult> {
+  for (const warning of command.warnings ?? []) files.log(warning);
+  return {
+    output: "",
+    over: "",
+    ...(await handlers[command.name]?.(await createCliInvocation(command, catalog, files)))
+  };
+}
+
+async function runPlan(call: CliInvocation): Promise<PartialCommandResult> {
+  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
+  const planned = plan(input, catalog);
+  if (call.command.format !== "table" && call.command.format !== "json") printIgnoredInputs(planned, call.files);
+  await printWhetherExistingNodesSuffice(planned, catalog, call.files);
+  const failure = describeTriggeredFailOnConditions([{plan: planned}], catalog, call);
+  return {output: formatPlanOutput(planned, input, catalog, call), over: failure};
+}
+
+function formatPlanOutput(
+  planned: Plan,
+  input: ScenarioInput,
+  catalog: Catalog,
+  {command, files, today}: CliInvocation
+): string {
+  const {format, neededBy, details} = command;
+  if (format === "json") return formatPlanJson(planned, catalog, simulateCostPercentiles(planned, catalog), today);
+  if (format === "csv")
+    return formatDetailedBomCsv(
+      planned,
+      catalog,
+      formatScenarioQuery(input, catalog),
+      simulateCostPercentiles(planned, catalog)
+    );
+  if (format === "bom") {
+    const addedPurchase = findExtraHostPurchase(planned, forecastGrowth(input, catalog, today).money);
+    return formatBomAsCsv(buildBom(planned, {addedPurchase}));
+  }
+  if (format === "storage" || format === "network") {
+    const plans = listPlansToExport(planned, forecastGrowth(input, catalog, today));
+    return (format === "storage" ? formatStorageCsv : formatNetworkCsv)(plans, catalog);
+  }
+  const forecast = forecastGrowthWithP90Budget(input, catalog, today);
+  if (format === "order")
+    return formatPurchaseOrderCsv(planned, catalog, files.loadOperationsTables().orders, forecast, neededBy);
+  return `${formatPlanReport(planned, catalog, forecast, {details, given: command.input})}\n`;
+}
+
+async function runExplain(call: CliInvocation): Promise<PartialCommandResult> {
+  const {input, catalog} = await loadScenarioAndPricedCatalog(call);
+  const planned = plan(input, catalog);
+  printIgnoredInputs(planned, call.files);
+  const explanation = explainPlanValueInAnyLayout(planned, catalog, call.command.positionals[0] ?? "");
+  const text =
+    call.command.format === "json" ? formatExplanationJson(explanation) : formatExplanationTree(explanation, catalog);
+  return {output: `${text}\n`};
+}
+
+async function runCompare(call: CliInvocation): Promise<PartialCommandResult> {
+  const {command, catalog, today} = call;
+  await call.rejectUnknownPrice(command.input);
+
+  const plans: NamedPlanToCompare[] = [];
+  for (const file of command.positionals) {
+    const saved = await readScenarioFromFile(file, file, call);
+    const input = call.withFlags(saved);
+    await printOverrideNotices(input, call, `${file}: `);
+    const pricedCatalog = await call.loadPricedCatalog(input);
+    const planned = plan(input, pricedCatalog);
+    printIgnoredInputs(planned, call.files, `${file}: `);
+    const growthSummary = buildExportedGrowthForecast(planned.scenario, pricedCatalog, today);
+    const {money} = forecastGrowth(input, pricedCatalog, today);
+    plans.push({
+      name: saved.name || file,
+      plan: planned,
+      catalog: pricedCatalog,
+      money,
+      ...(growthSummary && {growthSummary})
+    });
+  }
+
+  const failure = describeTriggeredFailOnConditions(plans.slice(-1), catalog, call);
+  if (command.format === "table") return {output: `${formatPlanComparisonReport(plans)}\n`, over: failure};
+  if (command.format === "markdown")
+    return {
+      output: formatPlanDiffPullRequestComment(plans, catalog) + formatFailOnResultMarkdown(failure),
+      over: failure
+    };
+  if (command.format === "csv")
+    return {output: `${formatPlanComparisonCsv(plans, catalog).trimEnd()}\n`, over: failure};
+
+  const scenarios = plans.map(({name, plan}) => ({name, scenario: plan.scenario, cost: plan.cost?.month}));
+  return {
+    output: formatJsonOutput({schema: "headroom.compare/1", scenarios, rows: comparePlansOnAllMetrics(plans)}),
+    over: failure
+  };
+}
+
+async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
+  const {format, rows, outcome = "month"} = call.command;
+  const {input: given, catalog} = await loadScenarioAndPricedCatalog(call);
+
+  // The VM limit can only be at risk if instances cannot be added.
+  const {vmManager} = getProviderMetadata(completeScenario(given, catalog).provider);
+  const needsFixedInstances = vmManager && outcome === `limit/${vmManager.limit}` && given.vmManagerScope === undefined;
+  const input: ScenarioInput = needsFixedInstances ? {...given, vmManagerScope: "management-cluster"} : given;
+  if (needsFixedInstances) call.files.log(`--outcome ${outcome} assumes one ${vmManager.name} per management cluster.`);
+
+  const uncertainty = resolveMonteCarloSettings(
+    call.command,
+    listUncertainModelParameters(plan(input, catalog), catalog, {})
+  );
+  const simulation = simulatePlanRisk(input, catalog, uncertainty);
+  const {plan: planned, parameters, limits, seed, draws, dataVersion} = simulation.risk;
+  printIgnoredInputs(planned, call.files);
+
+  const outcomeLabel = listSimulationOutcomes(simulation.risk).find((candidate) => candidate.outcome === outcome);
+  if (!outcomeLabel)
+    throw new Error(`--outcome must be one of this plan's limits, such as limit/${limits[0]?.id}, got "${outcome}"`);
+  const sensitivity = computeOutcomeSensitivity(
+    outcome,
+    simulation,
+    planAtParameterExtremes(input, catalog, parameters)
+  );
+  const {bars: tornado, correlations} = sensitivity;
+
+  if (format === "json")
+    return {
+      output: formatJsonOutput({...simulation.risk, plan: toPlanV2(planned, catalog), outcome, tornado, correlations})
+    };
+  if (format === "table")
+    return {output: `${formatMonteCarloReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
+
+  const permalink = formatScenarioQuery(input, catalog);
+  const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
+  if (rows === "results") return {output: formatMonteCarloResultsCsv(simulation.risk, origin)};
+  if (rows === "tornado") return {output: formatSensitivityCsv(sensitivity, outcomeLabel, origin)};
+  return {
+    output: formatUncertainParametersCsv(
+      listUncertainModelParameters(planned, catalog, uncertainty.marks),
+      parameters,
+      origin
+    )
+  };
+}

@@ -1,0 +1,158 @@
+// Defines the row schemas of the tables in data/measurements.
+
+import {z} from "zod";
+import {
+  createRowSchemaWithCitation,
+  createRowSchemaWithCitationAndNote,
+  dateCellSchema,
+  enumCellSchema,
+  integerCellSchema,
+  nonNegativeNumberCellSchema,
+  nullableCellSchema,
+  textCellSchema
+} from "../lib/inputs/catalog/read-table.js";
+
+/**
+ * A run measures a fleet in one of these states, in order: idle after creation, being created, restarting a manager,
+ * stored without controllers, being taken over after copying, idle after copying, and replacing machines.
+ */
+const runStates = ["rest", "create", "restart", "stored", "takeover", "copied", "replace"] as const;
+
+const runComponents = ["store", "fleet", "etcd", "api-server", "controller-manager", "core", "kcp", "cabpk"] as const;
+
+/**
+ * A run measures these quantities.
+ * `memory` is resident memory, and `live-heap` is the heap after garbage collection.
+ */
+const runQuantities = [
+  "stored",
+  "objects",
+  "custom-resources",
+  "database",
+  "database-in-use",
+  "memory",
+  "live-heap",
+  "peak-memory",
+  "cpu",
+  "writes",
+  "requests",
+  "duration"
+] as const;
+
+/**
+ * A row of capi-runs.csv describes one run: the fleet, its state, the duration, and the versions, flags and machine.
+ */
+export const capiRunRowSchema = createRowSchemaWithCitationAndNote({
+  state: enumCellSchema(runStates),
+  clusters: integerCellSchema,
+  machines: integerCellSchema,
+  controlPlaneMachines: integerCellSchema,
+  machineDeployments: integerCellSchema,
+  /** The API server serves Cluster API's kinds in this many API versions. */
+  servedVersions: integerCellSchema,
+  seconds: nonNegativeNumberCellSchema,
+  date: dateCellSchema,
+  versions: textCellSchema,
+  flags: textCellSchema,
+  machine: textCellSchema
+});
+
+/** A row of capi-figures.csv holds one quantity that was measured for one component in a run. */
+export const capiMeasurementRowSchema = z.strictObject({
+  id: textCellSchema,
+  run: textCellSchema,
+  of: enumCellSchema(runComponents),
+  quantity: enumCellSchema(runQuantities),
+  value: nonNegativeNumberCellSchema,
+  unit: enumCellSchema(["MB", "objects", "s", "writes", "requests"])
+});
+
+/** A row of capi-objects.csv gives the count and size of one kind's objects in a run, and their managedFields share. */
+export const capiObjectsRowSchema = z.strictObject({
+  id: textCellSchema,
+  run: textCellSchema,
+  type: textCellSchema,
+  count: integerCellSchema,
+  meanBytes: integerCellSchema,
+  largestBytes: integerCellSchema,
+  managedFieldsShare: nonNegativeNumberCellSchema,
+  /** This counts the writes to the existing objects since their creation. It is null if the run did not count them. */
+  writes: nullableCellSchema(integerCellSchema)
+});
+
+export type CapiRunRow = z.infer<typeof capiRunRowSchema>;
+
+export type CapiMeasurementRow = z.infer<typeof capiMeasurementRowSchema>;
+
+export type CapiObjectsRow = z.infer<typeof capiObjectsRowSchema>;
+
+const createLoadRowSchema = <T extends z.ZodRawShape>(columns: T) =>
+  createRowSchemaWithCitation(columns).extend({date: dateCellSchema, version: textCellSchema, machine: textCellSchema});
+
+/**
+ * A row of etcd-load.csv describes an etcd that was loaded with custom resources, after which every Machine was updated
+ * twice. It gives the database size after the load, the updates, compaction and defragmentation.
+ */
+export const etcdLoadRowSchema = createLoadRowSchema({
+  resources: integerCellSchema,
+  clusters: integerCellSchema,
+  valueMB: nonNegativeNumberCellSchema,
+  keyMB: nonNegativeNumberCellSchema,
+  loadedMB: nonNegativeNumberCellSchema,
+  loadedInUseMB: nonNegativeNumberCellSchema,
+  wavesMB: nonNegativeNumberCellSchema,
+  compactedMB: nonNegativeNumberCellSchema,
+  compactedInUseMB: nonNegativeNumberCellSchema,
+  defragmentedMB: nonNegativeNumberCellSchema,
+  rssMiB: integerCellSchema,
+  anonymousMiB: integerCellSchema,
+  peakMiB: integerCellSchema,
+  puts: integerCellSchema,
+  putsPerSecond: integerCellSchema,
+  putP50Ms: nonNegativeNumberCellSchema,
+  putP99Ms: nonNegativeNumberCellSchema,
+  walFsyncP99Ms: nullableCellSchema(nonNegativeNumberCellSchema),
+  backendCommitP99Ms: nullableCellSchema(nonNegativeNumberCellSchema)
+});
+
+/**
+ * A row of prometheus-load.csv describes a Prometheus that scraped synthetic series. The `block...` columns measure its
+ * in-memory samples once written to disk. `idleMiB` is its memory before the first scrape, and `createEvenSplitFormula`
+ * is the fraction of scrapes that came exactly one interval after the previous scrape.
+ */
+export const prometheusLoadRowSchema = createLoadRowSchema({
+  series: integerCellSchema,
+  clusters: integerCellSchema,
+  intervalSeconds: integerCellSchema,
+  scrapes: integerCellSchema,
+  evenShare: nonNegativeNumberCellSchema,
+  pageMB: nonNegativeNumberCellSchema,
+  samples: integerCellSchema,
+  idleMiB: integerCellSchema,
+  rssMiB: integerCellSchema,
+  peakMiB: integerCellSchema,
+  heapInUseMiB: integerCellSchema,
+  nextGcMiB: integerCellSchema,
+  scrapeP50Seconds: nonNegativeNumberCellSchema,
+  scrapeMaxSeconds: nonNegativeNumberCellSchema,
+  cpuSeconds: integerCellSchema,
+  walMB: nonNegativeNumberCellSchema,
+  blockSamples: integerCellSchema,
+  blockChunks: integerCellSchema,
+  blockChunksMB: nonNegativeNumberCellSchema,
+  blockIndexMB: nonNegativeNumberCellSchema
+});
+
+/** A row of thanos-load.csv is one figure from one run of an experiment in thanos-experiments.ts. */
+export const thanosLoadRowSchema = createLoadRowSchema({
+  experiment: textCellSchema,
+  use: enumCellSchema(["fit", "held-out"]),
+  series: integerCellSchema,
+  blocks: integerCellSchema,
+  hours: nonNegativeNumberCellSchema,
+  intervalSeconds: integerCellSchema,
+  churnPerDay: nonNegativeNumberCellSchema,
+  streams: integerCellSchema,
+  figure: textCellSchema,
+  value: nonNegativeNumberCellSchema
+});

@@ -1,0 +1,34 @@
+// Predicts the figures that field reports give for platforms and their operators.
+
+import {buildLowLikelyHigh, type LowLikelyHigh} from "../lib/common/engine/estimates.js";
+import {evaluateAsNumbers} from "../lib/common/engine/value.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {createSizingContext} from "../lib/model/base/context.js";
+import {estimateArgoCdRendering, listApiLoadPerNonCapiOperator} from "../lib/model/demand/platform.js";
+import type {plan} from "../lib/model/plan/plan.js";
+import {demandIn, requireDefined} from "./measured.js";
+
+type Plan = ReturnType<typeof plan>;
+
+const GB_PER_GIB = 1.073741824;
+
+const toGB = (gib: LowLikelyHigh) => buildLowLikelyHigh((level) => gib[level] * GB_PER_GIB);
+
+/** Predicts the memory of all Argo CD repo server replicas. */
+export function predictRepoServerGB(planned: Plan, catalog: Catalog): LowLikelyHigh {
+  const context = createSizingContext(planned.scenario, catalog);
+  return toGB(evaluateAsNumbers(() => estimateArgoCdRendering(demandIn(planned), context).memoryGiB));
+}
+
+/** Predicts the size of the objects of the plan's only add-on operator. */
+export function predictOperatorObjectsMB(planned: Plan, catalog: Catalog): LowLikelyHigh {
+  const [operator] = listApiLoadPerNonCapiOperator(demandIn(planned), createSizingContext(planned.scenario, catalog));
+  return evaluateAsNumbers(() => requireDefined(operator, "add-on operator").megabytes);
+}
+
+/** Predicts the memory of a vendor's platform, excluding the control plane. */
+export function predictPlatformGB({platform}: Plan): LowLikelyHigh {
+  const part = platform?.parts.find(({id}) => id === platform.id);
+  const {low, plan: likely, high} = requireDefined(part, "vendor platform").memoryGiB;
+  return toGB({low, likely, high});
+}

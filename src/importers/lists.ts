@@ -1,0 +1,73 @@
+// Fills a scenario field from an imported file of clusters, hosts or growth milestones.
+
+import type {DecodedTableText} from "../lib/common/text/files.js";
+import {formatCount} from "../lib/common/text/format.js";
+import type {TableParseOptions} from "../lib/common/text/tables.js";
+import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
+import {milestonesImportRules, parseMilestonesTable} from "../lib/inputs/scenario/milestones-table.js";
+import {validateFieldValue} from "../lib/inputs/scenario/parse.js";
+import {findConflictBetweenScenarioFields} from "../lib/inputs/scenario/scenario.js";
+import {parseClusterList} from "./clusters.js";
+import {parseHostList} from "./hosts.js";
+import {
+  buildInventoryParseOptions,
+  type InventoryImportLookupTables,
+  type InventoryImportOptions,
+  type InventoryImportResult
+} from "./list.js";
+
+/** The scenario fields that can be imported from a file. */
+export type ImportableScenarioFieldKey = keyof typeof readers;
+
+const readers = {classes: parseClusterList, ownHosts: parseHostList, milestones: parseMilestoneList};
+
+/**
+ * The scenario settings that were read from an imported file, with notes for the user on how the file was interpreted.
+ */
+export interface ScenarioFieldImportResult extends Omit<InventoryImportResult<unknown>, "value"> {
+  readonly input: ScenarioInput;
+}
+
+/**
+ * Returns the options that recognize a table of clusters, hosts or growth milestones by its header row. They are used
+ * to pick the right sheet of an Excel workbook.
+ */
+export function getTableParseOptionsForField(
+  key: ImportableScenarioFieldKey,
+  tables: InventoryImportLookupTables,
+  options?: InventoryImportOptions
+): TableParseOptions {
+  return key === "milestones" ? milestonesImportRules : buildInventoryParseOptions(key, tables, options);
+}
+
+/**
+ * Imports a scenario's cluster profiles, existing hosts or growth milestones from a file, and validates them.
+ *
+ * @throws Error if the text is invalid. The caller should prefix the message with the file name.
+ */
+export function importScenarioFieldFromFile(
+  key: ImportableScenarioFieldKey,
+  {text, notes}: DecodedTableText,
+  tables: InventoryImportLookupTables,
+  options?: InventoryImportOptions
+): ScenarioFieldImportResult {
+  const {value, settings, ...summary} = {settings: {}, ...readers[key](text, tables, options)};
+
+  const checked = validateFieldValue(scenarioFields[key], value);
+  const input: ScenarioInput = {...settings, [key]: value};
+  const problem = "problem" in checked ? checked.problem : findConflictBetweenScenarioFields(input)?.message;
+  if (problem) throw new Error(problem);
+  return {...summary, input, notes: [...notes, ...summary.notes]};
+}
+
+function parseMilestoneList(text: string) {
+  const parsed = parseMilestonesTable(text);
+  if ("problem" in parsed) throw new Error(parsed.problem);
+  if (!parsed.milestones.length)
+    throw new Error("must have at least one row with a date, a cluster count and an optional machine count");
+  return {
+    value: parsed.milestones,
+    notes: parsed.notes ?? [],
+    totals: formatCount(parsed.milestones.length, "milestones")
+  };
+}

@@ -1,0 +1,164 @@
+// Reads lists that consist of records instead of rows: JSON, YAML and blocks of "key: value" lines.
+
+import {parseAllDocuments} from "yaml";
+import {
+  extractJsonDocuments,
+  findNestedObjects,
+  isObject,
+  JSON_LABEL,
+  parseJson,
+  quoteForMessage,
+  tryParseJson,
+  withErrorPrefix
+} from "../lib/common/text/parse.js";
+import {exceedsYamlItemLimit} from "../lib/common/text/yaml-size.js";
+
+export type ParsedJsonOrYamlObject = Readonly<Record<string, unknown>>;
+
+export interface ParsedJsonOrYamlRecords {
+  readonly syntax: string;
+  readonly records: readonly ParsedJsonOrYamlObject[];
+  readonly notes: readonly string[];
+}
+
+/** Returns whether a record has the properties that a row of the list requires. */
+type RowTest = (record: ParsedJsonOrYamlObject) => boolean;
+
+/** The size limit for YAML, which takes far more time and memory to parse than JSON. */
+const MAX_YAML_LENGTH = 10_000_000;
+/**
+ * The number of leading characters to search for the first JSON or YAML record, which may follow a shell prompt or a
+ * title.
+ */
+const MAX_PREAMBLE_LENGTH = 5_000;
+
+/** Parses JSON or YAML into records. Returns `undefined` for other text, and throws if the syntax is invalid. */
+export function parseJsonOrYamlRecords(
+  text: string,
+  maxRows: number,
+  isRow: RowTest
+): ParsedJsonOrYamlRecords | undefined {
+  const head = text.slice(0, MAX_PREAMBLE_LENGTH);
+  const jsonStart = head.search(/^[ \t]*(?:\[\s*[[{\]]|\{\s*["}])/m);
+  const yamlStart = head.search(/^(?:apiVersion: |kind: |- \w[\w ]*:\s|(?:---\r?\n)\w+:\s|\w+:\r?\n *(?:- | \w+:))/m);
+
+  const isJson = yamlStart < 0 ? jsonStart >= 0 || JSON_LABEL.test(head) : jsonStart >= 0 && jsonStart < yamlStart;
+  if (isJson) return collectRecords("JSON", parseJsonDocuments(text), isRow);
+  if (yamlStart < 0) return undefined;
+
+  if (text.length > MAX_YAML_LENGTH) throw new Error("is YAML larger than 10 MB. Export the list as JSON instead");
+  const start = Math.min(yamlStart, Math.max(0, head.search(/^(?:---|- |\w+:\s)/m)));
+  if (exceedsYamlItemLimit(text.slice(start), maxRows))
+    throw new Error(`must have at most ${maxRows.toLocaleString("en-US")} rows`);
+  const blankPreamble = text.slice(0, start).replace(/[^\n]/g, "");
+  const documents = parseAllDocuments(blankPreamble + text.slice(start), {logLevel: "error"}).map((document) => {
+    const [error] = document.errors;
+    if (error) throw new Error(`is not valid YAML: ${error.message.split(":\n")[0]}`);
+    return withErrorPrefix("is not valid YAML:", () => document.toJS());
+  });
+  return collectRecords("YAML", documents, isRow);
+}
+
+/** Parses one JSON document, or several that a shell loop has concatenated, and ignores the text around them. */
+function parseJsonDocuments(text: string): unknown[] {
+  const single = tryParseJson(text);
+  if (single !== undefined) return [single];
+  // Bracketed text such as "[2026-03-01 09:00]" is log output.
+  const found = extractJsonDocuments(text).filter((json) => json.includes('"') || !/^.\s*\w/.test(json));
+  return (found.length ? found : [text]).map(parseJson);
+}
+
+/** Collects the rows of all documents, with notes on skipped documents and missing pages. */
+function collectRecords(syntax: string, documents: readonly unknown[], isRow: RowTest): ParsedJsonOrYamlRecords {
+  const lists = documents.map((document) => unwrapRecords(document, isRow)).filter((records) => records.length > 0);
+  // A named record is kept even without counts, so that it is reported as invalid.
+  const relevant = lists.filter((records) => records.some((record) => hasName(record) || isRow(record)));
+  const kept = relevant.length ? relevant : lists;
+
+  const notes: string[] = [];
+  if (kept.length < lists.length)
+    notes.push(`skipped ${syntax} documents that have no rows (${lists.length - kept.length})`);
+  if (findNestedObjects(documents.at(-1), pointsToNextPage, 2).length)
+    notes.push("the response has more pages, so the list may be incomplete. Append the remaining pages to the file");
+  return {syntax, records: kept.flat(), notes};
+}
+
+const hasName = (record: ParsedJsonOrYamlObject) => "name" in record || "Name" in record;
+/** The number of leading items that decide whether an array is the list. */
+const SAMPLED_ITEMS = 20;
+const NEXT_PAGE_KEY = /^(?:continue|next_?(?:page)?_?(?:token|link)?)$/i;
+
+function pointsToNextPage(object: ParsedJsonOrYamlObject): boolean {
+  return object.rel === "next" || Object.entries(object).some(([key, value]) => value && NEXT_PAGE_KEY.test(key));
+}
+
+/**
+ * Returns the objects in a parsed JSON or YAML document: the elements of an array, the items of a wrapper such as a
+ * Kubernetes List or an API response, or else the document itself. Throws if several arrays could be the list.
+ */
+function unwrapRecords(document: unknown, isRow: RowTest): ParsedJsonOrYamlObject[] {
+  if (Array.isArray(document)) return document.filter(isObject);
+  if (!isObject(document)) return [];
+  if (hasName(document) || "spec" in document) return [document];
+
+  const isList = (value: unknown): value is unknown[] =>
+    Array.isArray(value) && value.slice(0, SAMPLED_ITEMS).filter(isObject).some(isRow);
+  const lists = findNestedObjects(document, (object) => hasName(object) || Object.values(object).some(isList))
+    .filter((object) => !hasName(object))
+    .flatMap(Object.entries)
+    .filter(([, value]) => isList(value));
+  if (new Set(lists.map(([key]) => key)).size > 1)
+    throw new Error(
+      `has several lists (${quoteForMessage(lists.map(([key]) => key).join(", "))}). Keep only the list to import`
+    );
+  if (lists.length) return lists.flatMap(([, items]) => items).filter(isObject);
+
+  // Without recognized properties, return the likeliest records so that the user can map their columns.
+  const arrays = Object.entries(document).flatMap(([key, value]) =>
+    Array.isArray(value) && !/links$/i.test(key) ? [value] : []
+  );
+  const isWrapper = arrays.length === 1;
+  return isWrapper ? arrays.flat().filter(isObject) : [document];
+}
+
+/**
+ * Parses blocks of "key: value" lines, as PowerShell's Format-List and Cloud Shell print them, into one record per
+ * block. A key that the current record already has starts the next record.
+ */
+export function parseKeyValueRecords(text: string, maxRecords: number): ParsedJsonOrYamlObject[] {
+  const records: Map<string, string>[] = [];
+  for (const [, label = "", value = ""] of text.matchAll(/^(\w[\w %#()]{0,80}):(?: (.*))?$/gm)) {
+    if (records.at(-1)?.has(label.trim()) ?? true) records.push(new Map());
+    records.at(-1)?.set(label.trim(), value.trim());
+    if (records.length > maxRecords) break;
+  }
+  return records.map((record) => Object.fromEntries(record));
+}
+
+const MAX_PROPERTY_DEPTH = 2;
+
+/**
+ * Flattens a record into cells with dotted headings. An array yields its length and the sum of each numeric property,
+ * so "pools" is the number of node pools and "pools.count" is their total size.
+ */
+export function flattenRecord(record: ParsedJsonOrYamlObject): Map<string, string> {
+  const cells = new Map<string, string>();
+
+  const addArray = (path: string, items: readonly unknown[]) => {
+    const isText = items.length > 0 && items.every((item) => typeof item === "string");
+    cells.set(path, isText && /roles?$/i.test(path) ? items.join() : String(items.length));
+    for (const [key, value] of items.filter(isObject).flatMap(Object.entries))
+      if (typeof value === "number")
+        cells.set(`${path}.${key}`, String(Number(cells.get(`${path}.${key}`) ?? 0) + value));
+  };
+  const addProperties = (object: ParsedJsonOrYamlObject, prefix: string, depth: number) => {
+    for (const [key, value] of Object.entries(object)) {
+      if (Array.isArray(value)) addArray(prefix + key, value);
+      else if (!isObject(value)) cells.set(prefix + key, String(value ?? ""));
+      else if (depth < MAX_PROPERTY_DEPTH) addProperties(value, `${prefix}${key}.`, depth + 1);
+    }
+  };
+
+  addProperties(record, "", 1);
+  return cells;
+}

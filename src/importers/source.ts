@@ -1,0 +1,138 @@
+// Detects the syntax of an imported list, and reads it into headings and rows.
+
+import {MAX_TABLE_CELLS} from "../lib/common/text/delimited.js";
+import {type ImportedTableRow, type ParsedTextTable, readTextTable} from "../lib/common/text/tables.js";
+import {type HeaderRowFieldMapping, normalizeColumnHeading} from "./column-mapping.js";
+import type {InventoryFileKind} from "./fields.js";
+import {parseKubectlTables} from "./kubectl-tables.js";
+import {
+  countMachinesPerImportedCluster,
+  extractKubernetesObjectMachineCounts,
+  isKubernetesObject,
+  type KubernetesObjectMachineCounts
+} from "./kubernetes-objects.js";
+import {flattenRecord, type ParsedJsonOrYamlObject, parseJsonOrYamlRecords, parseKeyValueRecords} from "./records.js";
+
+export const MAX_IMPORTED_LIST_ROWS = 50_000;
+const TOO_MANY_ROWS = "must have at most 50,000 rows";
+
+export interface RawImportedTableRow extends ImportedTableRow {
+  /** The zero-based index of the row's table, if the text has several tables that repeat the same header row. */
+  readonly section?: number;
+}
+
+export interface RawImportedTable {
+  readonly syntax: string;
+  readonly headings: readonly string[];
+  readonly rows: readonly RawImportedTableRow[];
+  /** The character between cells. It is " " for a space-aligned table, and "" for records such as JSON or YAML. */
+  readonly separator: string;
+  /** The text above the header. */
+  readonly title: string;
+  readonly notes: readonly string[];
+}
+
+const syntaxBySeparator: Readonly<Record<string, string>> = {
+  " ": "aligned table",
+  "|": "table with borders",
+  "\t": "tab-separated table"
+};
+
+/**
+ * Reads the headings and rows of an imported list from a text table, JSON, YAML or another supported syntax. If no row
+ * has the required headings, it takes the likeliest row as the header, so that the user can map the columns.
+ *
+ * @throws Error if the text is malformed or too large
+ */
+export function parseRawImportedTable(
+  text: string,
+  list: InventoryFileKind,
+  mapColumns: (cells: readonly string[]) => HeaderRowFieldMapping
+): RawImportedTable {
+  const isRow = (record: ParsedJsonOrYamlObject) =>
+    isKubernetesObject(record) || mapColumns([...flattenRecord(record).keys()]).hasRequiredFields;
+  const structured =
+    list === "quote"
+      ? undefined
+      : parseJsonOrYamlRecords(text.replace(/^\ufeff|^```.*$/gm, ""), MAX_IMPORTED_LIST_ROWS, isRow);
+  if (structured) {
+    const {records, syntax} = structured;
+    const objects = list === "classes" ? records.filter(isKubernetesObject) : [];
+    const table = objects.length
+      ? convertResources(objects.map(extractKubernetesObjectMachineCounts), syntax)
+      : convertRecords(records, syntax);
+    return {...table, notes: [...structured.notes, ...table.notes]};
+  }
+
+  const resources = list === "classes" ? parseKubectlTables(text, MAX_IMPORTED_LIST_ROWS + 1) : [];
+  if (resources.length) return convertResources(resources, "kubectl tables");
+
+  const readTable = (isHeader: (names: readonly string[]) => boolean) => {
+    const table = readTextTable(text, {isHeader, maxRows: MAX_IMPORTED_LIST_ROWS + 1});
+    if (table.problem) throw new Error(table.problem);
+    if (table.isTruncated) throw new Error(TOO_MANY_ROWS);
+    return table;
+  };
+  const table = readTable((names) => mapColumns(names).hasRequiredFields);
+  if (table.header || !table.rows.length) return convertTable(table);
+
+  const blocks = convertRecords(parseKeyValueRecords(text, MAX_IMPORTED_LIST_ROWS), "key-value list");
+  if (blocks.rows.length * blocks.headings.length > table.rows.length / 2) return blocks;
+
+  // A header has no numbers, and is wider than a title.
+  for (const minimumWidth of [5, 3, 2]) {
+    const guess = readTable(
+      (names) =>
+        names.filter(Boolean).length >= minimumWidth && names.every((name) => !name || /^[\p{L}#%]/u.test(name))
+    );
+    if (guess.header) return convertTable(guess);
+  }
+  return {...convertTable(table), headings: table.rows[0]?.cells ?? []};
+}
+
+function convertResources(resources: readonly KubernetesObjectMachineCounts[], syntax: string): RawImportedTable {
+  const {records, notes} = countMachinesPerImportedCluster(resources);
+  return {...convertRecords(records, `Kubernetes objects (${syntax})`), notes};
+}
+
+function convertRecords(records: readonly ParsedJsonOrYamlObject[], syntax: string): RawImportedTable {
+  if (records.length > MAX_IMPORTED_LIST_ROWS) throw new Error(TOO_MANY_ROWS);
+  const flattened = records.map(flattenRecord);
+  const headings = [...new Set(flattened.flatMap((cells) => [...cells.keys()]))];
+  if (headings.length * records.length > MAX_TABLE_CELLS)
+    throw new Error("has too many properties. Export only names and sizes");
+
+  const rows = flattened.map((cells, index) => ({
+    place: `item ${index + 1}`,
+    cells: headings.map((heading) => cells.get(heading) ?? "")
+  }));
+  return {syntax, headings, rows, separator: "", title: "", notes: []};
+}
+
+/** Matches a line of pasted terminal output that is not data: a shell or PowerShell prompt, or an eksctl log line. */
+const TERMINAL_NOISE = /^(?:[$❯➜](?: +[a-z]|$)|PS [A-Z/].*>|\[?\w+@[\w.-]+[: ].*[$#%]|[\d: -]*\[[ℹ!✔]\])/;
+
+/** Collects a table's data rows, without repeated headers, terminal prompts and tables that have other columns. */
+function convertTable({rows: allRows, header, bodyRows, separator}: ParsedTextTable): RawImportedTable {
+  const headings = header?.cells ?? [];
+  const headerKey = normalizeColumnHeading(headings.join(""));
+  const rows: RawImportedTableRow[] = [];
+  const notes: string[] = [];
+  let section = 0;
+  let isOtherTable = false;
+
+  for (const {place, cells} of bodyRows) {
+    const line = cells.join(" ").trim();
+    if (normalizeColumnHeading(line) === headerKey) {
+      section++;
+      isOtherTable = false;
+    } else if (/^name(?:space)? +[a-z]\D+$/i.test(line)) {
+      notes.push(`ignored the table that starts in ${place}, because it has different columns`);
+      isOtherTable = true;
+    } else if (TERMINAL_NOISE.test(line)) notes.push(`skipped ${place} because it is a prompt or log message`);
+    else if (!isOtherTable) rows.push({place, cells, section});
+  }
+
+  const title = allRows.flatMap(({number, cells}) => (number < (header?.number ?? 0) ? cells : [])).join(" ");
+  return {syntax: syntaxBySeparator[separator] ?? "spreadsheet", headings, rows, separator, title, notes};
+}

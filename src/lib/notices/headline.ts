@@ -1,0 +1,300 @@
+// Formats the sentences that summarize a plan: its management clusters, hardware, cost and feasibility.
+
+import {greatest} from "d3-array";
+import {
+  formatCount,
+  formatNumber,
+  formatPercent,
+  formatScaleTierName,
+  formatTwoDecimals,
+  formatUsd
+} from "../common/text/format.js";
+import {formatTruncatedList} from "../common/text/message-template.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import {cloudCommitmentTermLabels, priceBookLabels} from "../inputs/catalog/price-books.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {describeHybridHosting} from "../inputs/scenario/region-providers.js";
+import {getSizingMethodTraits} from "../model/base/basis-traits.js";
+import {summarizeMostUtilizedLimit} from "../model/base/limits.js";
+import {getCloudRegionToDeployIn} from "../model/base/price-regions.js";
+import {getFleetControllerKind} from "../model/cluster/shared-services.js";
+import {
+  describeMonthlyReservationBilling,
+  formatInScenarioCurrency,
+  getPrepaidTermMonths,
+  lacksLicenseCosts,
+  type PlanCostBreakdown,
+  prorateCostByServerUtilization,
+  type TraceablePlanCost
+} from "../model/cost/cost.js";
+import {hasExistingHostInventory} from "../model/cost/existing-hosts.js";
+import {getCostBreakdownEntryLabel} from "../model/cost/pricing.js";
+import {BARE_METAL_NODE_HARDWARE_NAME, type ProvisionedHardware} from "../model/cost/purchase-summary.js";
+import {isFeasible} from "../model/evaluation/violations.js";
+import type {Plan} from "../model/plan/plan.js";
+import {describeRegionsUsingDefaultPrices, listPriceRegionsInUse} from "./cost-notices.js";
+import {listNotices} from "./plan-notices.js";
+import {listInfeasibilityReasons} from "./violation-notices.js";
+
+/**
+ * Summarizes a plan in a few sentences: its management clusters, its hardware and its most utilized capacity limit. If
+ * the plan is infeasible, the summary starts with the reason.
+ */
+export function formatPlanHeadline(plan: Plan, catalog: Catalog): string {
+  const {scenario, limits} = plan;
+  const {clusters, machines} = scenario;
+  const managers = describeManagementClusters(plan, catalog, getSizingMethodTraits(scenario).usesScaleTiers);
+  const hardware = plan.provisioned
+    ? describePurchasedHardware(plan.provisioned, catalog)
+    : formatMessage(catalog, "purchase/planned", getPlannedSizes(plan.totals));
+
+  const {message} = summarizeMostUtilizedLimit(limits, catalog);
+  const flags = listNotices(plan).find(({code}) => code === "flags-needed")?.message;
+  const sentences = [
+    formatMessage(catalog, `headline/${chooseHeadlineVariant(plan)}`, {
+      clusters,
+      machines,
+      managers,
+      hardware
+    }),
+    message,
+    flags
+  ];
+  return prependInfeasibilityReason(plan, sentences.filter(Boolean).join(" "), catalog);
+}
+
+/**
+ * Chooses how a plan's headline words its management cluster count:
+ * - "need": the planner chose the count, or one management cluster is enough.
+ * - "over": the user's count or layout gives too few, so a limit is exceeded.
+ * - "get": the user's count or layout applies, and may give more than the fleet needs.
+ */
+export function chooseHeadlineVariant(plan: Plan): "need" | "get" | "over" {
+  const {scenario, management, needed} = plan;
+  if (scenario.layout === "auto" && scenario.managementClusters === "auto") return "need";
+
+  const requiredCount = Math.max(...Object.values(needed).map(({managementClusters}) => managementClusters));
+  if (requiredCount > management.clusters) return "over";
+  return management.clusters === 1 && !isInfeasible(plan) ? "need" : "get";
+}
+
+/**
+ * Describes the management clusters, such as "one management cluster" or "3 management clusters in 2 regions".
+ *
+ * @param byTier whether to also name the NKP scaling guide's scale tier
+ */
+export function describeManagementClusters(
+  plan: Pick<Plan, "bill" | "management" | "tier">,
+  catalog: Catalog,
+  byTier = false
+): string {
+  const {clusters, regions, sizedAs, canary} = plan.management;
+  const matchesScaleTier = sizedAs.join() === plan.tier.id || (plan.tier.id === "extreme" && sizedAs.join() === "xl");
+  const kind = clusters === 1 ? "one" : getFleetControllerKind(plan) === "hierarchical" ? "hierarchical" : "several";
+
+  return formatMessage(catalog, `managers/${kind}`, {
+    hasCanary: canary !== undefined,
+    clusters,
+    regions: regions.filter(({managementClusters}) => managementClusters > 0).length,
+    tier: byTier && formatScaleTierName(plan.tier.id),
+    sizes: byTier && !matchesScaleTier && sizedAs.map(formatScaleTierName)
+  });
+}
+
+/** The highest utilization of the purchased servers at which Headroom suggests sharing them with other workloads. */
+const MAX_SHARE_FOR_HOST_SHARING = 0.7;
+
+/** The upfront payment and the monthly payment that follows it, in USD. */
+export interface UpfrontAndMonthlyPayments {
+  readonly atStart: number;
+  readonly eachMonth: number;
+}
+
+/**
+ * Formats the upfront and monthly payments, such as "$58,800 upfront plus $701/month". `paid` overrides the plan's own
+ * amounts. Returns "" if the plan has no prices.
+ */
+export function formatUpfrontAndMonthlyPayments(
+  {cost, scenario}: Pick<Plan, "cost" | "scenario">,
+  catalog: Catalog,
+  paid?: UpfrontAndMonthlyPayments
+): string {
+  if (!cost) return "";
+  const {atStart, eachMonth} = paid ?? {atStart: cost.upfront.plan, eachMonth: cost.eachMonth.plan};
+  return formatMessage(catalog, "paid", {
+    atStart: Math.round(atStart) > 0 && formatInUsdAndScenarioCurrency(atStart, scenario),
+    eachMonth: formatUsd(eachMonth),
+    inCurrency: formatInScenarioCurrency(eachMonth, scenario)
+  });
+}
+
+/** Formats an amount in whole US dollars, adding the scenario's second currency if one is set: "$429 (395 EUR)". */
+export function formatInUsdAndScenarioCurrency(usd: number, scenario: Plan["scenario"]): string {
+  const converted = formatInScenarioCurrency(usd, scenario);
+  return converted ? `${formatUsd(usd)} (${converted})` : formatUsd(usd);
+}
+
+/** Describes a plan's cost, what the cost excludes and which prices are overridden. */
+export function describePlanCost(plan: Pick<Plan, "cost" | "scenario">, catalog: Catalog): string {
+  const {cost} = plan;
+  if (!cost) return formatMessage(catalog, "cost-loading");
+
+  const params = {
+    book: priceBookLabels[cost.priceBook],
+    hybrid: describeHybridHosting(plan.scenario),
+    isOnHosts: cost.priceBook === "onprem",
+    paid: formatUpfrontAndMonthlyPayments(plan, catalog)
+  };
+  const sentences = [
+    formatMessage(catalog, hasAnyPricedItem(cost) ? "cost-price" : "cost-none", params),
+    hasAnyPricedItem(cost) && lacksLicenseCosts(cost) && formatMessage(catalog, "cost-licences"),
+    describePaymentTermsAndPriceCaveats(cost, catalog)
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/** Returns whether any part of the plan has a price. */
+export function hasAnyPricedItem(cost: PlanCostBreakdown): boolean {
+  return !cost.unpriced.length || cost.month.high > 0;
+}
+
+/** Describes the payment terms behind a plan's cost, and which prices are estimated, overridden or missing. */
+export function describePaymentTermsAndPriceCaveats(cost: PlanCostBreakdown, catalog: Catalog): string {
+  const sentences = [
+    ...(hasAnyPricedItem(cost) ? describePurchaseTerms(cost, catalog) : []),
+    cost.ownBook && formatMessage(catalog, "cost-own-book", {book: cost.ownBook}),
+    cost.changedPrices > 0 && formatMessage(catalog, "cost-changed", {prices: cost.changedPrices}),
+    cost.unpriced.length > 0 && formatMessage(catalog, "cost-missing", {parts: cost.unpriced.length})
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/** Returns whether the amortized monthly cost includes upfront payments, and so differs from the monthly payment. */
+export const hasAmortizedCost = ({month, eachMonth}: Pick<PlanCostBreakdown, "month" | "eachMonth">): boolean =>
+  month.plan !== eachMonth.plan;
+
+/** Describes the amortized monthly cost, the cost per cluster and the largest cost item. Returns "" without prices. */
+export function describeAmortizedCost({cost, scenario}: Pick<Plan, "cost" | "scenario">, catalog: Catalog): string {
+  if (!cost || !catalog.prices) return "";
+  const {month, perCluster, byRole} = cost;
+  const largest = byRole.length > 1 && greatest(byRole, ({share}) => share);
+
+  const sentences = [
+    formatMessage(catalog, "cost-spread", {
+      isOnHosts: cost.priceBook === "onprem",
+      months: hasAmortizedCost(cost) && getPrepaidTermMonths(scenario, catalog.prices),
+      usd: Math.round(month.plan),
+      each: perCluster.plan < 10 ? formatTwoDecimals(perCluster.plan) : Math.round(perCluster.plan)
+    }),
+    largest &&
+      formatMessage(catalog, "cost-largest", {
+        share: formatPercent(largest.share),
+        part: getCostBreakdownEntryLabel(largest.id)
+      }),
+    describeCostOnSharedHosts(cost, scenario, catalog)
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+export const isOnExistingHosts = ({lines}: Pick<PlanCostBreakdown, "lines">): boolean =>
+  lines.some(({kind}) => kind === "hosts");
+
+/**
+ * Describes what a plan costs on hosts that it shares with other applications. For existing hosts, the text says that
+ * only the capacity in use is counted. For new servers, it gives the cost of the fraction that the plan uses. Returns
+ * "" in a cloud, or if the plan uses most of its new servers.
+ */
+export function describeCostOnSharedHosts(
+  cost: PlanCostBreakdown,
+  scenario: Plan["scenario"],
+  catalog: Catalog
+): string {
+  // If the hosts are specified, a separate message reports whether the plan fits on them.
+  if (isOnExistingHosts(cost))
+    return formatMessage(catalog, `cost-existing-hosts/${hasExistingHostInventory(scenario) ? "known" : "unknown"}`);
+
+  const used = prorateCostByServerUtilization(cost);
+  if (!used || used.part > MAX_SHARE_FOR_HOST_SHARING) return "";
+  return formatMessage(catalog, "cost-shared-hosts", {share: formatPercent(used.part), usd: Math.round(used.month)});
+}
+
+export function listPurchaseRegions(cost: Pick<TraceablePlanCost, "places" | "lines">): string[] {
+  return [...new Set(listPriceRegionsInUse(cost).map(getCloudRegionToDeployIn))];
+}
+
+function describePurchaseTerms(cost: PlanCostBreakdown, catalog: Catalog): (string | false)[] {
+  const {priceBook, commitment} = cost;
+  const isPrepaid = cost.lines.some(({kind, upfront}) => kind === "compute" && upfront !== null && upfront.plan > 0);
+  return [
+    (priceBook !== "onprem" || cost.fits.length > 0) &&
+      formatMessage(catalog, `cost-terms/${isPrepaid ? "upfront" : "monthly"}`, {
+        regions: listPurchaseRegions(cost),
+        commitment: cloudCommitmentTermLabels[commitment],
+        alternative: describeMonthlyReservationBilling(priceBook)
+      }),
+    describeRegionsUsingDefaultPrices(cost, catalog)
+  ];
+}
+
+/**
+ * Describes the purchased hardware, such as "3 × m6a.xlarge with 12 vCPU and 48 GiB" in a cloud, "9 virtual machines
+ * with ..." on existing hosts, or "9 virtual machines with ... on 4 servers" on new servers.
+ */
+export function describePurchasedHardware(bought: ProvisionedHardware, catalog: Catalog): string {
+  const {instances: nodes, ...sizes} = bought.totals;
+  const params = {...getPlannedSizes({...sizes, nodes}), order: formatItemsToOrder(bought)};
+  const [first] = bought.orders;
+  if (!bought.lines.some(({hosts}) => hosts)) return formatMessage(catalog, "purchase/types", params);
+  const isBareMetal = bought.lines.some(({item}) => item === BARE_METAL_NODE_HARDWARE_NAME);
+  return formatMessage(catalog, isBareMetal ? "purchase/bare-metal" : "purchase/machines", {
+    ...params,
+    servers: first?.id === "host" && first.count.plan
+  });
+}
+
+function getPlannedSizes({nodes, vcpu, memoryGiB}: Pick<Plan["totals"], "nodes" | "vcpu" | "memoryGiB">) {
+  return {nodes: nodes.plan, vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
+}
+
+/** Formats the items to order, such as "3 × m6a.xlarge and 6 × m6a.2xlarge" or "4 servers". */
+export function formatItemsToOrder({orders}: Pick<ProvisionedHardware, "orders">): string {
+  if (!orders.length) return "unpriced hardware";
+  return formatTruncatedList(
+    orders.map(({id, count}) =>
+      id === "host" ? formatCount(count.plan, "servers") : `${formatNumber(count.plan)} × ${id.replace(", ", " / ")}`
+    )
+  );
+}
+
+/** Describes the servers to order, with their cores, memory and drives. Returns "" if the plan buys no servers. */
+export function describeServersToOrder(
+  {orders}: Pick<ProvisionedHardware, "orders">,
+  {hosts}: PlanCostBreakdown,
+  catalog: Catalog
+): string {
+  const [first] = orders;
+  if (first?.id !== "host") return "";
+  const {count, cores, memoryGiB} = first;
+  const drives = hosts.reduce((sum, host) => sum + host.drives.plan, 0);
+  return formatMessage(catalog, "order-servers", {servers: count.plan, cores, memoryGiB, drives});
+}
+
+/** Returns whether a plan cannot be built as specified, for example because it exceeds a hard limit. */
+export function isInfeasible(plan: Plan): boolean {
+  return !isFeasible(plan.evaluation.violations);
+}
+
+/** Explains why a plan cannot be built as specified and what it requires instead. Returns "" for a feasible plan. */
+export function describeInfeasibility(plan: Plan, catalog: Catalog, name?: string): string {
+  const [obstacle] = listInfeasibilityReasons(plan);
+  return obstacle === undefined ? "" : formatMessage(catalog, "infeasible", {name, obstacle});
+}
+
+/** Prefixes a text with the reason why the plan is infeasible, if it is, so that the warning is read first. */
+export function prependInfeasibilityReason(plan: Plan, answer: string, catalog: Catalog): string {
+  return [describeInfeasibility(plan, catalog), answer].filter(Boolean).join(" ");
+}
+
+/** Names what the monthly payment of a plan that runs on premises is for. */
+export const describeOnPremisesCharges = (scenario: Plan["scenario"]): string =>
+  describeHybridHosting(scenario) ? "Cloud charges and host running costs" : "Power, rack space and support";

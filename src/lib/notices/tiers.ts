@@ -1,0 +1,171 @@
+// Summarizes the BOM by tier, and quotes the cost of optional tiers by planning them and comparing.
+
+import {greatest, min} from "d3-array";
+import {roundToCents} from "../common/engine/formula-compiler.js";
+import {formatPercent, formatUsdDelta} from "../common/text/format.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../inputs/scenario/fields.js";
+import {
+  type BomTier,
+  type BomTierId,
+  bomTiers,
+  getBomTierContainingRole,
+  getGlobalTierSwitch
+} from "../inputs/tiers/registry.js";
+import {getPlanHardwareTotals, type Plan, plan} from "../model/plan/plan.js";
+import {type BomSubtotal, sumBomForTier} from "../model/plan/roll-up.js";
+import {type BomTierStatus, explainBomTierStatus} from "./tier-status.js";
+
+/** The change in hardware and cost from one plan to another. Negative numbers are savings. */
+export interface HardwareAndCostDifference {
+  readonly nodes: number;
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  readonly objectTB: number;
+  /** The change in amortized monthly cost in USD, or `undefined` if either plan has no prices. */
+  readonly month: number | undefined;
+  /** The change in upfront and monthly payments, formatted as text. */
+  readonly price: string;
+}
+
+/** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
+export interface BomTierSummary extends BomSubtotal, BomTierStatus {
+  readonly id: BomTierId;
+  readonly isOn: boolean;
+  readonly iops: number | null;
+  readonly writeMBps: number | null;
+  readonly latencyMs: number | null;
+  /**
+   * The hardware and cost that enabling the BOM tier would add, or null if it is already enabled or cannot be enabled.
+   */
+  readonly added: HardwareAndCostDifference | null;
+}
+
+/** A disabled BOM tier that the user can enable. */
+export interface DisabledOptionalBomTier extends BomTierSummary {
+  readonly input: ScenarioInput;
+  readonly added: HardwareAndCostDifference;
+}
+
+/**
+ * Returns one table row per BOM tier. A disabled tier has zero totals and the estimated cost of enabling it. Each
+ * estimate builds another plan, so this is too slow to call while a slider is dragged.
+ */
+export function summarizeBomTiers(planned: Plan, catalog: Catalog): BomTierSummary[] {
+  const quotes = new Map<BomTierId, HardwareAndCostDifference>();
+  return bomTiers.flatMap((tier) => {
+    const {id} = tier;
+    const lines = planned.bill.filter(({role}) => getBomTierContainingRole(role) === tier);
+    const {iops = null, writeMBps = null} = greatest(lines, ({iops}) => iops ?? -1) ?? {};
+    const latencyMs = min(lines, ({latencyMs}) => latencyMs) ?? null;
+    const isOn = lines.length > 0;
+    if (!isOn && tier.switch.kind === "none") return [];
+
+    const {why, input, thresholdClusters} = explainBomTierStatus(tier, planned, catalog);
+    if (input && !quotes.has(id)) {
+      for (const [quotedId, quote] of estimateCostOfEnablingTier(tier, input, planned, catalog))
+        quotes.set(quotedId, quote);
+    }
+    const added = (input && quotes.get(id)) ?? null;
+    return [
+      {...sumBomForTier(planned, tier), id, isOn, why, thresholdClusters, iops, writeMBps, latencyMs, input, added}
+    ];
+  });
+}
+
+/**
+ * Estimates the hardware and cost of enabling a BOM tier. If that also enables object storage, as Thanos does, the
+ * storage gets its own entry. Either cost can be zero if the purchased servers have spare capacity.
+ */
+function estimateCostOfEnablingTier(
+  tier: BomTier,
+  input: ScenarioInput,
+  planned: Plan,
+  catalog: Catalog
+): Map<BomTierId, HardwareAndCostDifference> {
+  const enabled = plan({...planned.scenario, ...input}, catalog);
+  let rest = diffPlans(planned, enabled, catalog);
+  const quotes = new Map<BomTierId, HardwareAndCostDifference>();
+
+  // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no cost to split.
+  const isAlreadySet = tier.scope === "global" && planned.scenario[getGlobalTierSwitch(tier).setting] === true;
+  const buckets = bomTiers.filter((other) => other.switch.kind === "follows" && other.switch.tier === tier);
+  for (const bucket of isAlreadySet ? [] : buckets) {
+    const storage = sumBomForTier(enabled, bucket);
+    const month = storage.month && Math.max(0, Math.min(storage.month.plan, rest.month ?? 0));
+    quotes.set(bucket.id, {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""});
+    rest = {
+      ...rest,
+      objectTB: 0,
+      month: rest.month === undefined ? undefined : roundToCents(rest.month - (month ?? 0))
+    };
+  }
+  return quotes.set(tier.id, rest);
+}
+
+/** Returns the disabled BOM tiers that the user can enable, each with the hardware and cost that it would add. */
+export const listDisabledOptionalBomTiers = (planned: Plan, catalog: Catalog): DisabledOptionalBomTier[] =>
+  summarizeBomTiers(planned, catalog).flatMap(({added, input, ...row}) =>
+    added && input ? [{...row, added, input}] : []
+  );
+
+/** The scenario change that adds a canary (a small management cluster that is upgraded first), and its cost as text. */
+export interface CanaryClusterCostEstimate {
+  readonly input: {readonly upgradeFirst: "canary"};
+  readonly text: string;
+}
+
+/**
+ * Estimates the cost of adding a canary management cluster. Returns `undefined` if the plan already has a canary, the
+ * plan has no prices, or the user has chosen an upgrade order.
+ */
+export function estimateCanaryClusterCost(planned: Plan, catalog: Catalog): CanaryClusterCostEstimate | undefined {
+  if (!planned.cost || planned.management.canary !== undefined || planned.scenario.upgradeFirst !== "auto")
+    return undefined;
+
+  const input = {upgradeFirst: "canary"} satisfies ScenarioInput;
+  const {price} = diffPlans(planned, plan({...planned.scenario, ...input}, catalog), catalog);
+  return {input, text: formatMessage(catalog, "canary-offer", {price})};
+}
+
+/**
+ * Describes the platform that Headroom assumed by default, and the percentage of the cost that it causes. Returns
+ * `undefined` if the user chose a platform or the plan has no prices.
+ */
+export function describeDefaultPlatformCostShare(planned: Plan, catalog: Catalog): string | undefined {
+  const {scenario, platform, cost} = planned;
+  if (scenario.platform !== "auto" || !platform || !cost) return undefined;
+
+  const withoutPlatform = plan({...scenario, platform: "cluster-api"}, catalog);
+  const share = 1 - (withoutPlatform.cost?.month.plan ?? 0) / cost.month.plan;
+  const componentNames = platform.parts.flatMap(({group, name}) => (group === "platform" ? name : []));
+  const params = {name: platform.name, parts: componentNames, share: share >= 0.01 && formatPercent(share)};
+  return formatMessage(catalog, "platform-assumed", params);
+}
+
+export function diffPlans(before: Plan, after: Plan, catalog: Catalog): HardwareAndCostDifference {
+  const hardwareBefore = getPlanHardwareTotals(before);
+  const hardwareAfter = getPlanHardwareTotals(after);
+  return {
+    nodes: hardwareAfter.nodes.plan - hardwareBefore.nodes.plan,
+    vcpu: hardwareAfter.vcpu.plan - hardwareBefore.vcpu.plan,
+    memoryGiB: hardwareAfter.memoryGiB.plan - hardwareBefore.memoryGiB.plan,
+    objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
+    month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan),
+    price: describePriceChange(before, after, catalog)
+  };
+}
+
+/** Describes the change in upfront and monthly cost between two plans, such as "+$37/month". */
+export function describePriceChange(before: Plan, after: Plan, catalog: Catalog): string {
+  const paid = (key: "upfront" | "eachMonth") =>
+    Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
+  const signed = (usd: number) => usd !== 0 && formatUsdDelta(usd);
+  const params = {
+    atStart: signed(paid("upfront")),
+    eachMonth: signed(paid("eachMonth")),
+    isBought: paid("upfront") !== 0 && before.scenario.priceBook === "onprem"
+  };
+  return formatMessage(catalog, "added-price", params) || formatMessage(catalog, "added-nothing");
+}

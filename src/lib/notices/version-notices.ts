@@ -1,0 +1,63 @@
+// Builds the notices about compatibility between the Cluster API version and the infrastructure provider's version.
+
+import {formatMonthAndYear} from "../common/text/dates.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {getDefaultCapiVersion} from "../inputs/scenario/scenario.js";
+import type {Notice} from "../model/base/bill.js";
+import {
+  type CapiAndProviderVersions,
+  getControllerManagerComponentId,
+  resolveComponentVersion
+} from "../model/demand/controllers.js";
+import {createNotice} from "./notice.js";
+
+/** An infrastructure provider's release from the catalog, with a display name such as "CAPA v2.9". */
+export type InfrastructureProviderRelease = Catalog["capiVersions"][number] & {readonly name: string};
+
+/** A Cluster API contract version that is scheduled for removal, with the name of the provider release that uses it. */
+export type DeprecatedCapiContractVersion = Catalog["capiContracts"][number] & {readonly name: string};
+
+/**
+ * Returns the scenario's provider release, or `undefined` if the provider is not versioned separately from Cluster API.
+ */
+export function findInfrastructureProviderRelease(
+  scenario: CapiAndProviderVersions,
+  {capiVersions}: Catalog
+): InfrastructureProviderRelease | undefined {
+  const component = getControllerManagerComponentId("infrastructure", scenario);
+  const version = component && resolveComponentVersion(component, scenario);
+  const row = capiVersions.find((candidate) => candidate.component === component && candidate.version === version);
+  return row?.builtWith ? {...row, name: `${row.component.toUpperCase()} ${row.version}`} : undefined;
+}
+
+/**
+ * Returns the scheduled removal of the Cluster API contract version that the scenario's provider implements, or
+ * `undefined` if no removal is scheduled.
+ */
+export function findDeprecatedCapiContractInUse(
+  scenario: CapiAndProviderVersions,
+  catalog: Catalog
+): DeprecatedCapiContractVersion | undefined {
+  const release = findInfrastructureProviderRelease(scenario, catalog);
+  const row = catalog.capiContracts.find(({id}) => id === release?.contract);
+  return release && row?.endsWith ? {...row, name: release.name} : undefined;
+}
+
+/** Builds the messages about compatibility between the Cluster API version and the provider version. */
+export function buildVersionNotices(scenario: CapiAndProviderVersions, catalog: Catalog): Notice[] {
+  const release = findInfrastructureProviderRelease(scenario, catalog);
+  if (!release) return [];
+
+  const {name: provider, builtWith, needs, contract, source} = release;
+  const {capiVersion: capi} = scenario;
+  const removal = findDeprecatedCapiContractInUse(scenario, catalog);
+  const end = removal && {release: removal.endsWith, month: formatMonthAndYear(removal.endsOn ?? "")};
+  const chosen = capi === getDefaultCapiVersion(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
+  const params = {provider, builtWith, capi, contract};
+
+  return [
+    ...(builtWith === capi ? [] : [createNotice(catalog, `untested-versions/${chosen}`, params, {source})]),
+    ...(needs ? [createNotice(catalog, "provider-needs", {provider, needs}, {source})] : []),
+    ...(removal ? [createNotice(catalog, "contract-ends", {provider, contract, ...end}, {source: removal.source})] : [])
+  ];
+}

@@ -1,0 +1,202 @@
+// Decides how each management cluster ingests centralized metrics, and divides its requests among the pods.
+
+import {group, range} from "d3-array";
+import type {LowLikelyHigh} from "../../../lib/common/engine/estimates.js";
+import {memoize} from "../../../lib/common/engine/memoize.js";
+import {
+  evaluateAsNumbers,
+  type Operand,
+  toLowLikelyHigh,
+  toNumberFromOneSample
+} from "../../../lib/common/engine/value.js";
+import {getModelParameterRow} from "../../../lib/inputs/catalog/lookup.js";
+import {GLOBAL_REGION} from "../../../lib/inputs/scenario/parse.js";
+import type {PlanBomLine} from "../../../lib/model/base/bill.js";
+import type {SizingContext} from "../../../lib/model/base/context.js";
+import {createSizingContext} from "../../../lib/model/base/context.js";
+import type {ManagementClusterDemand} from "../../../lib/model/demand/demand.js";
+import {exceedsPrometheusPair} from "../../../lib/model/demand/thanos-receive.js";
+import {usesThanos} from "../../../lib/model/fleet/size-fleet.js";
+import {sizePrometheusVolumeGB} from "../../../lib/model/nodes/monitoring-pods.js";
+import type {ReceiveComponent} from "../../../lib/model/nodes/receive-pods.js";
+import {sizeReceivePods} from "../../../lib/model/nodes/receive-pods.js";
+import {listManagementClusterDemands} from "../../../lib/model/plan/plan.js";
+import type {ConfigGenerationInputs, ManagementClusterLocation} from "../context.js";
+import {listManagementClusterLocations} from "../context.js";
+import {countZones, hasZoneAwareIngesters, routesWithinZone} from "./zones.js";
+
+type Inputs = Pick<ConfigGenerationInputs, "plan" | "catalog">;
+
+/** The replica count of a component, and the size of each pod. */
+export interface PodSize {
+  readonly replicas: number;
+  readonly cores: number;
+  readonly memoryGiB: LowLikelyHigh;
+  readonly diskGB: number;
+}
+
+/** A management cluster and the way it ingests metrics. */
+export interface MetricsSite extends ManagementClusterLocation {
+  readonly demand: ManagementClusterDemand;
+  /** The dedicated observability nodes, if there are any. */
+  readonly pool: PlanBomLine | undefined;
+  /** The pods if the cluster runs Thanos Receive, or `undefined` if its Prometheus pair receives the metrics. */
+  readonly receive: Readonly<Record<ReceiveComponent, PodSize>> | undefined;
+  /** The volume of each Prometheus replica. */
+  readonly prometheusDiskGB: number;
+  /** The volumes of all Prometheus replicas and ingesters. */
+  readonly claimedGB: number;
+}
+
+/** The share of a dedicated node's memory that one pod can use. The rest is for the system. */
+export const USABLE_NODE_MEMORY = 0.9;
+
+export const listMetricsSites = (context: Inputs): MetricsSite[] => describeSites(context.plan, context.catalog);
+
+const describeSites = memoize((plan: Inputs["plan"], catalog: Inputs["catalog"]): MetricsSite[] => {
+  const demands = listManagementClusterDemands(plan);
+  return listManagementClusterLocations(plan).map((site, index) => {
+    const demand = demands[index] as ManagementClusterDemand;
+    const pool = plan.bill.find(
+      ({role, managementCluster}) => role === "observability" && managementCluster === site.id
+    );
+    const pods = evaluateAsNumbers(() => {
+      const context = createSizingContext(plan.scenario, catalog);
+      const hasReceive = usesThanos(plan) && needsReceive(demand, pool, context);
+      return hasReceive ? describeReceive(demand, pool, context) : describePrometheusPair(demand, pool, context);
+    });
+    return {...site, demand, pool, ...pods};
+  });
+});
+
+type SitePods = Pick<MetricsSite, "receive" | "prometheusDiskGB" | "claimedGB">;
+
+/** Returns the volume capacity on each dedicated node if the user chose its disk, and otherwise 0. */
+function getChosenVolumeGB(pool: PlanBomLine | undefined, {rule}: SizingContext): number {
+  if (pool?.choice?.diskGB === undefined) return 0;
+  return pool.storageGB.plan - toNumberFromOneSample(rule("node-system-storage"));
+}
+
+function describePrometheusPair(
+  demand: ManagementClusterDemand,
+  pool: PlanBomLine | undefined,
+  context: SizingContext
+): SitePods {
+  const neededGB = toNumberFromOneSample(sizePrometheusVolumeGB(demand.prometheusDiskGB.likely, context));
+  const prometheusDiskGB = Math.max(neededGB, getChosenVolumeGB(pool, context));
+  const replicas = toNumberFromOneSample(context.rule("prometheus-replicas"));
+  return {receive: undefined, prometheusDiskGB, claimedGB: replicas * prometheusDiskGB};
+}
+
+/** The ingesters get whatever Prometheus leaves of a chosen disk. */
+function describeReceive(
+  demand: ManagementClusterDemand,
+  pool: PlanBomLine | undefined,
+  context: SizingContext
+): SitePods {
+  const pods = sizePods(demand, pool, context);
+  const {prometheus, ingester} = pods;
+  const prometheusGB = prometheus.replicas * prometheus.diskGB;
+  const chosenGB = (pool?.nodes.plan ?? 0) * getChosenVolumeGB(pool, context);
+  const diskGB = Math.max(ingester.diskGB, (chosenGB - prometheusGB) / ingester.replicas);
+  return {
+    receive: {...pods, ingester: {...ingester, diskGB}},
+    prometheusDiskGB: prometheus.diskGB,
+    claimedGB: prometheusGB + ingester.replicas * diskGB
+  };
+}
+
+/** Returns whether the load exceeds one Prometheus pair, or a replica would not fit on a node of its pool. */
+function needsReceive(demand: ManagementClusterDemand, pool: PlanBomLine | undefined, context: SizingContext): boolean {
+  const nodeGB = pool ? (USABLE_NODE_MEMORY * pool.memoryGiB.plan * 2 ** 30) / 1e9 : Infinity;
+  const isTooLarge = context.scenario.centraliseMetrics && demand.prometheusMemoryGB.likely > nodeGB;
+  return isTooLarge || exceedsPrometheusPair(demand.series.likely, context);
+}
+
+function sizePods(
+  demand: ManagementClusterDemand,
+  pool: PlanBomLine | undefined,
+  context: SizingContext
+): Record<ReceiveComponent, PodSize> {
+  const sizes = Object.entries(sizeReceivePods(demand, context)).map(([component, totals]) => {
+    const replicas = countReplicas(component, toNumberFromOneSample(totals.replicas), pool, context);
+    const perPod = (total: Operand, level: keyof LowLikelyHigh = "likely") =>
+      toNumberFromOneSample(toLowLikelyHigh(total)[level]) / replicas;
+    const {vcpu, memoryGiB} = totals.requests;
+    const size: PodSize = {
+      replicas,
+      cores: perPod(vcpu),
+      memoryGiB: {low: perPod(memoryGiB, "low"), likely: perPod(memoryGiB), high: perPod(memoryGiB, "high")},
+      diskGB: totals.retainedGB === undefined ? 0 : perPod(sizePrometheusVolumeGB(totals.retainedGB, context))
+    };
+    return [component, size];
+  });
+  return Object.fromEntries(sizes);
+}
+
+/** Counts a component's pods. If each zone takes an equal share of its load, each zone gets the same number of pods. */
+function countReplicas(
+  component: string,
+  minimum: number,
+  pool: PlanBomLine | undefined,
+  context: SizingContext
+): number {
+  const isIngester = component === "ingester";
+  const isPerZone = isIngester
+    ? hasZoneAwareIngesters(context.scenario)
+    : component === "router" && routesWithinZone(context.scenario);
+  const zones = isPerZone ? countZones(context) : 1;
+  // A dedicated pool runs one ingester per node.
+  const nodes = isIngester ? (pool?.nodes.plan ?? 0) : 0;
+  return zones * Math.max(Math.floor(nodes / zones), Math.ceil(minimum / zones));
+}
+
+/** Returns the suffixes of a management cluster's thanos-sidecar-* Services, which expose its recent samples. */
+export function listExposedServiceSuffixes({receive}: MetricsSite, {catalog}: Inputs): string[] {
+  return receive ? ["query"] : range(getModelParameterRow(catalog, "prometheus-replicas").value).map(String);
+}
+
+/** A bucket, with the management clusters that upload to it. The first of them runs its Thanos components. */
+export interface MetricsBucket {
+  /** The region of its BOM lines. */
+  readonly region: string;
+  /** The name of a region with data residency, for use in file and variable names. It is "" for the global tier. */
+  readonly slug: string;
+  readonly sites: readonly MetricsSite[];
+}
+
+/** Lists the global tier's bucket, followed by one for each region whose BOM has its own. */
+export function listMetricsBuckets(context: Inputs): MetricsBucket[] {
+  const hasOwnBucket = (name: string) =>
+    context.plan.bill.some(({role, region}) => role === "object-storage" && region === name);
+  const byRegion = group(listMetricsSites(context), ({region}) => (hasOwnBucket(region) ? region : GLOBAL_REGION));
+  const regional = [...byRegion].filter(([region]) => region !== GLOBAL_REGION);
+  return [
+    {region: GLOBAL_REGION, slug: "", sites: byRegion.get(GLOBAL_REGION) ?? []},
+    ...regional.map(([region, sites]) => ({region, slug: sites[0]?.regionSlug ?? "", sites}))
+  ];
+}
+
+/** Returns the suffix of a bucket's shell variables, as in OBJECT_STORE_BUCKET_EU. */
+export const formatBucketVariableSuffix = ({slug}: MetricsBucket): string =>
+  slug && `_${slug.toUpperCase().replaceAll("-", "_")}`;
+
+/** Returns the path of the manifest with a bucket's Thanos components. */
+export const formatThanosManifestPath = ({slug}: MetricsBucket): string => `thanos${slug && `-${slug}`}.yaml`;
+
+/** A cluster or region that a querier reaches through load balancers, whose addresses the user supplies. */
+export interface RemoteEndpoint {
+  readonly id: string;
+  readonly services: readonly string[];
+}
+
+export const formatRegionEndpointId = ({slug}: MetricsBucket): string => `region-${slug}`;
+
+/** Lists what a bucket's querier reads: its management clusters and, in the global tier, the other regions' queriers. */
+export function listRemoteEndpoints(bucket: MetricsBucket, context: Inputs): RemoteEndpoint[] {
+  const regions = bucket.slug ? [] : listMetricsBuckets(context).slice(1);
+  return [
+    ...bucket.sites.map((site) => ({id: site.id, services: listExposedServiceSuffixes(site, context)})),
+    ...regions.map((region) => ({id: formatRegionEndpointId(region), services: ["region"]}))
+  ];
+}

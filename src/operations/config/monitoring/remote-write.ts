@@ -1,0 +1,126 @@
+// Generates the path that workload cluster metrics take: an agent in each cluster, and a TLS proxy in front of
+// Prometheus or Thanos Receive.
+
+import {range} from "d3-array";
+import {formatCount} from "../../../lib/common/text/format.js";
+import {getBundledScriptOrManifest} from "../../../lib/inputs/catalog/flags.js";
+import {getModelParameterRow} from "../../../lib/inputs/catalog/lookup.js";
+import {estimateSeriesPerWorkloadCluster} from "../../../lib/model/demand/demand.js";
+import type {ConfigFile} from "../config-file.js";
+import {createSettingWithoutDefault} from "../config-file.js";
+import type {ConfigGenerationInputs} from "../context.js";
+import {formatEnvsubstPlaceholder, listWorkloadClusterNamespaces} from "../context.js";
+import {renderManifestFile, renderManifestText, renderTextTemplate} from "../template-renderer.js";
+import type {MetricsSite} from "./ingestion.js";
+import {listMetricsSites} from "./ingestion.js";
+import {getLoadBalancerAnnotations} from "./load-balancer.js";
+import {countZones, routesWithinZone} from "./zones.js";
+
+/** The labels that select a workload cluster to receive a metrics agent and a client certificate. */
+export const CENTRAL_METRICS_OPT_IN_LABELS = {
+  metrics: "central",
+  "metrics-of": formatEnvsubstPlaceholder("CLUSTER_NAME")
+} as const;
+
+/** The default maximum number of samples per remote write request. Source: Prometheus, remote write tuning. */
+const SAMPLES_PER_REQUEST = 2_000;
+/** The rate limit as a multiple of the steady rate, which lets a cluster deliver its backlog. */
+const RATE_MULTIPLIER = 10;
+const MIN_REQUESTS_PER_SECOND = 5;
+/** The requests per second of one connection, at 200 ms per request. */
+const REQUESTS_PER_CONNECTION = 5;
+const PROXY_REPLICAS = 2;
+const PROXY_WORKERS = 2;
+/** The memory of one TLS connection with its request buffers, in MiB. */
+const CONNECTION_MIB = 0.1;
+
+/**
+ * Generates the proxy and the agent if metrics are centralized. If only some management clusters run Thanos Receive,
+ * the others get a second pair of files.
+ */
+export function generateRemoteWriteFiles(context: ConfigGenerationInputs): ConfigFile[] {
+  if (!context.plan.scenario.centraliseMetrics) return [];
+  const sites = listMetricsSites(context);
+  const kinds = [sites.filter(({receive}) => receive), sites.filter(({receive}) => !receive)];
+  return kinds
+    .filter(({length}) => length)
+    .flatMap((same, index) => generateProxyAndAgent(same, index ? "-prometheus" : "", context));
+}
+
+function generateProxyAndAgent(
+  sites: readonly MetricsSite[],
+  suffix: string,
+  context: ConfigGenerationInputs
+): ConfigFile[] {
+  const {scenario} = context.plan;
+  const receive = sites.some((site) => site.receive);
+  const destinations = receive ? 1 : getModelParameterRow(context.catalog, "prometheus-replicas").value;
+  const rate = computeRateLimit(destinations, context);
+  const maxShards = Math.max(2, Math.ceil(Number(rate.value) / destinations / REQUESTS_PER_CONNECTION));
+  const connections = Math.ceil(Math.max(...sites.map(({clusters}) => clusters))) * destinations * maxShards;
+
+  // One worker can accept every connection, and each needs a second socket to the backend.
+  const sockets = 2 * connections + 512;
+  const config = renderTextTemplate(getBundledScriptOrManifest(context.tables.scripts, "thanos/nginx.conf"), {
+    workers: PROXY_WORKERS,
+    sockets,
+    openFiles: 2 * sockets,
+    rate: rate.value,
+    burst: Number(rate.value) * 10,
+    receive
+  });
+  const staysInZone = routesWithinZone(scenario);
+  const proxy = {
+    annotations: getLoadBalancerAnnotations(scenario),
+    staysInZone,
+    rate: rate.value,
+    connections,
+    config,
+    configHash: hashText(config),
+    replicas: staysInZone ? Math.max(PROXY_REPLICAS, countZones(context)) : PROXY_REPLICAS,
+    cpu: "100m",
+    memory: `${64 + Math.ceil(CONNECTION_MIB * connections)}Mi`
+  };
+
+  const several = listWorkloadClusterNamespaces(context).length > 1;
+  const values = renderManifestText("clusters/metrics-agent-values.yaml", context, {
+    interval: `${Math.round(scenario.scrapeSeconds)}s`,
+    replicas: range(destinations).map((replica) => ({replica})),
+    maxShards,
+    samplesPerRequest: SAMPLES_PER_REQUEST,
+    isFiltered: scenario.metricsFilter === "filtered"
+  });
+  return [
+    renderManifestFile("monitoring/remote-write.yaml", context, {
+      path: `monitoring/remote-write${suffix}.yaml`,
+      params: proxy,
+      values: [rate]
+    }),
+    renderManifestFile("clusters/metrics-agent.yaml", context, {
+      path: `clusters/metrics-agent${suffix}.yaml`,
+      params: {several, single: !several, values}
+    })
+  ];
+}
+
+/** Returns the remote write limit per cluster in requests per second, which is sized for the largest cluster profile. */
+function computeRateLimit(destinations: number, {plan: {scenario}, catalog}: ConfigGenerationInputs) {
+  const profiles = scenario.classes.map((profile) => ({
+    ...scenario,
+    classes: [{...profile, clusters: 1}],
+    clusters: 1,
+    machines: profile.controlPlaneMachines + profile.workers
+  }));
+  const series = Math.max(...[scenario, ...profiles].map((fleet) => estimateSeriesPerWorkloadCluster(fleet, catalog)));
+  const needed = (destinations * series) / scenario.scrapeSeconds / SAMPLES_PER_REQUEST;
+  const value = Math.max(MIN_REQUESTS_PER_SECOND, Math.ceil(RATE_MULTIPLIER * needed));
+  const why = `Requests per second per cluster. Allows ${RATE_MULTIPLIER} times the rate at which the largest cluster sends ${series} series every ${scenario.scrapeSeconds} s to ${formatCount(destinations, "destinations")}, at ${SAMPLES_PER_REQUEST} samples per request, and at least ${MIN_REQUESTS_PER_SECOND}`;
+  return createSettingWithoutDefault({name: "limit_req", component: "prometheus", value, why, source: "headroom"});
+}
+
+/** Returns the 32-bit FNV-1a hash of a text, which changes the pod template whenever the text changes. */
+function hashText(text: string): string {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
+  return `fnv-${(hash >>> 0).toString(16)}`;
+}

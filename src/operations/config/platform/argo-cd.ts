@@ -1,0 +1,68 @@
+// Generates the Helm values that install Argo CD with the capacity that the plan reserves for it.
+
+import {sum} from "d3-array";
+import {evaluateAsNumbers} from "../../../lib/common/engine/value.js";
+import {createSizingContext} from "../../../lib/model/base/context.js";
+import {findManagementClusterContext} from "../../../lib/model/base/environments.js";
+import {estimateArgoCdRendering} from "../../../lib/model/demand/platform.js";
+import type {ConfigFile} from "../config-file.js";
+import {type ConfigGenerationInputs, getLargestManagementClusterLoad} from "../context.js";
+import {renderKubernetesObjectsByTemplateId, renderManifestFile} from "../template-renderer.js";
+import {countShards, findPlannedPlatformComponent} from "./components.js";
+import {type CpuAndMemoryRequests, toContainerResourceRequests} from "./requests.js";
+
+type Service = CpuAndMemoryRequests & {readonly key: string; readonly replicas?: number};
+
+/** The maximum memory of one Argo CD controller shard. */
+const MAX_SHARD_GIB = 8;
+
+/** The concurrent renders per repo server replica. The minimum keeps one slow chart from blocking all others. */
+const RENDERS_PER_REPLICA = {min: 2, max: 5};
+
+/**
+ * Generates the Helm values that install Argo CD with the planned CPU and memory. Returns no file if the plan does not
+ * include Argo CD.
+ */
+export function generateArgoCdHelmValues(config: ConfigGenerationInputs): ConfigFile[] {
+  const component = findPlannedPlatformComponent("argo-cd", config);
+  if (!component) return [];
+
+  const {total, base} = component;
+  const {clusters} = getLargestManagementClusterLoad(config);
+  const shards = Math.min(clusters, countShards(total.memoryGiB, MAX_SHARD_GIB, config));
+  const replicas = total.vcpu >= base.vcpu ? 2 : 1;
+  const {rendersPerReplica, ...repoServer} = sizeRepoServer(replicas, config);
+  const sizes = {replicas, ...repoServer};
+  const services = renderKubernetesObjectsByTemplateId(config.tables, "argo-cd-services", sizes) as Service[];
+  const perShard = (resource: keyof CpuAndMemoryRequests) =>
+    (total[resource] - sum(services, (service) => (service.replicas ?? 1) * service[resource])) / shards;
+
+  const params = {
+    shards,
+    rendersPerReplica,
+    isSharded: shards > 1,
+    resources: toContainerResourceRequests({vcpu: perShard("vcpu"), memoryGiB: perShard("memoryGiB")}),
+    services: Object.fromEntries(
+      services.map((service) => [
+        service.key,
+        {replicas: service.replicas, resources: toContainerResourceRequests(service)}
+      ])
+    )
+  };
+  return [renderManifestFile("values/argo-cd.yaml", config, {params})];
+}
+
+/** Divides the planned renders and their memory among the repo server replicas. */
+function sizeRepoServer(minReplicas: number, config: ConfigGenerationInputs) {
+  const {plan, catalog} = config;
+  const load = getLargestManagementClusterLoad(config);
+  const context = findManagementClusterContext(load.id, plan.management, createSizingContext(plan.scenario, catalog));
+  const {concurrentRenders, memoryGiB} = evaluateAsNumbers(() => estimateArgoCdRendering(load, context));
+
+  const repoServers = Math.max(minReplicas, Math.ceil(concurrentRenders / RENDERS_PER_REPLICA.max));
+  return {
+    repoServers,
+    repoServerGiB: memoryGiB.likely / repoServers,
+    rendersPerReplica: Math.max(RENDERS_PER_REPLICA.min, Math.floor(concurrentRenders / repoServers))
+  };
+}

@@ -1,0 +1,269 @@
+// Generates the README that explains how to deploy the generated configuration.
+
+import {sum} from "d3-array";
+import {escapeMarkdown, formatCount, formatList, upperFirst} from "../../lib/common/text/format.js";
+import {getBundledScriptOrManifest, getDeploymentConfigParameterValue} from "../../lib/inputs/catalog/flags.js";
+import {getProviderMetadata} from "../../lib/inputs/catalog/vocabulary.js";
+import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
+import {resolvePlatformId} from "../../lib/model/demand/platform.js";
+import {describeUpgradeStages} from "../../lib/model/rollout/upgrade-order.js";
+import {prependInfeasibilityReason} from "../../lib/notices/headline.js";
+import {listNotices} from "../../lib/notices/plan-notices.js";
+import {findManagementClusterReplicaCounts} from "./bootstrap.js";
+import {listRequiredAddons} from "./clusters/addons.js";
+import {countClusterWorkers, listWorkloadClusterSizes} from "./clusters/sizes.js";
+import {listClusterSizesNeedingCustomTemplate, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
+import {type ConfigFile, createConfigFile} from "./config-file.js";
+import {
+  type ConfigAndAlertGenerationInputs,
+  findPlatformInstaller,
+  findPlatformSetupInstructions,
+  hasExternalEtcd,
+  isFleetTooSmallToNeedTuning,
+  listEtcdPlaceholderHosts,
+  listManagementClusterLocations
+} from "./context.js";
+import {findProviderCredentialRequirements, resolveControllerRelease} from "./controllers/installed.js";
+import {CONTROLLER_ADMISSION_POLICY_PATH} from "./controllers/settings-policy.js";
+import {listInstallerNodePools} from "./installer-pools.js";
+import {
+  formatRegionEndpointId,
+  formatThanosManifestPath,
+  listMetricsBuckets,
+  listMetricsSites
+} from "./monitoring/ingestion.js";
+import {listIngesterZones} from "./monitoring/receive.js";
+import {formatNodePoolTable, hasWorkerNodes, listNodePools, listZoneNumbers, supportsZones} from "./node-pools.js";
+import {listConfigNotices} from "./notices.js";
+import {OPTIONAL_FILE_GROUPS} from "./optional-files.js";
+import {formatPlatformComponentTable} from "./platform/readme-table.js";
+import {findHostedControlPlaneProvider} from "./providers.js";
+import {listClusterSizesForCreateScript} from "./setup.js";
+import {
+  findVariableReferences,
+  type ManifestTemplateParams,
+  renderParsedYamlTemplate,
+  renderTextTemplate
+} from "./template-renderer.js";
+import {formatEtcdTargetsVariableName, formatThanosSidecarsVariableName} from "./user-values/address-names.js";
+
+/** Generates the README for a set of generated files, with the prerequisites, deployment steps and follow-up tasks. */
+export function generateConfigReadme(paths: ReadonlySet<string>, context: ConfigAndAlertGenerationInputs): ConfigFile {
+  const {plan, versions, tables, actions = []} = context;
+  const {scenario, management} = plan;
+  const fleet = `${formatCount(scenario.clusters, "workload clusters")} with ${formatCount(scenario.machines, "machines")}`;
+  const introduction = `These files set up ${formatCount(management.clusters, "management clusters")} for ${fleet}, using Cluster API ${versions.capi} and Kubernetes ${versions.kubernetes}.`;
+  const warnings = listConfigNotices(context).filter(({level}) => level === "warning");
+
+  const params = {
+    ...versions,
+    ...buildPrerequisiteParams(paths, context),
+    ...buildPlatformParams(paths, context),
+    ...buildControlPlaneParams(paths, context),
+    ...buildClusterParams(paths, context),
+    ...buildSiteParams(context),
+    name: escapeMarkdown(scenario.name || "Management clusters"),
+    introduction: prependInfeasibilityReason(plan, introduction, context.catalog),
+    warnings: warnings.flatMap(({message}, index) => [...(index ? [">"] : []), `> ${escapeMarkdown(message)}`]),
+    parts: OPTIONAL_FILE_GROUPS.map(({name}) => name).join(", "),
+    growth: actions.length ? ["## As the fleet grows", "", ...bullets(actions.map(escapeMarkdown))] : []
+  };
+
+  const text = renderTextTemplate(getBundledScriptOrManifest(tables.scripts, "readme/README.md"), params);
+  return createConfigFile({path: "README.md", text, about: "Prerequisites and the three deployment steps."});
+}
+
+/**
+ * Returns text for the generated README on how Headroom tests the deployment steps for the plan's provider, if it does.
+ */
+function describeVerification(context: ConfigAndAlertGenerationInputs): string {
+  const infrastructure = resolveInfrastructureProviderTemplates(context);
+  if (findPlatformInstaller(context))
+    return "Headroom's tests run these steps against a real API server, with a stub for `nkp`.";
+  if (!infrastructure) return "Headroom's tests do not cover your infrastructure provider.";
+  return (
+    infrastructure.verified ??
+    "For a sample fleet of self-managed clusters, Headroom's tests run these steps against a real API server, with clusterctl, Kustomize, Cluster API's webhooks, and the CRDs and cluster template of one recent provider release. The provider's own controller and webhooks do not run."
+  );
+}
+
+const bullets = (lines: readonly string[]) => lines.map((line) => `- ${line}`);
+
+/** Returns the template parameters for the README's prerequisites. */
+function buildPrerequisiteParams(
+  paths: ReadonlySet<string>,
+  context: ConfigAndAlertGenerationInputs
+): ManifestTemplateParams {
+  const {plan, catalog, tables} = context;
+  const {scenario} = plan;
+  const isInstaller = findPlatformInstaller(context) !== undefined;
+  const provider = isInstaller ? undefined : resolveInfrastructureProviderTemplates(context);
+  const {tools = [], commands = []} = (provider && findProviderCredentialRequirements(context)) ?? {};
+  const hostingProvider = scenario.priceBook === "onprem" ? scenario.provider : scenario.priceBook;
+
+  const thanos = plan.bill.filter(({role, region}) => role.startsWith("thanos-") && region === GLOBAL_REGION);
+  const thanosTotal = (resource: "vcpu" | "memoryGiB") =>
+    sum(thanos, (line) => (line.instances ?? 1) * line[resource].plan);
+  const largest = (resource: "vcpu" | "memoryGiB") => Math.max(...thanos.map((line) => line[resource].plan));
+
+  const templateFollowUp = paths.has("clusters/upstream/build.sh") && provider?.upstream?.later;
+  const quotas = listNotices(plan).filter(({code}) => code === "quotas" || code === "provider-needs");
+
+  return {
+    isInstaller,
+    isTuned:
+      !isInstaller &&
+      (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
+    hasAwsRoles: paths.has("clusters/aws-iam.sh"),
+    isSmall: isFleetTooSmallToNeedTuning(context),
+    smallFleet: getDeploymentConfigParameterValue(context, "small-fleet"),
+    nodePools: formatNodePoolTable(isInstaller ? listInstallerNodePools(context) : listNodePools(context)),
+    zoneCount: listZoneNumbers(context).length,
+    spreadsOverZones: supportsZones(context) && paths.has("management.sh"),
+    setsNetworkRange: paths.has("clusters/network/kustomization.yaml"),
+    hasWorkers: isInstaller || hasWorkerNodes(context),
+    hasSettingsPolicy: paths.has(CONTROLLER_ADMISSION_POLICY_PATH),
+    usesFlux: paths.has("flux.yaml"),
+    verified: describeVerification(context),
+    storageDriver: tables.addons.find(({id, by}) => id === `${hostingProvider}/csi` && by !== "nothing")?.name,
+    tools: formatList(
+      ["kubectl", "helm", "envsubst", "clusterctl", ...tools, ...(provider?.tools ?? [])].map((tool) => `\`${tool}\``)
+    ),
+    ownMaker:
+      scenario.vmManagerScope === "management-cluster" &&
+      plan.management.clusters > 1 &&
+      getProviderMetadata(scenario.provider).vmManager?.name,
+    hasThanos: paths.has("thanos.yaml"),
+    thanosHost: listMetricsBuckets(context)[0]?.sites[0]?.id,
+    regionalThanos: listMetricsBuckets(context)
+      .slice(1)
+      .map(
+        (bucket) =>
+          `The metrics of ${escapeMarkdown(bucket.region)} stay in that region. Run \`./apply-thanos.sh ${formatThanosManifestPath(bucket)}\` against ${bucket.sites[0]?.id}, and set \`${formatThanosSidecarsVariableName(formatRegionEndpointId(bucket))}\` to the address of its \`thanos-sidecar-region\` Service.\n`
+      ),
+    hasBucketScript: paths.has("object-store/grant-access.sh"),
+    hasEndpointScript: paths.has("object-store/create-endpoint.sh"),
+    hasIngesterZones: listIngesterZones(context) && listMetricsSites(context).some(({receive}) => receive),
+    thanosNodes:
+      thanos.length &&
+      `${thanosTotal("vcpu")} vCPU and ${thanosTotal("memoryGiB")} GiB in total, including ${largest("vcpu")} vCPU and ${largest("memoryGiB")} GiB on a single node`,
+    needs: bullets([
+      ...(provider?.needs ?? []),
+      ...catalog.sentences.flatMap(({id, text}) => (id === `installer/${resolvePlatformId(scenario)}` ? text : [])),
+      ...quotas.map(({message}) => escapeMarkdown(message))
+    ]),
+    commands,
+    later: bullets([...(provider?.later ?? []), ...(templateFollowUp ? [templateFollowUp] : [])])
+  };
+}
+
+function buildPlatformParams(
+  paths: ReadonlySet<string>,
+  context: ConfigAndAlertGenerationInputs
+): ManifestTemplateParams {
+  const {plan, catalog} = context;
+  const components = formatPlatformComponentTable(context);
+  const platform = catalog.platforms.find(({id}) => id === resolvePlatformId(plan.scenario));
+  const isSizedAsWhole = platform?.sizedBy === "sizes" || platform?.sizedBy === "use";
+  return {
+    components,
+    hasPlatform: components.length > 0 || isSizedAsWhole,
+    vendorPlatform: isSizedAsWhole && platform.label,
+    hasPlatformScript: paths.has("platform.sh"),
+    hasCertManagerChart: paths.has("values/cert-manager.yaml")
+  };
+}
+
+function buildControlPlaneParams(
+  paths: ReadonlySet<string>,
+  context: ConfigAndAlertGenerationInputs
+): ManifestTemplateParams {
+  const {plan, catalog, versions} = context;
+  const isManaged = plan.scenario.managedControlPlane;
+  const isSelfManaged = !isManaged && !findPlatformInstaller(context);
+  const hasEtcdSteps = hasExternalEtcd(context) && paths.has("etcd/certificates.sh");
+  const members = hasEtcdSteps ? listEtcdPlaceholderHosts(context, plan.selectedClusterId) : [];
+  const canBootstrap = findManagementClusterReplicaCounts(context) !== undefined;
+  return {
+    isManaged,
+    canBootstrap,
+    cannotBootstrap: !canBootstrap && !findPlatformInstaller(context),
+    hasBootstrap: paths.has("management.sh"),
+    opensMetrics: isSelfManaged,
+    byKubeadm: hasEtcdSteps || (isSelfManaged && !canBootstrap),
+    etcdPlace: hasExternalEtcd(context) ? "external" : "stacked",
+    hasOwnEtcd: hasEtcdSteps,
+    etcdLeftOut: hasExternalEtcd(context) && !hasEtcdSteps,
+    members: members.map((_, index) => `etcd-${index}=https://10.0.0.${index + 1}:2380`).join(","),
+    hostOperator: versions.bmo && resolveControllerRelease({component: "bmo", version: versions.bmo}, catalog)
+  };
+}
+
+function buildClusterParams(
+  paths: ReadonlySet<string>,
+  context: ConfigAndAlertGenerationInputs
+): ManifestTemplateParams {
+  const {plan} = context;
+  const installer = findPlatformInstaller(context);
+  const infrastructure = resolveInfrastructureProviderTemplates(context);
+  const host = "CONTROL_PLANE_ENDPOINT_HOST";
+  // Kubelets wait for a cloud controller manager, which only the provider's upstream template installs.
+  const needsCloudProvider = !installer && listClusterSizesNeedingCustomTemplate(context).length > 0;
+  const cloudProvider = listRequiredAddons(context).find(
+    ({addon, by}) => needsCloudProvider && addon === "ccm" && by === "yourself"
+  );
+  const hosted = listWorkloadClusterSizes(plan).find(({controlPlaneMachines}) => controlPlaneMachines === 0);
+  const controlPlaneProvider = findHostedControlPlaneProvider(context);
+  const classes = listClusterSizesForCreateScript(context).map(
+    ({id, profile = id}) => `\`${id}\` (${escapeMarkdown(profile)})`
+  );
+
+  return {
+    hasClusterScript: paths.has("cluster.sh"),
+    addresses:
+      installer?.addresses ??
+      infrastructure?.addresses ??
+      (findVariableReferences(JSON.stringify(infrastructure ?? {})).includes(host) && `${host}=10.0.0.10`),
+    classes: classes.length > 1 && formatList(classes),
+    cloudProvider: cloudProvider?.name,
+    cloudProviderNote: cloudProvider?.note,
+    vmManager: !controlPlaneProvider?.flavor && controlPlaneProvider?.name,
+    hostedWorkers: hosted && countClusterWorkers(hosted),
+    isHyperShift: controlPlaneProvider?.id === "hypershift",
+    isKubermatic: controlPlaneProvider?.id === "kkp",
+    hyperShiftPlatform: controlPlaneProvider?.platforms[plan.scenario.provider] ?? "PLATFORM"
+  };
+}
+
+function buildSiteParams(context: ConfigAndAlertGenerationInputs): ManifestTemplateParams {
+  const {plan} = context;
+  const sites = listManagementClusterLocations(plan);
+  const firstSite = sites[0]?.id;
+  const {environments, canary} = plan.management;
+  const siteLabels = sites.map(({id, region}) => {
+    const environment = environments?.find(({ids}) => ids.includes(id))?.name;
+    return `\`${id}\` ${environment ? `for ${escapeMarkdown(environment)} ` : ""}in ${escapeMarkdown(region)}`;
+  });
+  const steps = describeUpgradeStages(plan, context.catalog);
+
+  return {
+    firstSite,
+    site: sites[0]?.path,
+    etcdTargetsVariable: firstSite && formatEtcdTargetsVariableName(firstSite),
+    sidecarsVariables: formatList(sites.map(({id}) => `\`${formatThanosSidecarsVariableName(id)}\``)),
+    sizedFor: (environments || canary !== undefined) && sites.length > 1 && plan.selectedClusterId,
+    hasUpgradeOrder: steps.length > 0,
+    upgradeOrder: steps.map((step, index) => `${index + 1}. ${escapeMarkdown(upperFirst(step))}.`),
+    sites: sites.length > 1 && !findPlatformInstaller(context) && formatList(siteLabels),
+    installerSites: sites.length > 1 && findPlatformInstaller(context) && formatList(siteLabels),
+    managedFrom: plan.management.regions.flatMap(({name, managementClusters, managedFrom}) =>
+      managementClusters
+        ? []
+        : `Clusters in ${escapeMarkdown(name)} are managed from ${escapeMarkdown(String(managedFrom))}.`
+    ),
+    delivery: renderParsedYamlTemplate(findPlatformSetupInstructions(context)?.delivery?.how, {
+      firstSite,
+      severalSites: sites.length > 1
+    })
+  };
+}

@@ -1,0 +1,78 @@
+// Defines an etcd disk test that a storage team can run and evaluate without Headroom.
+
+import {formatNumber} from "../../lib/common/text/format.js";
+import {findNumericPerformanceTarget} from "../../lib/model/demand/targets.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
+import {buildFioCommand} from "./fio.js";
+import type {HealthCheckDefinitions} from "./tables.js";
+
+/** One result of the disk test, and the value that it must reach. */
+export interface DiskTestCriterion {
+  readonly name: string;
+  readonly job: string;
+  /** The path to the result within a job of fio's JSON output. */
+  readonly field: string;
+  /** The bound in the field's own unit, such as "≥ 500". */
+  readonly threshold: string;
+}
+
+export interface DiskAcceptanceTest {
+  readonly command: string;
+  readonly criteria: readonly DiskTestCriterion[];
+}
+
+/** `scale` converts the plan's target from `unit` to the unit of fio's field. */
+const checks = [
+  {
+    metric: "fsync-p99",
+    name: "p99 fsync latency",
+    unit: "ms",
+    job: "etcd-wal",
+    field: 'sync.lat_ns.percentile["99.000000"]',
+    bound: "≤",
+    scale: 1e6
+  },
+  {
+    metric: "sequential-iops",
+    name: "Sequential writes with fdatasync",
+    unit: "IOPS",
+    job: "etcd-wal",
+    field: "write.iops",
+    bound: "≥",
+    scale: 1
+  },
+  {metric: "iops", name: "Parallel writes", unit: "IOPS", job: "concurrent", field: "write.iops", bound: "≥", scale: 1},
+  {
+    metric: "recovery-throughput",
+    name: "Throughput",
+    unit: "MB/s",
+    job: "throughput",
+    field: "write.bw_bytes",
+    bound: "≥",
+    scale: 1e6
+  }
+] as const;
+
+/** The health check's fio jobs write small blocks, so throughput requires a separate run. */
+const THROUGHPUT_COMMAND = [
+  "fio --directory=/var/lib/etcd --unlink=1 --output-format=json --output=throughput.json",
+  "--name=throughput --rw=write --ioengine=libaio --direct=1 --bs=1m --iodepth=4 --size=1g"
+].join(" \\\n  ");
+
+/** Returns the fio commands that measure a plan's etcd disk targets, and the pass criterion for each target. */
+export function buildDiskAcceptanceTest(
+  {targets}: Plan,
+  fioOptions: HealthCheckDefinitions["fioOptions"]
+): DiskAcceptanceTest {
+  const criteria = checks.flatMap(({metric, name, unit, job, field, bound, scale}) => {
+    const target = findNumericPerformanceTarget(targets, metric);
+    if (target === undefined) return [];
+    return {
+      name: `${name}: ${formatNumber(target)} ${unit}`,
+      job,
+      field,
+      threshold: `${bound} ${formatNumber(target * scale)}`
+    };
+  });
+  return {command: `${buildFioCommand(fioOptions).command}\n${THROUGHPUT_COMMAND}`, criteria};
+}

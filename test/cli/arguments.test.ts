@@ -1,0 +1,115 @@
+import {describe, expect, test} from "vitest";
+import {parseArguments} from "../../src/cli/arguments.js";
+import {commandLine} from "../support/cli-files.js";
+
+const parse = (line: string, isTerminal = false) => parseArguments(line.split(" "), {isTerminal});
+
+describe("default output format", () => {
+  test.each([
+    ["plan", "table", "json"],
+    ["grow", "table", "json"],
+    ["risk", "table", "json"],
+    ["layouts", "table", "table"],
+    ["explain totals.nodes.plan", "text", "text"],
+    ["sweep", "csv", "csv"],
+    ["sweep --out rows.csv --parquet", "csv", "csv"],
+    ["plan --format csv", "csv", "csv"],
+    ["plan --details", "table", "table"],
+    ["plan --needed-by 2027-06-01", "order", "order"],
+    ["grow --rows purchases", "csv", "csv"],
+    ["risk --rows tornado", "csv", "csv"]
+  ])("headroom %s defaults to %s on a terminal and %s in a pipe", (line, atTerminal, piped) => {
+    expect([parse(line, true).format, parse(line).format]).toEqual([atTerminal, piped]);
+  });
+
+  test("a flag that implies a format, such as --details, conflicts with any other --format", () => {
+    expect(() => parse("plan --details --format json")).toThrow("--details requires --format table");
+    expect(() => parse("grow --rows months --format table")).toThrow("--rows requires --format csv");
+    expect(() => parse("plan --details --needed-by 2027-06-01")).toThrow("--details requires --format table");
+  });
+});
+
+describe("flag aliases", () => {
+  const aliases = [
+    ["centralize-metrics", "centralise-metrics", "true"],
+    ["licenses", "licences", "fleetVcpu:72"],
+    ["price-file", "book", "prices.csv"],
+    ["available-capacity", "free", "vcpu:64,memoryGiB:256"],
+    ["existing-hosts", "own-hosts", "hosts.csv"],
+    ["existing-nodes", "own-nodes", "workers:4"],
+    ["custom-operator", "own-tenant", "crds:3"],
+    ["extra-objects", "tenants", "flux:5"],
+    ["provisioning-concurrency", "prism-concurrency", "20"],
+    ["provisioning-seconds", "prism-create-seconds", "60"]
+  ];
+
+  test.each(aliases)("--%s is the same as --%s", (standard, released, value) => {
+    const expected = {...parse(`plan --${standard} ${value}`), releasedNames: [released]};
+    expect(parse(`plan --${released} ${value}`)).toEqual(expected);
+  });
+
+  test.each(aliases)("passing both --%s and --%s counts as a repeated flag", (standard, released, value) => {
+    expect(() => parse(`plan --${standard} ${value} --${released} ${value}`)).toThrow("is specified twice");
+  });
+
+  test("--baseline is the same as --made-by", () => {
+    expect(parse("verify --cluster a.txt --baseline fleet.json").madeBy).toBe("fleet.json");
+  });
+
+  test.each(["price-file", "book"])("an error message uses the spelling --%s if the user typed it", async (flag) => {
+    await expect(commandLine(`plan --${flag} missing.csv`)).rejects.toThrow(`--${flag} missing.csv:`);
+  });
+});
+
+describe("value aliases", () => {
+  test.each([
+    ["plan --etcd-nodes dedicated", "plan --etcd-nodes own"],
+    ["plan --observability-nodes Dedicated", "plan --observability-nodes own"],
+    ["sweep --controller-nodes dedicated,shared", "sweep --controller-nodes own,shared"],
+    ["plan --fail-on soft,quota", "plan --fail-on advice,quota"],
+    ["plan --own-costs licenses:100", "plan --own-costs licences:100"],
+    ["plan --prices onprem/amortization-months:48", "plan --prices onprem/amortisation-months:48"]
+  ])("%s is the same as %s", (standard, released) => {
+    expect(parse(standard)).toEqual(parse(released));
+  });
+
+  test("an alias is not expanded in the value of an unrelated flag, such as --name", () => {
+    expect(parse("plan --name dedicated").input.name).toBe("dedicated");
+  });
+});
+
+describe("typo suggestions", () => {
+  test.each([
+    ["pln", '"plan"'],
+    ["help grwo", '"grow"'],
+    ["plan --clusers 3", "--clusters"],
+    ["plan --centralize", "--centralize-metrics"],
+    ["plan --licence 3", "--licenses"]
+  ])("for %s, the error suggests %s", (line, suggestion) => {
+    expect(() => parse(line)).toThrow(`Did you mean ${suggestion}?`);
+  });
+
+  test.each(["shrink", "plan --nodes 5", "plan --parque"])("for %s, the error suggests nothing", (line) => {
+    expect(() => parse(line)).toThrow(/^unknown (?!.*Did you mean)/);
+  });
+});
+
+describe("--replace", () => {
+  test.each([
+    "--clusters 5 --replace --clusters 6",
+    "--clusters 4 --replace --clusters 5 --replace --clusters 6",
+    "--set input/clusters=5 --replace --clusters 6",
+    "--replace --clusters 6"
+  ])("lets the last value win in %s", (flags) => {
+    expect(parse(`plan ${flags}`).input).toEqual({clusters: 6});
+  });
+
+  test("drops what the replaced flag implied", () => {
+    expect(parse("plan --provider eks --replace --provider gcp").input).toEqual({provider: "gcp"});
+    expect(parse("plan --classes a.csv --replace --classes edge:4:1:2:1").lists).toBeUndefined();
+  });
+
+  test.each(["--clusters 5 --clusters 6 --replace", "--replace --clusters 5 --clusters 6"])("rejects %s", (flags) => {
+    expect(() => parse(`plan ${flags}`)).toThrow("--clusters is specified twice");
+  });
+});

@@ -1,0 +1,47 @@
+import {describe, expect, test} from "vitest";
+import {parseArguments} from "../../src/cli/arguments.js";
+import {describeTriggeredFailOnConditions} from "../../src/cli/exit-codes.js";
+import {runCliCommand} from "../../src/cli/run.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
+import {cliFiles} from "../support/cli-files.js";
+import {catalog} from "../support/library.js";
+
+// The fleet has 9 control plane machines with 4 vCPU and 9 workers with 8. Its management cluster runs elsewhere.
+const azureFleet = {provider: "azure", priceBook: "onprem", clusters: 3, machines: 18} as const;
+
+describe("quota checks", () => {
+  test.each<[ScenarioInput, failure: string, message: RegExp]>([
+    [
+      azureFleet,
+      "check failed: azure/vcpu (Ask Azure for an increase to 108 vCPU)",
+      /quotas\. Not checked: azure\/family-vcpu \(requires 108 vCPU/
+    ],
+    [
+      {...azureFleet, quota: {"azure/vcpu": 107}},
+      "check failed: azure/vcpu (Ask Azure for an increase to 108 vCPU (currently 107))",
+      /Not checked/
+    ],
+    [{...azureFleet, quota: {"azure/vcpu": 108, "azure/family-vcpu": 108}}, "", /^Checked \d+ quotas\.$/],
+    [
+      {...azureFleet, ownNodes: {workloadClusters: 3}},
+      "",
+      /Not checked: azure\/vcpu \(requires 108 vCPU; pass your quota with --quota/
+    ],
+    [{provider: "metal3"}, "", /^No metal3 quotas were checked\.$/]
+  ])("--fail-on quota reports exceeded and unchecked quotas for %j", (input, failure, message) => {
+    const messages: string[] = [];
+    const call = {command: {failOn: {quota: true}}, files: {log: (line: string) => messages.push(line)}} as const;
+    expect(describeTriggeredFailOnConditions([{plan: plan(input, catalog)}], catalog, call)).toBe(failure);
+    expect(messages.join()).toMatch(message);
+  });
+
+  test.each(["--quota azure/cores:350", "--quota aws/vcpu:350", "--quota-each azure/vnets:0"])(
+    "rejects %s on Azure and lists the valid quota names",
+    async (flags) => {
+      const command = parseArguments(`plan --provider azure ${flags}`.split(" "));
+      const expectedError = `${flags.split(" ")[0]} must name a quota that Headroom tracks for azure (azure/vcpu, `;
+      await expect(runCliCommand(command, catalog, cliFiles())).rejects.toThrow(expectedError);
+    }
+  );
+});

@@ -1,0 +1,114 @@
+import {sum} from "d3-array";
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {parseClusterList} from "../../src/importers/clusters.js";
+import {scenarioFields} from "../../src/lib/inputs/scenario/fields.js";
+import {
+  clusterProfileNumericFields,
+  parseClusterProfiles,
+  validateFieldValue
+} from "../../src/lib/inputs/scenario/parse.js";
+import {operations} from "../support/library.js";
+
+describe("cluster list import", () => {
+  test("accepts both form labels and JSON field names as column headers", () => {
+    const classes = parseClusterProfiles("edge:1200:1:0:1,standard:18:3:17:2");
+    for (const text of [
+      "name,clusters,controlPlaneMachines,workers,machineDeployments\nedge,1200,1,0,1\nstandard,18,3,17,2",
+      'Our fleet\n\nNotes,Workers,Control-plane machines,Clusters,Name,MachineDeployments\n,0,1,"1,200",edge,\nnew,17,3,18,standard,2',
+      "Name;Clusters;Control plane machines;Workers;Machine deployments\r\nedge;1.200;1;0;1\r\nstandard;18;3;17;2\r\n;;;;\r\nTotal;1.218;4;17;3"
+    ])
+      expect(parseClusterList(text, operations).value, text).toEqual(classes);
+  });
+
+  const header = "name,clusters,control-plane machines,workers\n";
+  const read = (rows: string) => {
+    const {value: classes, notes} = parseClusterList(header + rows, operations);
+    return {names: classes.map(({name}) => name), notes};
+  };
+
+  test("skips and reports total rows in any supported language", () => {
+    const twoRows = "managed,200,0,10\nown,100,3,17\n";
+    for (const total of ["TOTAL", "Total:", "Gesamtergebnis", "Total general", "Összesen", "Итого", "合計", "Σ"])
+      expect(read(`${twoRows}${total},300,3,27`)).toEqual({
+        names: ["managed", "own"],
+        notes: [`skipped row 4 ("${total}") because it is a total`]
+      });
+    expect(read(`${twoRows}Subtotal,300,3,27\nlarge,5,3,7\nTotal,305,6,34`)).toEqual({
+      names: ["managed", "own", "large"],
+      notes: ['skipped row 4 ("Subtotal") because it is a total', 'skipped row 6 ("Total") because it is a total']
+    });
+    expect(read(`${twoRows},300,3,27`)).toEqual({
+      names: ["managed", "own"],
+      notes: ["skipped row 4 because it is a total"]
+    });
+  });
+
+  test('does not mistake a name such as "Total Energies" for a total row', () => {
+    const named = [
+      "Total Energies",
+      "total-quality",
+      "Gesamtschulen",
+      "Summe der Standorte",
+      "Sumatra",
+      "Totaalbouw",
+      "合計所"
+    ];
+    expect(read(named.map((name, index) => `${name},${index + 1},3,${index}\n`).join(""))).toEqual({
+      names: named,
+      notes: []
+    });
+  });
+
+  test("keeps and reports a named cluster whose counts happen to equal the sum of the rows above it", () => {
+    for (const rows of ["dev,50,0,3\ntest,50,0,3\nprod,100,0,6", "a,1,1,0\nb,1,0,1\nTotal Energies,2,1,1"]) {
+      const last = /(.*?),/.exec(rows.split("\n")[2] ?? "")?.[1];
+      const {names, notes} = read(rows);
+      expect(names).toHaveLength(3);
+      expect(notes).toEqual([`included row 4 ("${last}"), although it equals the sum of the rows above it`]);
+    }
+  });
+
+  test("replaces a line break in a name with a space", () => {
+    expect(read('"edge\nsmall",100,3,17').names, "a line break within a cell").toEqual(["edge small"]);
+  });
+
+  test("merges the most similar cluster sizes when there are over ten, and keeps outliers separate", () => {
+    const workers = [1, 2, 4, 8, 16, 32, 64, 100, 102, 200, 900];
+    const {value, notes} = parseClusterList(
+      `name,CP,workers\n${workers.map((n) => `c${n},3,${n}`).join("\n")}`,
+      operations
+    );
+    expect(value.slice(-4)).toEqual(parseClusterProfiles("c64:1:3:64,like c100:2:3:101,c200:1:3:200,c900:1:3:900"));
+    expect(notes).toEqual([
+      "grouped 11 rows into 10 cluster profiles with the same totals: 11 clusters and 1,462 machines",
+      'used the average size for "c100" and "c102", which have 100 to 102 workers'
+    ]);
+  });
+
+  test("preserves fleet totals when it merges rows into at most ten cluster sizes", () => {
+    const row = fc.tuple(
+      fc.integer({min: 1, max: 40}),
+      fc.constantFrom(0, 1, 3, 5),
+      fc.integer({min: 1, max: 300}),
+      fc.nat(9)
+    );
+    fc.assert(
+      fc.property(fc.array(row, {minLength: 1, maxLength: 120, size: "max"}), (rows) => {
+        const {value} = parseClusterList(
+          `${header.trim()},MDs\n${rows.map((cells, at) => `c${at % 7},${cells}`).join("\n")}`,
+          operations
+        );
+        const totals = (all: readonly (readonly number[])[]) => [
+          ...[0, 1, 3, 5].map((size) => sum(all, ([clusters, planes]) => (planes === size ? clusters : 0))),
+          ...[2, 3].map((at) => sum(all, (cells) => Number(cells[0]) * Number(cells[at])))
+        ];
+        expect(validateFieldValue(scenarioFields.classes, value)).toEqual({value});
+        expect(totals(value.map((profile) => clusterProfileNumericFields.map((key) => profile[key])))).toEqual(
+          totals(rows)
+        );
+      }),
+      {numRuns: 60}
+    );
+  });
+});

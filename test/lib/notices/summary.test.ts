@@ -1,0 +1,66 @@
+import {describe, expect, test} from "vitest";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario as xl} from "../../../src/lib/inputs/scenario/scale-tiers.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {
+  describeClusterCountReason,
+  describeInfeasibilityOrExceededLimit,
+  describeManagementClusterCount
+} from "../../../src/lib/notices/summary.js";
+import {catalog} from "../../support/library.js";
+
+// With 20% headroom, a management cluster holds 16,000 Machines, so XL's 45,000 require three.
+describe("the plan's headline", () => {
+  test.each<[ScenarioInput, string]>([
+    [{clusters: 1}, "1 cluster needs 1 management cluster"],
+    [xl, "1,800 clusters need 3 management clusters in 3 regions"],
+    [{...xl, managementClusters: 9}, "1,800 clusters on 9 management clusters in 3 regions"],
+    [
+      {clusters: 60, layout: "regional", regions: xl.regions ?? []},
+      "60 clusters on 3 management clusters in 3 regions"
+    ],
+    [{...xl, basis: "guide"}, "The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters"]
+  ])("states the workload and management cluster counts (case %#)", (input, headline) => {
+    expect(describeManagementClusterCount(plan(input, catalog))).toBe(headline);
+  });
+});
+
+describe("exceeded limit summary", () => {
+  test("is empty when the plan is within all limits", () => {
+    expect(describeInfeasibilityOrExceededLimit(plan(xl, catalog), catalog)).toBe("");
+  });
+
+  test("names the load and the limit that it exceeds", () => {
+    expect(describeInfeasibilityOrExceededLimit(plan({...xl, managementClusters: 1}, catalog), catalog)).toMatch(
+      /45,000.*20,000/
+    );
+  });
+});
+
+describe("limiting factor summary", () => {
+  test("names the limit that sets the number of management clusters", () => {
+    // Two management clusters would each have 22,500 of the 20,000 Machines allowed.
+    expect(describeClusterCountReason(plan(xl, catalog), catalog)).toMatch(/limit on Machine objects rules out fewer/);
+  });
+
+  test("names the deciding capacity limit if there are fewer management clusters than regions", () => {
+    // 18,000 Machines exceed one management cluster, and fit two.
+    const planned = plan({clusters: 900, regions: xl.regions ?? []}, catalog);
+    expect(planned.management.clusters).toBe(2);
+    expect(describeClusterCountReason(planned, catalog)).toContain("Machine");
+  });
+
+  test("compares a larger count that the user chose with the minimum", () => {
+    // One management cluster would have 6,000 of the 20,000 Machines allowed.
+    expect(describeClusterCountReason(plan({clusters: 300, managementClusters: 2}, catalog), catalog)).toContain(
+      "minimum of 1 management cluster would run at 30%"
+    );
+  });
+
+  test("names the most utilized capacity limit if one management cluster is enough", () => {
+    // The fleet has 1,200 of the 20,000 Machines allowed.
+    expect(describeClusterCountReason(plan({clusters: 60}, catalog), catalog)).toMatch(
+      /fits on one .* 6% of the limit on Machine/
+    );
+  });
+});

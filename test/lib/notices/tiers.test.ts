@@ -1,0 +1,79 @@
+import {describe, expect, test} from "vitest";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {describeCostOfEnablingBomTier, describeHardwareChange} from "../../../src/lib/notices/tier-quote.js";
+import {listDisabledOptionalBomTiers, summarizeBomTiers} from "../../../src/lib/notices/tiers.js";
+import {pricedCatalog} from "../../support/library.js";
+
+const onprem = await pricedCatalog("onprem");
+
+describe("the table of BOM tiers", () => {
+  const planned = plan({clusters: 60}, onprem);
+  const rows = summarizeBomTiers(planned, onprem);
+  const etcd = rows.find(({id}) => id === "etcd");
+
+  test("adds up to the plan's monthly cost", () => {
+    const sum = rows.reduce((total, {month}) => total + (month?.plan ?? 0), 0);
+    expect(sum).toBeCloseTo(planned.cost?.month.plan ?? Number.NaN, 1);
+  });
+
+  test("lists both enabled and disabled BOM tiers", () => {
+    expect(rows.map(({id, isOn}) => [id, isOn])).toEqual([
+      ["control-plane", true],
+      ["etcd", false],
+      ["observability", false],
+      ["controllers", false],
+      ["platform", true],
+      ["fleet", false],
+      ["thanos", false],
+      ["object-storage", false]
+    ]);
+  });
+
+  test("gives disk I/O isolation, not fleet size, as the reason for dedicated etcd", () => {
+    expect(etcd).toMatchObject({thresholdClusters: null, why: expect.stringContaining("other disk I/O")});
+  });
+
+  test.each(["argo-cd", "rancher", "acm"] as const)(
+    "shows a cluster count for moving to dedicated nodes only if it is reachable on %s",
+    (platform) => {
+      const input = {clusters: 20, platform, centraliseMetrics: true};
+      const small = plan(input, onprem);
+      const full = plan({...input, clusters: small.capacity.clusters}, onprem);
+      const announced = summarizeBomTiers(small, onprem).filter(({thresholdClusters}) => thresholdClusters !== null);
+      const dedicated = full.bill.filter(({role}) => ["etcd", "observability", "controllers"].includes(role));
+      expect(announced.map(({id}) => id)).toEqual(dedicated.map(({role}) => role));
+    }
+  );
+
+  test("shows the added cost of enabling a disabled BOM tier", () => {
+    const enabled = plan({clusters: 60, ...etcd?.input}, onprem);
+    expect(etcd?.added?.month).toBeCloseTo((enabled.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
+  });
+
+  test("shows no added cost for optional BOM tiers that fit on the planned servers", () => {
+    const optional = listDisabledOptionalBomTiers(
+      plan({clusters: 40, hosts: "new", serverSize: "64-cores"}, onprem),
+      onprem
+    );
+    expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  test("shows the vCPU and memory that enabling a tier would use on the planned servers", () => {
+    const added = {nodes: 3, vcpu: 6, memoryGiB: 24, objectTB: 0, month: 0, price: ""};
+    expect(
+      describeCostOfEnablingBomTier(added, plan({clusters: 60, hosts: "new", serverSize: "64-cores"}, onprem), onprem)
+    ).toBe("fits on the 4 planned servers, using 6 vCPU and 24 GiB RAM");
+  });
+
+  test('says "saves $39/month" if enabling a tier lowers the cost by $39', () => {
+    const added = {nodes: 2, vcpu: 0, memoryGiB: -32, objectTB: 0, month: -39.2, price: ""};
+    expect(describeCostOfEnablingBomTier(added, planned, onprem)).toBe("saves $39/month");
+    expect(describeHardwareChange(added, onprem)).toBe("2 nodes (frees 32 GiB RAM)");
+  });
+
+  test("shows the current clusters per management cluster beside the threshold for dedicated nodes", () => {
+    const input = {clusters: 60, managementClusters: 2, layout: "multi", centraliseMetrics: true} as const;
+    const row = summarizeBomTiers(plan(input, onprem), onprem).find(({id}) => id === "observability");
+    expect(row?.why).toMatch(/per management cluster \(yours have up to 30\)[.]$/);
+  });
+});
