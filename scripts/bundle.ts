@@ -107,12 +107,27 @@ const commonModelModules = [
   "lib/analyses/compare/assumptions",
   "lib/analyses/compare/comparison",
   "lib/inputs/scenario/file",
+  "lib/model/plan/roll-up",
   "lib/notices/summary",
+  "lib/notices/tier-quote",
+  "lib/notices/tiers",
   "lib/outputs/bom"
 ];
 
+const commonComponents = [
+  "components/scenario",
+  "components/state/live-plan",
+  "components/delta",
+  "components/license-note",
+  "components/meter",
+  "components/offscreen-updates",
+  "components/patch",
+  "components/table",
+  "components/workers/worker-queries"
+];
+
 const chunkGroups: readonly ChunkGroup[] = [
-  {part: "components/dom", whole: ["components/scenario", "components/state/live-plan", "components/table"]},
+  {part: "components/dom", whole: commonComponents},
   {part: "lib/analyses/risk/distributions", whole: ["lib/analyses/risk/budget"]},
   {part: "lib/analyses/search/assess", whole: ["lib/analyses/search/report"]},
   {part: "lib/common/engine/value", whole: commonModelModules}

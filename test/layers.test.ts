@@ -26,7 +26,8 @@ const layersByGroup = {
     ["plan"]
   ],
   analyses: [
-    ["explain", "failure"],
+    ["explain"],
+    ["failure"],
     ["bom"],
     ["hardware"],
     ["layout"],

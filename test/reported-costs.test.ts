@@ -7,9 +7,9 @@ import type {LowPlanHighKey} from "../src/lib/common/engine/estimates.js";
 import type {PriceBook} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {listExpenses} from "../src/lib/model/cost/bom-costs.js";
 import {lacksLicenseCosts, listOmittedCostNames} from "../src/lib/model/cost/cost.js";
 import {loadCustomPriceBook} from "../src/lib/model/cost/custom-price-book.js";
-import {selectItems} from "../src/lib/model/cost/line-items.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import {describePlanCost} from "../src/lib/notices/headline.js";
 import {listNotices} from "../src/lib/notices/plan-notices.js";
@@ -152,7 +152,7 @@ describe("managed service pricing", () => {
     const {planned, usd} = priced({...input, managedMetrics: true});
     // Of 262,800 million samples, 2,000 cost $0.09, 250,000 cost $0.035 and the rest cost $0.016 per million.
     expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
-    expect(selectItems(planned.lineItems, "expense").find(({id}) => id === "metrics")?.cost.month.plan).toBe(9_102.8);
+    expect(listExpenses(planned.cost).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
     expect(describeSelfHostedVsManagedMetricsCost(planned, catalogs.aws)).toContain(
       "or $9,103/month with the AWS managed service"
     );

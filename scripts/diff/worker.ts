@@ -8,7 +8,7 @@ import type {Job} from "./results.js";
 
 const root = process.argv[2] ?? ".";
 const load = (path: string) => import(pathToFileURL(join(root, path)).href);
-const cliDirectory = existsSync(join(root, "src/cli")) ? "src/cli" : "src/cli";
+const cliDirectory = existsSync(join(root, "src/cli")) ? "src/cli" : "src/lib/cli";
 
 const {parseArguments} = await load(`${cliDirectory}/arguments.ts`);
 const {runCliCommand} = await load(`${cliDirectory}/run.ts`);

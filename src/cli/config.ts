@@ -1,6 +1,7 @@
 // Implements `headroom config`, which generates configuration files, diffs them, or validates component flags.
 
-import {buildExportedGrowthForecast, formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
+import {formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
+import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {specifiesGrowth} from "../lib/analyses/growth/fleet.js";
 import {formatCount} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";

@@ -6,11 +6,13 @@ import type {LowPlanHigh} from "../lib/common/engine/estimates.js";
 import {escapeMarkdown, formatCount, formatUsd, lowerFirst} from "../lib/common/text/format.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {LimitSeverity} from "../lib/inputs/catalog/vocabulary.js";
+import {capacityLimitSeverities} from "../lib/inputs/catalog/vocabulary.js";
 import {toFlagName} from "../lib/inputs/scenario/fields.js";
 import {listFleetProviders} from "../lib/inputs/scenario/region-providers.js";
+import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {formatLimitUsage} from "../lib/model/base/limits.js";
 import type {PlanCostBreakdown} from "../lib/model/cost/cost.js";
-import {isLimitAtLeastAsSevereAs} from "../lib/model/plan/capacity.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {buildQuotaTableRows} from "../lib/notices/open-quotas.js";
 import {describeUndersizedPools} from "../lib/notices/pool-notices.js";
@@ -152,4 +154,9 @@ function describeCheckedQuotas(plan: Plan, catalog: Catalog): string {
     checked,
     open: unchecked.join("; ")
   });
+}
+
+/** Returns whether a limit's severity is at least `upTo`, where hard > advice (soft) > policy. */
+function isLimitAtLeastAsSevereAs(limit: Pick<EvaluatedCapacityLimit, "class">, upTo: LimitSeverity): boolean {
+  return capacityLimitSeverities.indexOf(limit.class) <= capacityLimitSeverities.indexOf(upTo);
 }

@@ -1,10 +1,10 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
+import {forecastRemainingCapacity} from "../lib/analyses/growth/capacity-table.js";
 import {type GrowthForecastInputs, specifiesGrowth} from "../lib/analyses/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
-import {forecastRemainingCapacity} from "../lib/analyses/growth/headroom/table.js";
 import {addIdleCostToPercentiles} from "../lib/analyses/growth/limit-timelines.js";
-import {buildOrderSchedule} from "../lib/analyses/growth/schedule/schedule.js";
+import {buildOrderSchedule} from "../lib/analyses/growth/orders/schedule.js";
 import {simulateP90Budget} from "../lib/analyses/risk/budget.js";
 import {listGrowthRateParameters, simulateGrowthRisk} from "../lib/analyses/risk/growth-risk.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";

@@ -3,7 +3,7 @@
 import {buildBom} from "../lib/analyses/bom/bom.js";
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
 import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
-import {buildExportedGrowthForecast} from "../lib/analyses/growth/actions.js";
+import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/layout/explain.js";

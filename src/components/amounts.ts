@@ -18,7 +18,7 @@ import {
   readUploadedBytes
 } from "./files.js";
 import {loadInventoryImportTables} from "./lists.js";
-import {changeScenario} from "./state/page.js";
+import {changeScenario} from "./page-scenario.js";
 import {fetchPriceBook} from "./state/prices.js";
 import {deleteSavedPriceBook, savePriceBook} from "./state/storage.js";
 import {setUrlParameter} from "./state/url-parameters.js";

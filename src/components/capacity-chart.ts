@@ -91,9 +91,12 @@ function buildPlotOptions(
   const lowest = min([...fleets, enough ?? top]) ?? 0;
   const bottom = Math.max(0, lowest - 0.15 * (top - lowest));
 
-  // A month in which capacity steps up has two points.
+  // A month in which capacity steps up has two points. The step can come before the shortage that it prevents.
   const points = months.flatMap(({date, clusters, capacity}, index) => {
-    const before = index ? (shortages.find((shortage) => shortage.date === date)?.clusters ?? capacity) : enough;
+    const previous = index ? (months[index - 1] as Month).capacity : enough;
+    const stepsUp = previous !== null && (capacity === null || capacity > previous);
+    const shortage = index ? shortages.find((other) => other.date === date) : undefined;
+    const before = stepsUp ? (shortage?.clusters ?? previous) : capacity;
     return [before, capacity].map((level) => ({date, clusters, capacity: Math.min(top, level ?? top)}));
   });
 

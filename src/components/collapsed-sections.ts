@@ -2,8 +2,8 @@
 
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {dimElementWhenStale, el} from "./dom.js";
+import {isCurrentScenario} from "./page-scenario.js";
 import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "./state/live-plan.js";
-import {isCurrentScenario} from "./state/page.js";
 
 /**
  * Yields the plan and the result of `compute` after each scenario change. While the `<details>` element with this ID is

@@ -1,8 +1,8 @@
 // Renders the table of resources that run out first, with their current and forecast usage.
 
 import {html} from "htl";
+import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../lib/analyses/growth/capacity-table.js";
 import {formatForecastDate} from "../lib/analyses/growth/dates.js";
-import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../lib/analyses/growth/headroom/table.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 

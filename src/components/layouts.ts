@@ -14,8 +14,8 @@ import {formatTcoLabel} from "../lib/model/cost/cost.js";
 import {renderMoneyDeltaFromBaseline} from "./delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "./dom.js";
 import {renderInlineStackedBar} from "./meter.js";
+import {createScenarioChangeButton} from "./page-scenario.js";
 import type {BackgroundCalculationResult} from "./state/live-plan.js";
-import {createScenarioChangeButton} from "./state/page.js";
 import {makeFocusableWhenScrollable} from "./table.js";
 
 /** The maximum number of regions, and of management clusters per region, to draw in a layout's icon. */

@@ -1,7 +1,7 @@
 // Skips the per-frame updates of page sections that are out of view while an input moves.
 
 import type {UpdatablePageSection} from "./dom.js";
-import {isScenarioSettled, waitUntilScenarioSettles} from "./state/page.js";
+import {isScenarioSettled, waitUntilScenarioSettles} from "./page-scenario.js";
 
 /**
  * A page section whose redraws can be postponed while it is offscreen. `show()` resolves after the redraw, and rejects

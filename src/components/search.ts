@@ -5,7 +5,7 @@ import {html} from "htl";
 import type {SearchEntry, SearchIndex} from "../data/search-index.js";
 import {createSearchFunction} from "../lib/common/text/search.js";
 import {getSiteRootUrl} from "./explain.js";
-import {openFieldEditor} from "./state/page.js";
+import {openFieldEditor} from "./page-scenario.js";
 
 const MAX_RESULTS = 8;
 

@@ -3,7 +3,7 @@
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
 import {serverModelIdBySizeSetting} from "../lib/model/cost/servers.js";
 import {createSegmentedControl, el} from "./dom.js";
-import {changeScenario} from "./state/page.js";
+import {changeScenario} from "./page-scenario.js";
 
 const hardwareLabels = {existing: "Existing hosts", new: "New servers", "bare-metal": "Bare metal"} as const;
 

@@ -21,7 +21,7 @@ import {MAX_OBJECT_LIST_BYTES} from "../operations/health-check/objects.js";
 import type {NamedTextFile} from "../operations/health-check/snapshot-history.js";
 import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
 import {readUploadedText} from "./files.js";
-import {changeScenario, replaceScenarioAndResetBaseline} from "./state/page.js";
+import {changeScenario, replaceScenarioAndResetBaseline} from "./page-scenario.js";
 import {readBrowserStorage, writeBrowserStorage} from "./state/storage.js";
 
 const STORAGE_KEY = "measured";

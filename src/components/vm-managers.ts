@@ -5,7 +5,7 @@ import {formatNumber} from "../lib/common/text/format.js";
 import {canPriceVmManagers} from "../lib/inputs/scenario/vm-managers.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {createSegmentedControl, el} from "./dom.js";
-import {changeScenario} from "./state/page.js";
+import {changeScenario} from "./page-scenario.js";
 import {renderExplainableNumber} from "./table.js";
 
 const labels = {excluded: "Not priced", included: "Add to cost"} as const;

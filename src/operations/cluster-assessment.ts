@@ -1,13 +1,13 @@
 // Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs.
 
 import {sort} from "d3-array";
+import type {ResourceHeadroomRow} from "../lib/analyses/growth/capacity-table.js";
+import {describeEtcdQuotaAlarm} from "../lib/analyses/growth/etcd-quota.js";
 import {
   checkExistingNodeCapacity,
-  describeEtcdQuotaAlarm,
   nodePoolResourceLimits,
   recommendNodeUpgrades
 } from "../lib/analyses/growth/existing-node-check.js";
-import type {ResourceHeadroomRow} from "../lib/analyses/growth/headroom/table.js";
 import {formatLongDate} from "../lib/common/text/dates.js";
 import {formatPercent} from "../lib/common/text/format.js";
 import {getBundledScriptOrManifest, getDeploymentConfigParameterValue} from "../lib/inputs/catalog/flags.js";

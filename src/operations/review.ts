@@ -2,11 +2,16 @@
 // when.
 
 import {sort} from "d3-array";
-import {type ActionPlanStep, buildActionPlan, formatActionDeadline} from "../lib/analyses/growth/actions.js";
+import {
+  type ActionPlanStep,
+  buildActionPlan,
+  formatActionDeadline,
+  listNodeResizes
+} from "../lib/analyses/growth/actions.js";
+import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../lib/analyses/growth/capacity-table.js";
 import {addMonths, countMonthsUntil, formatForecastDate, getFirstDayOfNextMonth} from "../lib/analyses/growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
-import {getFleetCapacityCalculator} from "../lib/analyses/growth/headroom/search.js";
-import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../lib/analyses/growth/headroom/table.js";
+import {getRunway} from "../lib/analyses/growth/runway.js";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
 import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
@@ -138,10 +143,7 @@ export function reviewRunningCluster(
     )
   );
 
-  const leadsWithOutlook =
-    (usesObservedGrowth || urgentOutlier) &&
-    outlook.length &&
-    !getFleetCapacityCalculator(forecast).shortagesIn(0).length;
+  const leadsWithOutlook = (usesObservedGrowth || urgentOutlier) && outlook.length && !isShortToday(forecast);
   const [heading = "", ...lead] = leadsWithOutlook
     ? [...outlook, ...causes, assessment.sentence]
     : [assessment.sentence, ...outlook, ...causes];
@@ -160,8 +162,8 @@ export function reviewRunningCluster(
   };
 }
 
-const nextShortage = (forecast: GrowthForecast) =>
-  forecast.months.slice(1).flatMap(({fleet}) => getFleetCapacityCalculator(forecast).shortagesIn(fleet.month))[0];
+const isShortToday = (forecast: GrowthForecast) => getRunway(forecast).shortages.some(({month}) => !month);
+const nextShortage = (forecast: GrowthForecast) => getRunway(forecast).shortages.find(({month}) => month > 0);
 
 /** Describes the next resource to run out as the fleet grows, and the growth rate that this assumes. */
 function describeOutlook(
@@ -189,7 +191,7 @@ function describeOutlook(
     to: last?.clusters
   };
   const date = formatForecastDate(next?.date ?? last?.date ?? "");
-  const isMore = getFleetCapacityCalculator(forecast).shortagesIn(0).length > 0;
+  const isMore = isShortToday(forecast);
 
   const outlook = formatMessage(tables, "outlook", {...growing, lack: next?.lack, date, isMore});
   return [outlook, formatMessage(tables, "outlook-range", early === late ? {} : {early, late})];
@@ -325,7 +327,7 @@ function scheduleSteps(
   const actions = buildActionPlan(forecast, forecast.catalog).filter(
     ({kind}) => hasNodes || !["order", "reserve"].includes(kind)
   );
-  const changes = getFleetCapacityCalculator(forecast).timelines.hardware.flatMap(({changes = []}) => changes);
+  const changes = forecast.months.flatMap((_, month) => listNodeResizes(month, forecast));
   const flags = actions.find(({kind, reason}) => kind === "flags" && !reason);
   const areFlagsDue = !flags || formatActionDeadline(flags, today) === formatActionDeadline({date: today}, today);
   const findAction = ({kind, setting}: ClusterRemediation) =>

@@ -323,7 +323,7 @@
     - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1741.3},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"servers":"","unpriced":0}'
     - '{"book":"hetzner","month":{"low":930.93,"plan":930.93,"high":930.93},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":12.249,"servers":"","unpriced":0}'
     - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"servers":"","unpriced":0}'
-  next: Next management cluster
+  next: 2
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
@@ -363,11 +363,11 @@
           lastMonth: 5330.4
           amortizedMonthly: 3360.4
           ownEachMonth: 0
-          allMonths: 168550
+          allMonths: 170860
           later: 0
-          total: 168550
+          total: 170860
           depreciation: 0
-          tco: 168550
+          tco: 170860
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -379,8 +379,8 @@
         actions:
           - "Now: Launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Today's 700 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By May 2027: Order 8 × m6a.2xlarge to replace 6 × m6a.xlarge. Platform worker memory runs out in May 2027, at 748 workload clusters"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
+          - "By April 2027: Order 8 × m6a.2xlarge to replace 6 × m6a.xlarge. Platform worker memory must grow in April 2027"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory must grow in February 2029"
         regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -403,11 +403,11 @@
           lastMonth: 5330.4
           amortizedMonthly: 2813.3
           ownEachMonth: 0
-          allMonths: 159610
+          allMonths: 165770
           later: 0
-          total: 159610
+          total: 165770
           depreciation: 0
-          tco: 159610
+          tco: 165770
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -420,9 +420,9 @@
           - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
           - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
-          - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters. Rebalance the workload clusters, and then downsize the original nodes to free 16 vCPU and 64 GiB RAM. Until then, the management plane requires 144 vCPU and 576 GiB RAM"
+          - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters. Rebalance the workload clusters, so that the next resize can free 16 vCPU and 64 GiB RAM. Until then, the management plane requires 144 vCPU and 576 GiB RAM"
           - "By September 2027: Order 8 × m6a.2xlarge. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory must grow in February 2029"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
@@ -443,11 +443,11 @@
           lastMonth: 5070.5
           amortizedMonthly: 3198.3
           ownEachMonth: 0
-          allMonths: 160280
+          allMonths: 162460
           later: 0
-          total: 160280
+          total: 162460
           depreciation: 0
-          tco: 160280
+          tco: 162460
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -459,8 +459,8 @@
         actions:
           - "Now: Launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Today's 700 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,684 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By May 2027: Order 8 × m6a.2xlarge to replace 6 × m6a.xlarge. Platform worker memory runs out in May 2027, at 748 workload clusters"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters"
+          - "By April 2027: Order 8 × m6a.2xlarge to replace 6 × m6a.xlarge. Platform worker memory must grow in April 2027"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory must grow in February 2029"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -476,14 +476,14 @@
     selected: 0
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$81,550 in 3-year TCO).
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$92,193 in 3-year TCO).
     missesRequirements: false
     failover:
-      text: Failover would take 2 management clusters with a reserve (+$81,550 in 3-year TCO).
+      text: Failover would take 2 management clusters with a reserve (+$92,193 in 3-year TCO).
       changes:
         survive: management-cluster
         failoverReserve: auto
-    decision: "Approve the selected design without failover capacity, and launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Growth requires another step by May 2027: order 8 × m6a.2xlarge to replace 6 × m6a.xlarge."
+    decision: "Approve the selected design without failover capacity, and launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Growth requires another step by April 2027: order 8 × m6a.2xlarge to replace 6 × m6a.xlarge."
     openIssues:
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster and on repository size, which are not modeled.
@@ -646,7 +646,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $168,550. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $8,940 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $8,271 lower, but that option must rebuild its management plane after the failure of a region. With option C, a region failure affects 100% of the fleet instead of 50%."
+    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $170,856. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $5,083 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $8,396 lower, but that option must rebuild its management plane after the failure of a region. With option C, a region failure affects 100% of the fleet instead of 50%."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -705,7 +705,7 @@
     - '{"book":"azure","month":{"low":2994.1,"plan":3623.1,"high":12057},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"servers":"","unpriced":0}'
     - '{"book":"hetzner","month":{"low":1598.1,"plan":1919.1,"high":6801.7},"upfront":{"low":0,"plan":0,"high":0},"threads":120,"perThread":15.992,"servers":"","unpriced":0}'
     - '{"book":"oci","month":{"low":1256.8,"plan":1533.5,"high":5292.8},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":17.426,"servers":"","unpriced":0}'
-  next: Next management cluster
+  next: 4
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
   plan:
@@ -742,11 +742,11 @@
           lastMonth: 79527
           amortizedMonthly: 46619
           ownEachMonth: 0
-          allMonths: 2180800
+          allMonths: 2213200
           later: 0
-          total: 2180800
+          total: 2213200
           depreciation: 0
-          tco: 2180800
+          tco: 2213200
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -758,19 +758,18 @@
         actions:
           - "Now: Launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Today's 150 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By January 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027, at 151 workload clusters"
-          - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
-          - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters"
-          - "By October 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027, at 172 workload clusters"
-          - "By January 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters"
-          - "By April 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2028, at 189 workload clusters"
-          - "By July 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters"
-          - "By October 2028: Order 5 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028, at 206 workload clusters"
-          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters"
-          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029, at 226 workload clusters"
-          - "By July 2029: Order 5 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters"
-          - "By October 2029: Order 6 × Standard_D16s_v5 to replace 3 × Standard_D8s_v5. Hosted control plane node CPU runs out in October 2029, at 249 workload clusters"
-          - "By December 2029: Order 2 × Standard_D16s_v5 and 1 × Standard_D8s_v5. Platform worker memory runs out in December 2029, at 255 workload clusters"
+          - "By January 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2027"
+          - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2027"
+          - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2027"
+          - "By October 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2027"
+          - "By January 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2028"
+          - "By April 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2028"
+          - "By July 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2028"
+          - "By October 2028: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2028"
+          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2029"
+          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2029"
+          - "By July 2029: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2029"
+          - "By October 2029: Order 8 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU must grow in October 2029"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
@@ -791,11 +790,11 @@
           lastMonth: 80812
           amortizedMonthly: 48785
           ownEachMonth: 0
-          allMonths: 2249900
+          allMonths: 2277700
           later: 0
-          total: 2249900
+          total: 2277700
           depreciation: 0
-          tco: 2249900
+          tco: 2277700
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -807,19 +806,17 @@
         actions:
           - "Now: Launch 6 × Standard_D4s_v5, 6 × Standard_D8s_v5 and 74 × Standard_D16s_v5. Today's 150 clusters need this hardware"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,494 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,494 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By February 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 152 workload clusters"
-          - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
-          - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters"
-          - "By October 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027, at 174 workload clusters"
-          - "By January 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters"
-          - "By May 2028: Order 3 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028, at 192 workload clusters"
-          - "By July 2028: Order 5 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 197 workload clusters"
-          - "By October 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028, at 208 workload clusters"
-          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 216 workload clusters"
-          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029, at 226 workload clusters"
-          - "By July 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters"
-          - "By October 2029: Order 6 × Standard_D8s_v5 and 2 × Standard_D16s_v5 to replace 6 × Standard_D4s_v5. Control plane CPU runs out in October 2029, at 250 workload clusters"
-          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
+          - "By February 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in February 2027"
+          - "By June 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in June 2027"
+          - "By September 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in September 2027"
+          - "By December 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in December 2027"
+          - "By March 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in March 2028"
+          - "By June 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in June 2028"
+          - "By September 2028: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in September 2028"
+          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2029"
+          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2029"
+          - "By July 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2029"
+          - "By October 2029: Order 6 × Standard_D8s_v5 and 4 × Standard_D16s_v5 to replace 6 × Standard_D4s_v5. Control plane CPU must grow in October 2029"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
@@ -1002,7 +999,7 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,180,794. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $69,064 higher."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,213,178. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $64,544 higher."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 368 vCPU at full load
@@ -1058,6 +1055,6 @@
     - '{"book":"azure","month":{"low":42818,"plan":46619,"high":93325},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":38.849,"servers":"","unpriced":0}'
     - '{"book":"hetzner","month":{"low":23668,"plan":25779,"high":51831},"upfront":{"low":0,"plan":0,"high":0},"threads":1224,"perThread":21.061,"servers":"","unpriced":0}'
     - '{"book":"oci","month":{"low":18901,"plan":20695,"high":42759},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":17.246,"servers":"","unpriced":0}'
-  next: Next management cluster
+  next: 2
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 measured: "325 of 328 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 146 were used to calibrate the model and 45 are only for reference."

@@ -134,6 +134,7 @@ describe("explanation formulas", () => {
     const sums = ["bill.role=platform.total.vcpu.plan", "cost.byLine.role=platform.month.plan", `${alike}.month.plan`];
     for (const path of [...sums, `${alike}.quantity.plan`, "with:basis=demand.totals.vcpu.plan"])
       check(explain(priced, books.aws ?? catalog, path));
+    check(explain(planned, catalog, "room.clusters.plan"));
     const {months} = forecastGrowth({clusters: 300, horizon: 12, clustersPercent: 50}, catalog, "2026-11-22");
     check(explainForecastValue(months, planned, catalog, "growth.12.totals.nodes.plan"));
     expect(findings.mismatches).toEqual([]);
@@ -184,7 +185,7 @@ describe("explanation formulas", () => {
         "model/nodes/node-sizes.ts createEtcdHardwareGuideVcpuFormula: looked-up",
         "model/nodes/node-sizes.ts createEtcdExampleMachineFormula: looked-up",
         "model/nodes/node-catalog.ts createVmSizeLookupFormula: looked-up",
-        "model/fleet/management-headroom.ts createMaxClusterCountFormula: searched",
+        "analyses/explain/released-room.ts createMaxClusterCountFormula: searched",
         "analyses/workload/figures.ts hpaScalingMinutesFormula: searched"
       ].sort()
     );

@@ -224,7 +224,10 @@ describe("the Overview page", () => {
       },
       formatSnapshot(lines).replace("nodes 4 worker", "nodes 3 worker")
     );
-    await expect.poll(() => readHeadline(page)).toMatch(/^Full at \d+ clusters; add 1 worker first/);
+    // The snapshot's etcd quota fills up before its workers do.
+    await expect
+      .poll(() => readHeadline(page))
+      .toMatch(/^Full at 1\d\d clusters, limited by etcd database size [^%]+$/);
     expect(await page.getByRole("textbox", {name: "Workload clusters", exact: true}).inputValue()).toBe("140");
     await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
     expect(problems).toEqual([]);

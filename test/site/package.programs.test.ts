@@ -238,7 +238,7 @@ describe("the npm package", () => {
     for (let push = 0; push < 2; push++)
       expect(await runStep({...review, env: {...common, ...review.env}}, repository)).toEqual({
         status: 3,
-        said: expect.stringMatching(/^headroom: check failed: cost/)
+        said: expect.stringMatching(/^headroom: check failed: cost/m)
       });
     expect(asked.filter((line) => !line.startsWith("GET"))).toEqual([
       "POST /repos/a/b/issues/7/comments",

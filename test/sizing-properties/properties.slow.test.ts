@@ -4,17 +4,16 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {tries} from "../support/tries.js";
 import {type Fleet, realisticFleet, toScenario} from "./fleets.js";
+import {findUncoveredMonths, findWrongCapacity} from "./ledger.js";
 import {
   findChangesOnLock,
   findFallingUtilization,
-  findOverloadedMonths,
   findOverloadedNodes,
   findSizesOutsideCatalog,
   findSufficientLowerCounts,
   findUnorderedRanges,
   findUnpricedLines,
-  findViolationsOfAutomaticDesign,
-  findWrongCapacities
+  findViolationsOfAutomaticDesign
 } from "./violations.js";
 
 const fiveRegions = ["a", "b", "c", "d", "e"].map((name) => ({name, share: 0.2}));
@@ -42,8 +41,14 @@ describe("the plan for a realistic fleet", () => {
     ["uses the fewest management clusters", findSufficientLowerCounts],
     ["passes evaluation, including its headroom", findViolationsOfAutomaticDesign],
     ["has node pools whose utilization never falls with more load", findFallingUtilization],
-    ["passes evaluation at its reported capacity, and fails with one more cluster", findWrongCapacities],
-    ["carries its fleet in every month of a forecast", findOverloadedMonths],
+    [
+      "passes evaluation at its reported capacity, and fails with one more cluster",
+      (fleet: Fleet) => findWrongCapacity({...toScenario(fleet), horizon: 1})
+    ],
+    [
+      "carries its fleet in every month of a forecast",
+      (fleet: Fleet) => findUncoveredMonths({...toScenario(fleet), clustersPercent: 80, horizon: 8})
+    ],
     ["has the same BOM and cost when it is locked", (fleet: Fleet) => findChangesOnLock(toScenario(fleet))],
     ["takes every VM size from the catalog", findSizesOutsideCatalog],
     ["has a price for every BOM line", findUnpricedLines],

@@ -1,9 +1,16 @@
-// Checks the scenarios of `npm run diff` for waste, and for hardware that locking changes.
+// Checks the scenarios of `npm run diff` for waste, for hardware that locking changes, and for contradictory forecasts.
 
 import {describe, expect, test} from "vitest";
 import {coveredProviders, generateScenarios, listChoices} from "../../scripts/diff/scenarios.js";
 import {validateScenario} from "../../src/lib/inputs/scenario/file.js";
 import {catalog} from "../support/library.js";
+import {
+  findEarlierCeilings,
+  findNeedlessChanges,
+  findUnbalancedPayments,
+  findUncoveredMonths,
+  findWrongCapacity
+} from "./ledger.js";
 import {findChangesOnLock} from "./violations.js";
 import {findCheaperPools, findCheaperServiceSizes, findMisplacedPods} from "./waste.js";
 
@@ -39,5 +46,20 @@ describe("the plan for a generated scenario", () => {
       findViolations(scenario).map((violation) => `#${index + 1}: ${violation}`)
     );
     expect(violations.filter((violation) => !KNOWN_WASTE.test(violation))).toEqual([]);
+  });
+});
+
+describe("the forecast for a generated scenario", () => {
+  test.each([
+    ["passes evaluation at its capacity, and fails with one more cluster", findWrongCapacity],
+    ["has nothing that is full before its capacity", findEarlierCeilings],
+    ["passes evaluation in every month with what is installed and ordered", findUncoveredMonths],
+    ["changes its node pools only when they fail, and then for at least a quarter", findNeedlessChanges],
+    ["has payments and depreciation that add up to the TCO", findUnbalancedPayments]
+  ])("%s", (_, findViolations) => {
+    const violations = scenarios.flatMap((scenario, index) =>
+      findViolations(scenario).map((violation) => `#${index + 1}: ${violation}`)
+    );
+    expect(violations).toEqual([]);
   });
 });

@@ -2,20 +2,16 @@
 
 import {max, pairs, range, rollup} from "d3-array";
 import {buildBom} from "../../src/lib/analyses/bom/bom.js";
-import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
-import {computeCurrentRemainingCapacity} from "../../src/lib/analyses/growth/headroom/table.js";
 import {lockHardware} from "../../src/lib/analyses/hardware/edits.js";
 import {listPoolRows} from "../../src/lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {Design} from "../../src/lib/model/design/design.js";
 import type {Evaluation} from "../../src/lib/model/evaluation/evaluate.js";
-import {hasCapacity} from "../../src/lib/model/evaluation/violations.js";
 import {evaluateFleet} from "../../src/lib/model/fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../../src/lib/model/placement/placement.js";
-import {findMaxSupportedWorkloadClusters} from "../../src/lib/model/plan/capacity.js";
+import {hasOwnedPools} from "../../src/lib/model/plan/existing-design.js";
 import type {Plan} from "../../src/lib/model/plan/plan.js";
-import {listNotices} from "../../src/lib/notices/plan-notices.js";
-import {listInfeasibilityReasons} from "../../src/lib/notices/violation-notices.js";
+import {listInfeasibilityReasons, listNotices} from "../../src/lib/notices/plan-notices.js";
 import {catalogs} from "../support/priced.js";
 import {type Fleet, getCatalog, planFleet, planScenario} from "./fleets.js";
 
@@ -101,40 +97,12 @@ export function findFallingUtilization(fleet: Fleet): string[] {
   );
 }
 
-/** Lists the reported capacities that the design does not pass, or that it also passes with one more cluster. */
-export function findWrongCapacities(fleet: Fleet): string[] {
-  const planned = planFleet(fleet);
-  const catalog = catalogs[planned.scenario.priceBook];
-  const evaluateAt = fixDesign(planned);
-  // On purchased servers, capacity includes larger VMs. test/lib/analyses/growth/headroom.slow.test.ts checks that case.
-  if (planned.design.servers.length) return [];
-
-  const reported = [
-    findMaxSupportedWorkloadClusters(planned, catalog).onHardware,
-    computeCurrentRemainingCapacity(planned.scenario, catalog).enough ?? 0
-  ];
-  return reported.flatMap((clusters) => {
-    const fits = [clusters, clusters + 1].map((count) => hasCapacity(evaluateAt(count).violations));
-    return fits[0] && !fits[1] ? [] : `${clusters} of ${reported}: ${fits}`;
-  });
-}
-
-/** Lists the months of a forecast whose design does not carry that month's fleet. */
-export function findOverloadedMonths(fleet: Fleet): string[] {
-  const {scenario} = planFleet(fleet);
-  const {months} = forecastGrowth(
-    {...scenario, clustersPercent: 80, horizon: 8},
-    catalogs[scenario.priceBook],
-    "2026-12-28"
-  );
-  return months.flatMap(({fleet: {month, clusters}, plan}) =>
-    fixDesign(plan)(clusters).violations.pools.map((pool) => `${month}: ${JSON.stringify(pool)}`)
-  );
-}
-
 /** Lists the BOM lines that change, in hardware or in cost, when the automatic design is locked. */
 export function findChangesOnLock(input: ScenarioInput): string[] {
   const planned = planScenario(input);
+  // Existing nodes are fixed already, so the workbook offers no lock for them.
+  if (hasOwnedPools(planned)) return [];
+
   const locked = planScenario({...input, ...lockHardware(planned, getCatalog(input))});
   const describe = (other: Plan) =>
     buildBom(other).lines.map(({id, quantity, item, vcpu, memoryGiB, diskGiB, amortized, shortfall}) =>

@@ -14,6 +14,7 @@ import {mapCpuAndMemory} from "../../src/lib/model/base/resources.js";
 import {getPlatformWithEnabledComponents} from "../../src/lib/model/demand/platform.js";
 import type {ClusterDemand} from "../../src/lib/model/design/demand.js";
 import type {NodePool} from "../../src/lib/model/design/design.js";
+import {findServerModel} from "../../src/lib/model/design/hosts.js";
 import {isPoolOverloaded, measurePools} from "../../src/lib/model/evaluation/pool-usage.js";
 import {pairClustersWithDemand} from "../../src/lib/model/fleet/design-bill.js";
 import {estimateDemand} from "../../src/lib/model/fleet/resolve-design.js";
@@ -176,7 +177,7 @@ export function findCheaperPools(input: ScenarioInput): string[] {
         const choice = formatPoolChoice({...location, count: nodes, size: formatNodeShape(shape)});
         const other = planScenario({...input, pools: [...scenario.pools, choice]});
         // Purchased servers cost the same however full they are, so their VMs are compared by size.
-        const saving = design.servers.some(({region}) => region === location.region)
+        const saving = design.hosts.some(({kind, region}) => kind === "servers" && region === location.region)
           ? 1 - (nodes * weigh(shape, 8)) / (hardware.count * weigh(getSize(pool), 8))
           : (getMonthlyCost(planned) - getMonthlyCost(other)) / usdPerMonth;
         return isValid(other) && saving >= 0.1
@@ -191,7 +192,7 @@ export function findCheaperServiceSizes(input: ScenarioInput): string[] {
   const planned = planScenario(input);
   const {scenario, design} = planned;
   const catalog = getCatalog(input);
-  if (scenario.basis !== "demand" || design.servers.length) return [];
+  if (scenario.basis !== "demand" || findServerModel(design.hosts) !== undefined) return [];
 
   const context = getRegionContext(GLOBAL_REGION, createSizingContext(scenario, catalog));
   const shapes = listOrderableShapes({context});

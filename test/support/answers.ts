@@ -19,7 +19,7 @@ import {
 import {selectOperationsPageTables} from "../../src/lib/inputs/catalog/load.js";
 import type {priceBookIds} from "../../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
-import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../../src/lib/model/plan/capacity.js";
+import {countNextManagementClusters} from "../../src/lib/model/plan/capacity.js";
 import {plan} from "../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../src/lib/model/rollout/rollout.js";
 import {describePlanCost, formatPlanHeadline} from "../../src/lib/notices/headline.js";
@@ -104,7 +104,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
     ),
     books: comparePriceBooks(input, catalogs).map(toJsonLine),
-    next: getPlanOutgrownLabel(findSmallestFleetOverCapacity(planned), planned),
+    next: countNextManagementClusters(planned),
     workload: summarizeWorkloadCluster(today, listUntestedScaleWarnings(today, {catalog, reference}), catalog)
   };
 }

@@ -3,8 +3,8 @@
 import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
 import {describeVmManagers} from "../../lib/analyses/bom/vm-managers.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
-import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/model/cost/existing-hosts.js";
 import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
 import {describeNkpClusterGuidance} from "../../lib/notices/nkp-guidance.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";

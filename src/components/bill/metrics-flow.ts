@@ -7,8 +7,8 @@ import type {BomTierId} from "../../lib/inputs/tiers/registry.js";
 import {el} from "../dom.js";
 import type {ScenarioFieldControl} from "../inputs.js";
 import {createScenarioFieldControl} from "../inputs.js";
+import {getScenarioStore} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {getScenarioStore} from "../state/page.js";
 
 const INPUTS = ["metricsFilter", "seriesPerCluster", "scrapeSeconds", "objectRetentionDays"] as const;
 

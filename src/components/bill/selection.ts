@@ -6,8 +6,8 @@ import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overvi
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {plan} from "../../lib/model/plan/plan.js";
 import type {CurrentAndBaselinePlans} from "../bom-table.js";
+import {createGeneratorFromScenarioStore} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {createGeneratorFromScenarioStore} from "../state/page.js";
 
 /** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
 export type BomTimeframe = "today" | "reserve";

@@ -12,8 +12,8 @@ import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common
 import {escapeDottedPathSegment, formatPercent, upperFirst} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {FLEET_WIDE_COST_GROUP_ID, roundPreservingTotal} from "../../lib/model/cost/cost.js";
-import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/model/cost/existing-hosts.js";
 import {getCostCategoryLabel} from "../../lib/model/cost/pricing.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
 import {describeCostOnSharedHosts} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";

@@ -8,7 +8,7 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId, resolvePriceBookIds} from "../../lib/inputs/scenario/scenario.js";
-import {isCurrentScenario} from "../state/page.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../state/prices.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";

@@ -7,7 +7,7 @@ import {formatUpToTenDecimals, formatUsd} from "../../lib/common/text/format.js"
 import type {PriceBook} from "../../lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {openImportPreview} from "../import-preview.js";
-import {changeScenario} from "../state/page.js";
+import {changeScenario} from "../page-scenario.js";
 
 /** Opens a dialog that previews a vendor's server quote, and lets the user apply its prices to the scenario. */
 export function openVendorQuoteImportPreview(

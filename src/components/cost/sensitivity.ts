@@ -7,8 +7,8 @@ import {formatUpToTenDecimals, roundToThreeDigits} from "../../lib/common/text/f
 import {createUncertaintyRangeInput} from "../amounts.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
+import {changeScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {changeScenario} from "../state/page.js";
 import {renderTable} from "../table.js";
 
 const MAX_PARAMETERS = 8;

@@ -2,7 +2,7 @@
 
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {createButton, type ElementChild} from "../dom.js";
-import {changeScenario, isCurrentScenario} from "../state/page.js";
+import {changeScenario, isCurrentScenario} from "../page-scenario.js";
 
 /**
  * Creates a button that applies a search result. It does nothing while the result is outdated, because the changes

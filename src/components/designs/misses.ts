@@ -3,8 +3,8 @@
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {isCurrentScenario} from "../state/page.js";
 
 /** Renders the size and date of each miss, or returns "" if the plan meets its requirements in every month. */
 export function renderMissedRequirements(

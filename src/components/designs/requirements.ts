@@ -8,8 +8,8 @@ import {formatPercent, formatUsd} from "../../lib/common/text/format.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {dimElementWhenStale, el, type UpdatablePageSection} from "../dom.js";
 import {createScenarioFieldControl} from "../inputs.js";
+import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {getScenarioStore, isCurrentScenario} from "../state/page.js";
 import type {RequirementStatus} from "../workers/worker-queries.js";
 
 type StatusResult = BackgroundCalculationResult<RequirementStatus>;

@@ -4,8 +4,8 @@ import type {DesignReport} from "../../lib/analyses/search/report.js";
 import type {SearchOptions} from "../../lib/analyses/search/search.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {el} from "../dom.js";
+import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "../state/live-plan.js";
-import {getScenarioStore, isCurrentScenario} from "../state/page.js";
 import {cancelDesignSearch, requestDesignReport} from "../workers/worker-queries.js";
 
 /** The latest search result with its plan, or `undefined` until the first search ends. */

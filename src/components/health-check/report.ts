@@ -1,6 +1,6 @@
 // Renders the body of a health check: bottlenecks, recommended actions, recent changes and measurements.
 
-import type {ResourceHeadroomRow} from "../../lib/analyses/growth/headroom/table.js";
+import type {ResourceHeadroomRow} from "../../lib/analyses/growth/capacity-table.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {splitSentences} from "../../lib/common/text/format.js";
 import type {ClusterReview} from "../../operations/review.js";

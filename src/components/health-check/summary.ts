@@ -7,7 +7,7 @@ import {formatCount, formatNumber, splitSentences} from "../../lib/common/text/f
 import {getProviderMetadata} from "../../lib/inputs/catalog/vocabulary.js";
 import type {FieldKey} from "../../lib/inputs/scenario/fields.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
-import {openFieldEditor} from "../state/page.js";
+import {openFieldEditor} from "../page-scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
 const introduction = [

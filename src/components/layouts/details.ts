@@ -25,8 +25,8 @@ import {getPlanHardwareTotals} from "../../lib/model/plan/plan.js";
 import {scheduleUpgradeStages} from "../../lib/model/rollout/upgrade-order.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {isCurrentScenario} from "../state/page.js";
 import {renderExplainableNumber, renderExplainablePointEstimate, renderTable} from "../table.js";
 
 const plansByLayout = memoize(planAllLayouts);

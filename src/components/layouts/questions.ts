@@ -10,8 +10,8 @@ import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {insertNonBreakingCharacters} from "../../lib/common/text/unbroken.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
+import {createScenarioChangeButton, openFieldEditor} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {createScenarioChangeButton, openFieldEditor} from "../state/page.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 type Question = LayoutQuestionnaire["questions"][number];

@@ -1,10 +1,9 @@
 // Renders the order schedule, with a subtotal for each fiscal year.
 
-import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
+import {formatShortMonth, isDueWithinOneMonth} from "../../lib/analyses/growth/dates.js";
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
-import {isDueWithinOneMonth} from "../../lib/analyses/growth/purchases.js";
-import type {ScheduleRow} from "../../lib/analyses/growth/schedule/schedule.js";
-import {sumScheduleByYear} from "../../lib/analyses/growth/schedule/totals.js";
+import type {OrderItem} from "../../lib/analyses/growth/orders/item.js";
+import {sumScheduleByYear} from "../../lib/analyses/growth/orders/totals.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {
@@ -16,8 +15,8 @@ import {
 import {createButton, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {renderLicenseNote} from "../license-note.js";
+import {openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {openFieldEditor} from "../state/page.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {renderTable} from "../table.js";
 
@@ -73,17 +72,17 @@ export function renderOrderScheduleSection({
   );
 }
 
-function renderUnitPrice(row: ScheduleRow, currency: Currency): HTMLElement | string {
+function renderUnitPrice(row: OrderItem, currency: Currency): HTMLElement | string {
   const price = formatScheduleUnitPrice(row, currency);
   return price && el("span", "number", price);
 }
 
-function formatAmounts({upfront, monthly}: Pick<ScheduleRow, "upfront" | "monthly">, currency: Currency) {
+function formatAmounts({upfront, monthly}: Pick<OrderItem, "upfront" | "monthly">, currency: Currency) {
   const format = (usd: number) => (usd ? formatUsdInCurrency(usd, currency) : "");
   return {Upfront: format(upfront), Monthly: format(monthly)};
 }
 
-function formatOrderDate({quantity, orderBy, late}: ScheduleRow): string {
+function formatOrderDate({quantity, orderBy, late}: OrderItem): string {
   if (quantity < 0) return `Release ${formatShortMonth(orderBy)}`;
   if (late) return "Now (late)";
   return isDueWithinOneMonth(orderBy, getTodayIsoDate()) ? "Now" : formatShortMonth(orderBy);

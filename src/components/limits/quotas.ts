@@ -11,8 +11,8 @@ import {checkProviderLimits} from "../../operations/checklists/provider-checks.j
 import {createCostOrQuotaOverrideInput} from "../amounts.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
+import {openFieldEditor} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {openFieldEditor} from "../state/page.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 
 export function renderProviderQuotaTable({plan, catalog}: PlanRenderContext): HTMLElement {

@@ -5,8 +5,8 @@ import type {LimitUtilizationForecast, MonthlyLimitUtilization} from "../../lib/
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {renderRemainingCapacityTable} from "../headroom-table.js";
+import {openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {openFieldEditor} from "../state/page.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const intervalNames = {12: "Yearly", 6: "Every 6 months", 1: "Monthly"} as const;

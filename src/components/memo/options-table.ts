@@ -12,7 +12,7 @@ import {type Currency, formatCurrencyAmount} from "../../lib/common/text/currenc
 import {formatNumber} from "../../lib/common/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
-import {isCurrentScenario} from "../state/page.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {type DecisionMemoState, switchToComparedScenario} from "./follow-memo.js";
 

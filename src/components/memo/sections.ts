@@ -10,8 +10,8 @@ import {renderArchitectureSvg} from "../../lib/outputs/architecture-svg.js";
 import {renderAssumptionList} from "../assumptions.js";
 import {renderBomTable} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
-import {isCurrentScenario} from "../state/page.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 

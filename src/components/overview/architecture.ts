@@ -33,9 +33,9 @@ import {
 } from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
+import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
-import {changeScenario} from "../state/page.js";
 
 /**
  * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against

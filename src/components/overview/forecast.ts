@@ -5,8 +5,8 @@ import {hasExistingHostInventory} from "../../lib/model/cost/existing-hosts.js";
 import {listExistingNodeGroups} from "../../lib/model/nodes/existing-nodes.js";
 import {renderCapacityChart, renderGrowthActionList} from "../capacity-chart.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {isCurrentScenario} from "../state/page.js";
 
 /** Renders the capacity chart with the action plan below it, or a placeholder until the forecast is available. */
 export function renderCapacityForecastSection(

@@ -6,8 +6,8 @@ import {splitSentences} from "../../lib/common/text/format.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {noticeCodesDuplicatingForecastActions} from "../../lib/notices/sizing-notices.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {openFieldEditor} from "../state/page.js";
 import {collapseWithShowAllButton} from "../table.js";
 
 /**

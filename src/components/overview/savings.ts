@@ -5,7 +5,7 @@ import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import type {SearchResult} from "../designs/search.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import {isCurrentScenario} from "../state/page.js";
+import {isCurrentScenario} from "../page-scenario.js";
 
 const MAX_SAVINGS = 3;
 

@@ -1,7 +1,7 @@
 // Renders the Overview's table of the resources that reach their capacity first.
 
+import {formatResourceHeadroomRow} from "../../lib/analyses/growth/capacity-table.js";
 import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
-import {formatResourceHeadroomRow} from "../../lib/analyses/growth/headroom/table.js";
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
 import {formatPercent} from "../../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";

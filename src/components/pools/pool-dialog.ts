@@ -3,8 +3,8 @@
 import {getBomTierName} from "../../lib/analyses/bom/bom.js";
 import type {BomTierId} from "../../lib/inputs/tiers/registry.js";
 import {createButton, el} from "../dom.js";
+import {getScenarioStore} from "../page-scenario.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";
-import {getScenarioStore} from "../state/page.js";
 import {requestPoolOutlook} from "../workers/worker-queries.js";
 import type {PoolTableState} from "./pool-table.js";
 import {createPoolTable} from "./pool-table.js";

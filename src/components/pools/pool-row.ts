@@ -1,10 +1,10 @@
 // Renders one row of the node pool table: its inputs, utilization bars, capacity, cost and pods.
 
-import {greatest, max, min, sort, sum} from "d3-array";
-import type {PoolOutlook} from "../../lib/analyses/hardware/outlook.js";
+import {greatest, least, max, sort, sum} from "d3-array";
 import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import {formatPoolCapacity, getPoolKey} from "../../lib/analyses/hardware/pool-rows.js";
 import type {NodeSizeOption} from "../../lib/analyses/hardware/size-options.js";
+import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber, formatPercent, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
@@ -38,7 +38,7 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
   const name = el("th", {scope: "row"});
   const cpu = el("td", {"data-label": "CPU"});
   const memory = el("td", {"data-label": "Memory"});
-  const fullAt = el("td", {class: "numeric", "data-label": "Full at"});
+  const fullAt = el("td", {class: "numeric", "data-label": "Workload clusters"});
   const cost = el("td", {class: "numeric", "data-label": "Amortized monthly"});
   const notes = el("td", {colspan: "6"});
   const notesRow = el("tr", "pool-notes", notes);
@@ -94,7 +94,7 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
   return {element, show};
 }
 
-function renderUtilization({id, usage, isInGlobalTier}: PoolRow, key: CpuOrMemoryKey): HTMLElement[] {
+function renderUtilization({id, usage}: PoolRow, key: CpuOrMemoryKey): HTMLElement[] {
   const {used, usedHigh, nodeSize, usable} = usage[key];
   const toPercent = (amount: number) => `${Math.min(100, (100 * amount) / nodeSize).toFixed(1)}%`;
   const bar = el(
@@ -114,12 +114,13 @@ function renderUtilization({id, usage, isInGlobalTier}: PoolRow, key: CpuOrMemor
     key === "vcpu" ? " vCPU" : " GiB",
     isUncertain && [", up to ", explain(usedHigh, "high")]
   );
-  return [bar, el("span", "pool-usage", isInGlobalTier ? "Requests " : `${formatPercent(used / nodeSize)}: `, amounts)];
+  return [bar, el("span", "pool-usage", `${formatPercent(used / nodeSize)}: `, amounts)];
 }
 
 function describeCapacity(rows: readonly PoolRow[], outlook: PoolOutlook | undefined): string {
-  const capacities = rows.map((row) => outlook?.fullAt[getPoolKey(row)]);
-  return capacities.includes(undefined) ? "…" : formatPoolCapacity(min(capacities, (clusters) => clusters) ?? null);
+  const capacities = rows.flatMap((row) => outlook?.capacities[getPoolKey(row)] ?? []);
+  const lowest = least(capacities, ({clusters}) => clusters ?? Number.POSITIVE_INFINITY);
+  return lowest && capacities.length === rows.length ? formatPoolCapacity(lowest) : "…";
 }
 
 function renderCost({view, rows, automaticUsd = 0}: PoolRowState, isExisting: boolean): HTMLElement[] {

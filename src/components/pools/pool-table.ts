@@ -2,10 +2,10 @@
 
 import {index, sum} from "d3-array";
 import {lockHardware, planAutomaticHardware, resetHardware} from "../../lib/analyses/hardware/edits.js";
-import type {PoolOutlook} from "../../lib/analyses/hardware/outlook.js";
 import type {PoolGroup, PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import {getPoolKey, groupPoolRows, listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
 import {listNodeSizeOptions} from "../../lib/analyses/hardware/size-options.js";
+import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {upperFirst} from "../../lib/common/text/format.js";
@@ -18,9 +18,9 @@ import type {ElementChild, UpdatablePageSection} from "../dom.js";
 import {createButton, dimElementWhenStale, el, setText} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {createErrorMessageElement} from "../inputs.js";
+import {changeScenario} from "../page-scenario.js";
 import {patchChildren} from "../patch.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {changeScenario} from "../state/page.js";
 import {createPoolRow, POOL_PLAN_NAME} from "./pool-row.js";
 import {getPoolView} from "./pool-view.js";
 
@@ -31,7 +31,7 @@ export interface PoolTableState {
 
 /** @param showsPool Selects the pools to show. A table with a selection has no toolbar. */
 export function createPoolTable(showsPool?: (row: PoolRow) => boolean): UpdatablePageSection<PoolTableState> {
-  const headings = ["Node pool", "Nodes × size", "CPU", "Memory", "Full at", "Amortized monthly"];
+  const headings = ["Node pool", "Nodes × size", "CPU", "Memory", "Workload clusters", "Amortized monthly"];
   const head = el(
     "thead",
     "",

@@ -8,8 +8,8 @@ import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
 import type {Plan} from "../../lib/model/plan/values.js";
 import {createButton} from "../dom.js";
+import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {changeScenario} from "../state/page.js";
 
 /** The pools on screen: the user's existing nodes if there are any, and otherwise those of the plan. */
 export interface PoolView {

@@ -15,8 +15,8 @@ import {
   describeManagementClusterCount
 } from "../../lib/notices/summary.js";
 import {dimElementWhenStale, el} from "../dom.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {isCurrentScenario} from "../state/page.js";
 import {formatClusterAndMachineCounts} from "./readout.js";
 
 export type MonthlySizingForecastResult = BackgroundCalculationResult<readonly MonthlyManagementPlaneSize[]>;

@@ -9,8 +9,8 @@ import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {formatPlansByFleetSizeCsv} from "../../lib/outputs/scale-map.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
+import {changeScenario, waitUntilScenarioSettles} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {changeScenario, waitUntilScenarioSettles} from "../state/page.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {
   type CalculatedScaleMaps,

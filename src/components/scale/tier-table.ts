@@ -17,8 +17,8 @@ import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import {plan} from "../../lib/model/plan/plan.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
+import {replaceScenarioAndResetBaseline} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
-import {replaceScenarioAndResetBaseline} from "../state/page.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 
 interface TierColumn {

@@ -19,8 +19,8 @@ import {formatScalingGuideComparisonCsv} from "../../lib/outputs/guide-compariso
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
+import {createScenarioChangeButton} from "../page-scenario.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
-import {createScenarioChangeButton} from "../state/page.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";

@@ -9,8 +9,8 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {type Plan, plan} from "../../lib/model/plan/plan.js";
 import {reportLoadFailure} from "../load-failure.js";
+import {createGeneratorFromScenarioStore, getScenarioStore} from "../page-scenario.js";
 import {memoizeAsync} from "./memoize-async.js";
-import {createGeneratorFromScenarioStore, getScenarioStore} from "./page.js";
 import {loadCatalogWithPrices} from "./prices.js";
 import type {ScenarioStore} from "./store.js";
 

@@ -52,7 +52,7 @@ export const requestOverviewPageDetails = (input: ScenarioInput): Promise<Planne
 
 /** Requests the fleet size at which each node pool is full, and the cost of sizing for the high estimate. */
 export const requestPoolOutlook = (input: ScenarioInput): Promise<PlannerQueryResults["pools"]> =>
-  sendWebWorkerQuery(comparer, "pools", input, {type: "pools"});
+  sendWebWorkerQuery(comparer, "pools", input, {type: "pools", today: getTodayIsoDate()});
 
 /** Requests the IDs of the overrides that make no difference to the plan. */
 export const requestIneffectiveOverrides = (input: ScenarioInput): Promise<readonly string[]> =>

@@ -4,7 +4,7 @@ import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figure
 import {formatPercent} from "../../lib/common/text/format.js";
 import {dimElementWhenStale} from "../dom.js";
 import {renderLimitUtilizationChart} from "../limits.js";
-import {isCurrentScenario} from "../state/page.js";
+import {isCurrentScenario} from "../page-scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import type {WorkloadClusterSizingReport} from "./analysis.js";
 

@@ -30,11 +30,9 @@ import {
 import {hasExistingHostInventory} from "../model/cost/existing-hosts.js";
 import {getCostBreakdownEntryLabel} from "../model/cost/pricing.js";
 import {BARE_METAL_NODE_HARDWARE_NAME, type ProvisionedHardware} from "../model/cost/purchase-summary.js";
-import {isFeasible} from "../model/evaluation/violations.js";
 import type {Plan} from "../model/plan/plan.js";
 import {describeRegionsUsingDefaultPrices, listPriceRegionsInUse} from "./cost-notices.js";
-import {listNotices} from "./plan-notices.js";
-import {listInfeasibilityReasons} from "./violation-notices.js";
+import {listInfeasibilityReasons, listNotices} from "./plan-notices.js";
 
 /**
  * Summarizes a plan in a few sentences: its management clusters, its hardware and its most utilized capacity limit. If
@@ -281,7 +279,7 @@ export function describeServersToOrder(
 
 /** Returns whether a plan cannot be built as specified, for example because it exceeds a hard limit. */
 export function isInfeasible(plan: Plan): boolean {
-  return !isFeasible(plan.evaluation.violations);
+  return plan.evaluation.verdict === "infeasible";
 }
 
 /** Explains why a plan cannot be built as specified and what it requires instead. Returns "" for a feasible plan. */

@@ -7,7 +7,7 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Notice} from "../model/base/bill.js";
 import type {PlanOrigin} from "../model/plan/plan.js";
 import {getPlanOrigin, plan} from "../model/plan/plan.js";
-import type {TraceablePlan} from "../model/plan/values.js";
+import type {Plan, TraceablePlan} from "../model/plan/values.js";
 import {buildPriceWarningsAndNotes} from "./cost-notices.js";
 import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {createNotice} from "./notice.js";
@@ -78,3 +78,8 @@ const ignoredInputCodes: readonly string[] = ["hardware-ignored", "pool-unused",
 /** Returns a plan's warnings about inputs that it does not follow. */
 export const listIgnoredInputWarnings = (plan: AnyPlan): Notice[] =>
   listWarnings(plan).filter(({code}) => code.endsWith("-not-used") || ignoredInputCodes.includes(code));
+
+/** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
+export function listInfeasibilityReasons(plan: Plan): string[] {
+  return plan.evaluation.verdict === "infeasible" ? listWarnings(plan).flatMap(({obstacle}) => obstacle ?? []) : [];
+}

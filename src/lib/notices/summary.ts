@@ -4,7 +4,8 @@
 import {formatCount, formatPercent} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {formatLimitUsage} from "../model/base/limits.js";
-import {isBlockingPool, isFeasible} from "../model/evaluation/violations.js";
+import {isBlockingPool, judge} from "../model/evaluation/violations.js";
+import {hasOwnedPools} from "../model/plan/existing-design.js";
 import {type Plan, plan} from "../model/plan/plan.js";
 import {describeInfeasibility} from "./headline.js";
 
@@ -35,7 +36,8 @@ export function describeClusterCountReason(planned: Plan, catalog: Catalog): str
   const deciding = limits.find(({id}) => id === scaleOutLimitId);
   if (deciding) return `The limit on ${deciding.noun} rules out fewer management clusters.`;
 
-  const usage = describeClosestLimit(planned);
+  // With existing nodes, the heading names what fills up first, which need not be one of these limits.
+  const usage = hasOwnedPools(planned) ? "" : describeClosestLimit(planned);
   const atUsage = usage && `, at ${usage}`;
   if (scenario.basis === "guide") return `The design follows the guide's sizing tables${atUsage}.`;
   if (management.clusters === 1) return `Today's fleet fits on one management cluster${atUsage}.`;
@@ -60,6 +62,6 @@ function describeClosestLimit({limits, binding}: Plan): string {
 /** Returns the problem that a page's lead states. A pool that is too small is left to the banner above every page. */
 export function describeProblemForLead(planned: Plan, catalog: Catalog): string {
   const {placement, limits, pools} = planned.evaluation.violations;
-  const isOnlyPools = pools.some(isBlockingPool) && isFeasible({placement, limits, pools: []});
+  const isOnlyPools = pools.some(isBlockingPool) && judge({placement, limits, pools: [], hosts: []}) !== "infeasible";
   return isOnlyPools ? "" : describeInfeasibilityOrExceededLimit(planned, catalog);
 }

@@ -20,6 +20,7 @@ import {createSizingContext} from "../model/base/context.js";
 import {estimateManagementClusterDemand} from "../model/demand/demand.js";
 import {decideIfTierGetsDedicatedNodes} from "../model/nodes/dedicated-nodes.js";
 import {getAssumedManagementNodeCount} from "../model/nodes/node-groups.js";
+import {countManageableClusters} from "../model/plan/capacity.js";
 import {findLargestManagementClusterDemand, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
 
 /** Why a BOM tier is on or off, and how to enable it. */
@@ -98,7 +99,7 @@ function explainDedicatedNodes(
   const scale = min(checks, (current, index) => findScaleAtThreshold(current, doubled[index] ?? current));
 
   // A threshold beyond the management cluster's capacity is never reached, because another cluster is added first.
-  const scaleWhenFull = Math.max(1, planned.capacity.clusters / planned.scenario.clusters);
+  const scaleWhenFull = Math.max(1, countManageableClusters(planned) / planned.scenario.clusters);
   const isNeverRequired = !isOn && !decideAtScale(scaleWhenFull, tier, planned, catalog).isOn;
   const thresholdClusters = scale === undefined || isNeverRequired ? null : clusters * Math.min(scale, scaleWhenFull);
 

@@ -3,11 +3,10 @@
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getProviderMetadata} from "../inputs/catalog/vocabulary.js";
 import type {Notice} from "../model/base/bill.js";
-import {isBlockingPlacement, isFeasible, type PlacementViolation} from "../model/evaluation/violations.js";
+import {isBlockingPlacement, type PlacementViolation} from "../model/evaluation/violations.js";
 import {isSingleRegionLayout} from "../model/placement/placement.js";
 import type {Plan, TraceablePlan} from "../model/plan/values.js";
 import {createNotice} from "./notice.js";
-import {listWarnings} from "./plan-notices.js";
 
 type PlanWithLayout = Pick<TraceablePlan, "scenario" | "management">;
 
@@ -40,9 +39,4 @@ export function describeBlockingPlacement(plan: Plan, catalog: Catalog): Notice[
   return plan.evaluation.violations.placement
     .filter(isBlockingPlacement)
     .map((violation) => describePlacementViolation(violation, plan, catalog));
-}
-
-/** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
-export function listInfeasibilityReasons(plan: Plan): string[] {
-  return isFeasible(plan.evaluation.violations) ? [] : listWarnings(plan).flatMap(({obstacle}) => obstacle ?? []);
 }

@@ -8,8 +8,8 @@ import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../model/base/bill.js";
 import {getHostRegion} from "../model/base/host-region.js";
 import {findPriceRegionMapping} from "../model/base/price-regions.js";
+import {findMachines} from "../model/cost/bom-costs.js";
 import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
-import {findHardwareItem} from "../model/cost/line-items.js";
 import {getCostCategoryLabel, getCostItemLabel} from "../model/cost/pricing.js";
 import type {Plan} from "../model/plan/plan.js";
 import {hasAmortizedCost, isOnExistingHosts} from "../notices/headline.js";
@@ -108,14 +108,11 @@ function describeComponent({role, managementCluster, kind}: CostLineItem, count 
 }
 
 /** Describes what a line item pays for, such as "3 × m6a.2xlarge", "gp3, capacity", a traffic flow or a custom cost. */
-function describeItem(
-  {id, kind, item, lineId}: CostLineItem,
-  {cost, lineItems, scenario}: Plan,
-  catalog: Catalog
-): string {
+function describeItem({id, kind, item, lineId}: CostLineItem, plan: Plan, catalog: Catalog): string {
+  const {cost, scenario} = plan;
   const name = getCostItemLabel(item).replace("/", ", ");
   if (kind === "own") return cost?.notIncluded.find(({id}) => id === item)?.item ?? item;
-  if (kind === "compute") return `${findHardwareItem(lineItems, lineId)?.machines?.count.plan ?? 0} × ${item}`;
+  if (kind === "compute") return `${findMachines(plan, lineId)?.count.plan ?? 0} × ${item}`;
   if (kind !== "transfer") return name;
 
   // A traffic line's ID consists of the region's position and the flow, such as region3/sync.

@@ -6,7 +6,8 @@ import {
   expandToLowPlanHighColumns
 } from "../common/text/columns.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import {listCharges} from "../model/cost/line-items.js";
+import {indexMonthlyPayments} from "../model/cost/bom-costs.js";
+import {createPricingContext} from "../model/cost/pricing.js";
 import type {Plan} from "../model/plan/plan.js";
 import {priceWarningAndNoteCodes} from "../notices/cost-notices.js";
 import {listNotices} from "../notices/plan-notices.js";
@@ -14,15 +15,17 @@ import {buildCostTableColumns, type CostTableRow} from "./cost-lines.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** Returns a row for each cost line item, followed by the total. Returns no rows if the price book is not loaded. */
-export function buildCostTableRows({cost, lineItems}: Plan, catalog: Catalog): CostTableRow[] {
-  if (!cost || !catalog.prices) return [];
+export function buildCostTableRows({cost, bill, scenario}: Plan, catalog: Catalog): CostTableRow[] {
+  const pricing = createPricingContext(scenario, catalog);
+  if (!cost || !pricing) return [];
 
-  const lines = listCharges(lineItems).map(({line, hardware, eachMonth}) => ({
+  const payments = indexMonthlyPayments(cost, pricing);
+  const lines = cost.lines.map((line) => ({
     line,
-    required: hardware?.required,
+    required: bill.find(({id}) => id === line.lineId),
     month: line.month.plan,
     upfront: line.upfront?.plan ?? 0,
-    eachMonth: eachMonth?.plan ?? 0
+    eachMonth: payments.get(line) ?? 0
   }));
   return [...lines, {month: cost.month.plan, upfront: cost.upfront.plan, eachMonth: cost.eachMonth.plan}];
 }

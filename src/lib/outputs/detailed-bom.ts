@@ -3,7 +3,6 @@
 import {type ColumnDefinitions, defineColumn} from "../common/text/columns.js";
 import {formatList} from "../common/text/format.js";
 import type {PlanBomLine} from "../model/base/bill.js";
-import type {HardwareItem} from "../model/cost/line-items.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import type {Plan} from "../model/plan/plan.js";
 import {type BomSubtotal, describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
@@ -11,7 +10,7 @@ import {type BomSubtotal, describePurchasedMachinesAndDisks} from "../model/plan
 /** A row of the detailed BOM: one BOM line, a group of identical lines, or a cost without hardware, such as traffic. */
 export interface DetailedBomRow {
   readonly line: Pick<PlanBomLine, "id" | "component"> & Partial<PlanBomLine>;
-  readonly items: readonly HardwareItem[];
+  readonly items: readonly PlanBomLine[];
   readonly regions: readonly string[];
   readonly sum: Partial<BomSubtotal>;
 }

@@ -2,19 +2,20 @@
 
 import {range, sort} from "d3-array";
 import {toPlanV2} from "../analyses/explain/released-plan.js";
-import {buildActionPlan, buildHardwareAndCostForecast} from "../analyses/growth/actions.js";
+import {buildActionPlan} from "../analyses/growth/actions.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/capacity-table.js";
 import type {OrderDeadline} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
+import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
+import {buildHardwareAndCostForecast} from "../analyses/growth/hardware-outlook.js";
 import {formatForecastSummaryParagraph} from "../analyses/growth/headline.js";
-import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/headroom/table.js";
-import type {GrowthForecastMonth, HardwareResourceQuantities} from "../analyses/growth/inventory.js";
 import {
   type ForecastPercentileBands,
   findLimitBreach,
   type MonthlyForecastPercentiles
 } from "../analyses/growth/limit-timelines.js";
-import {explainPaymentsVsAmortizedCost} from "../analyses/growth/purchases.js";
-import {buildOrderSchedule} from "../analyses/growth/schedule/schedule.js";
+import {buildOrderSchedule} from "../analyses/growth/orders/schedule.js";
+import {explainPaymentsVsAmortizedCost} from "../analyses/growth/payments.js";
 import type {FleetGrowthMonteCarloResults} from "../analyses/risk/growth-risk.js";
 import {
   type ColumnDefinitions,
@@ -41,7 +42,13 @@ import {getPlanHardwareTotals} from "../model/plan/plan.js";
 import {listIgnoredInputWarnings} from "../notices/plan-notices.js";
 import {monthlyForecastTableColumns} from "./months.js";
 import {toReleasedCapacityForecast, toReleasedPayments} from "./released-forecast.js";
-import {type BeforeAndAfter, listReleasedPurchases, type ReleasedPurchase} from "./released-purchases.js";
+import type {HardwareResourceQuantities} from "./released-purchases.js";
+import {
+  addPurchaseNumber,
+  type BeforeAndAfter,
+  listReleasedPurchases,
+  type ReleasedPurchase
+} from "./released-purchases.js";
 import {formatScheduleTable} from "./schedule.js";
 import {
   FIRST_BOTTLENECKS_TITLE,
@@ -225,8 +232,8 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
     scenario: growth.scenario,
     months: months.map((month) => toMonthJson(month, catalog)),
     limits: limits.map(({tight = null, over = null, remedy, ...rest}) => ({...rest, mend: remedy, tight, over})),
-    tiers,
-    managementClusters: scaleOuts,
+    tiers: tiers.map((change) => addPurchaseNumber(change, forecast)),
+    managementClusters: scaleOuts.map((change) => addPurchaseNumber(change, forecast)),
     moreManagementClusters: firstScaleOut ?? null,
     purchases: listReleasedPurchases(forecast),
     payments: payments.map(toReleasedPayments),

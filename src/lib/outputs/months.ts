@@ -1,6 +1,6 @@
 // Defines the columns of the month-by-month forecast table.
 
-import type {GrowthForecastMonth} from "../analyses/growth/inventory.js";
+import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
 import {type ColumnDefinitions, defineColumn} from "../common/text/columns.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
 

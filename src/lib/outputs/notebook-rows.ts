@@ -9,7 +9,6 @@ import type {RankedDesign} from "../analyses/search/search.js";
 import type {Currency} from "../common/text/currency.js";
 import {getDisplayCurrency} from "../common/text/currency.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
-import {isFeasible} from "../model/evaluation/violations.js";
 import type {Plan} from "../model/plan/values.js";
 
 /** The cost of some hardware. */
@@ -145,7 +144,7 @@ export function toSweepRow(planned: Plan): SweepRow {
     ...toTotals(buildBom(planned, {currency: USD}).lines),
     closestLimit: closest?.label ?? null,
     utilization: closest?.utilisation ?? 0,
-    feasible: isFeasible(evaluation.violations)
+    feasible: evaluation.verdict !== "infeasible"
   };
 }
 

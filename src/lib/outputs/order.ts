@@ -13,8 +13,9 @@ import {
   computeExtraHostUpfrontCost,
   listHardwareBoughtForGrowth
 } from "../analyses/growth/money.js";
+import {sumQuantity} from "../analyses/growth/orders/describe.js";
+import {buildOrderSchedule, findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
-import {buildOrderSchedule} from "../analyses/growth/schedule/schedule.js";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
@@ -25,6 +26,7 @@ import type {Catalog, OperationsTables} from "../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getHostRegion} from "../model/base/host-region.js";
 import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../model/base/price-regions.js";
+import {findMachines, indexMonthlyPayments, nameExpense} from "../model/cost/bom-costs.js";
 import {
   type CostLineItem,
   getCostLineTermMonths,
@@ -33,9 +35,9 @@ import {
   sumObjectStorageOnHostsTB
 } from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
-import {type ItemCharge, listCharges} from "../model/cost/line-items.js";
 import {
   type CostCategory,
+  createPricingContext,
   getCostItemLabel,
   getRegionCatalog,
   userSuppliedPriceCitation
@@ -172,42 +174,42 @@ export function buildPurchaseOrderRows(
   neededBy?: string
 ): PurchaseOrderRow[] {
   const {prices} = catalog;
-  const {cost, lineItems, scenario} = plan;
-  if (!cost || !prices) return [];
+  const {cost, scenario} = plan;
+  const pricing = createPricingContext(scenario, catalog);
+  if (!cost || !prices || !pricing) return [];
 
   const row = (list: PurchaseOrderRow["list"], id: string, params: MessageParams = {}): PurchaseOrderRow => ({
     list,
     ...renderItemText(texts, id, params)
   });
-  const addedForGrowth = forecast.months.slice(0, 1).flatMap(listHardwareBoughtForGrowth);
+  const addedForGrowth = listHardwareBoughtForGrowth(forecast);
   const serversByRegion = rollups(
-    forecast.months[0]?.newAssets.filter(({family}) => family === "hosts") ?? [],
-    (purchases) => sum(purchases, ({units}) => units),
+    getOrder(forecast, 0).filter(({kind}) => kind === "server"),
+    (items) => sumQuantity(items, "server"),
     ({region}) => region
   );
   const dates = computeOrderDates(forecast.growth, serversByRegion.length > 0, neededBy);
 
-  // Turn the charges into orderable items, and merge the identical ones.
-  const billed = listCharges(lineItems).filter(
-    ({line: {kind, quantity, unitPrice}}) => quantity.plan > 0 && (kind !== "support" || unitPrice.plan > 0)
+  // Turn the cost lines into orderable items, and merge the identical ones.
+  const payments = indexMonthlyPayments(cost, pricing);
+  const billed = cost.lines.filter(
+    ({kind, quantity, unitPrice}) => quantity.plan > 0 && (kind !== "support" || unitPrice.plan > 0)
   );
-  const items = Array.from(group(billed, getItemKey).values(), (charges): OrderableItem => {
-    const [charge] = charges as [ItemCharge, ...ItemCharge[]];
-    const {line} = charge;
-    const lines = charges.map(({line}) => line);
+  const items = Array.from(group(billed, getItemKey).values(), (lines): OrderableItem => {
+    const line = lines[0] as CostLineItem;
     const book = getRegionCatalog(line.region, scenario, catalog).prices ?? prices;
     const due = book.id === "onprem" ? dates : computeOrderDates(forecast.growth, false, neededBy);
     return {
-      ...describeItem(charge, plan, book, texts),
+      ...describeItem(line, plan, book, texts),
       tier: line.role ? getBomTierNameForRole(line.role) : undefined,
-      latencyMs: findLatencyTargetMs(charge, plan),
-      quantityAdjustment: sum(addedForGrowth, ({region, family, units}) =>
-        region === line.region && family === getServerFamily(line) ? units : 0
+      latencyMs: findLatencyTargetMs(line, plan),
+      quantityAdjustment: sum(addedForGrowth, ({region, kind, quantity}) =>
+        region === line.region && kind === getServerKind(line) ? quantity : 0
       ),
       unroundedMonth: sum(lines, ({unitPrice, quantity}) => unitPrice.plan * quantity.plan),
       month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
       upfront: exactCostSumFormula.apply(...lines.map(({upfront}) => upfront?.plan ?? 0)),
-      eachMonth: exactCostSumFormula.apply(...charges.map(({eachMonth}) => eachMonth?.plan ?? 0)),
+      eachMonth: exactCostSumFormula.apply(...lines.map((each) => payments.get(each) ?? 0)),
       place: line.kind === "own" ? "" : formatLocation(line.region, plan),
       ...(nonOrderableCostKinds.includes(line.kind) ? {list: "other"} : {list: "order", ...due})
     };
@@ -218,11 +220,11 @@ export function buildPurchaseOrderRows(
   const pricedRows = Array.from(identicalItems.values(), mergeItems);
 
   // Add the hosts that the first order includes for growth, and the unpriced accessories of all servers.
-  const growthHostRows = addedForGrowth.map(({region, family, units: quantity, upfrontPerUnit}) => ({
-    ...row("order", isOnExistingHosts(cost) ? "list/hosts" : `list/more-${family}`),
+  const growthHostRows = addedForGrowth.map(({region, kind, quantity, upfront}) => ({
+    ...row("order", isOnExistingHosts(cost) ? "list/hosts" : `list/more-${kind === "server" ? "hosts" : kind}`),
     quantity,
-    unitUpfront: upfrontPerUnit,
-    upfront: roundToCents(quantity * upfrontPerUnit),
+    unitUpfront: upfront / quantity,
+    upfront,
     place: region,
     ...dates,
     quantityAdjustment: isOnExistingHosts(cost) ? 0 : -quantity
@@ -242,9 +244,7 @@ export function buildPurchaseOrderRows(
   );
 
   // Reserved capacity has no price here, because the forecast charges for it once it is in use.
-  const until = formatForecastDate(
-    forecast.months[forecast.purchases[0]?.lastsTo ?? 0]?.fleet.date ?? forecast.growth.start
-  );
+  const until = formatForecastDate(findLastCoveredMonth(forecast, 0).fleet.date);
   const growthCapacityRows = listCapacityBeyondPlan(forecast, plan).map(({kind, quantity, region}) => ({
     ...row("order", `list/more-${resourceTextIds[kind]}`, {until}),
     quantity,
@@ -254,7 +254,7 @@ export function buildPurchaseOrderRows(
 
   // Later orders and optional tiers are for information, and are not part of the total.
   const laterRows = buildOrderSchedule(forecast)
-    .filter(({order}) => order > 0)
+    .filter(({month}) => month > 0)
     .map((later) => ({
       ...row("later", "list/later", {
         name: later.name,
@@ -364,16 +364,16 @@ function computeOrderDates(
  * Returns a grouping key that combines a disk's capacity, IOPS and throughput charges into one order item. Other cost
  * lines stay separate, so each is its own key.
  */
-function getItemKey({line}: ItemCharge): CostLineItem | string {
+function getItemKey(line: CostLineItem): CostLineItem | string {
   return line.kind === "block" ? `${line.lineId}/${isSystemDisk(line) ? "system" : "data"}` : line;
 }
 
 /**
- * Returns which hardware a purchase, support or license cost belongs to: "drives" for hard drives, or "hosts" for
+ * Returns which hardware a purchase, support or license cost belongs to: "drives" for hard drives, or "server" for
  * servers. Returns false for other kinds of cost.
  */
-const getServerFamily = ({id, kind}: CostLineItem) =>
-  ["server", "drives", "support", "licence"].includes(kind) && (id.includes("drives") ? "drives" : "hosts");
+const getServerKind = ({id, kind}: CostLineItem) =>
+  ["server", "drives", "support", "licence"].includes(kind) && (id.includes("drives") ? "drives" : "server");
 
 const isSystemDisk = ({id, lineId}: CostLineItem) => id.startsWith(`${lineId}/system`);
 
@@ -432,11 +432,11 @@ function formatLocation(region: string, {cost, scenario}: Plan): string {
 }
 
 /** Returns the name, specification, unit and order quantity of the item that a cost line pays for. */
-function describeItem(charge: ItemCharge, plan: Plan, prices: PriceBook, texts: OrderTexts) {
-  const {line, hardware} = charge;
+function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: OrderTexts) {
+  const pool = findBomLine(line, plan);
   const {kind, item, unit, quantity} = line;
-  const machine = hardware?.machines;
-  const objects = kind === "hosts" ? hardware?.required.objectTB?.plan : undefined;
+  const machine = findMachines(plan, line.lineId);
+  const objects = kind === "hosts" ? pool?.objectTB?.plan : undefined;
   const id = objects ? "line/objects" : (texts.find((row) => row.id === item)?.id ?? `line/${kind}`);
 
   const params = {
@@ -445,11 +445,11 @@ function describeItem(charge: ItemCharge, plan: Plan, prices: PriceBook, texts: 
     [prices.id]: true,
     tier: plan.scenario.controlPlaneTier.toUpperCase(),
     term: getCostLineTermMonths(line, plan.scenario, prices),
-    own: charge.item.kind === "expense" ? charge.item.name : item,
+    own: plan.cost && !pool ? nameExpense(line, plan.cost) : item,
     label: prices.host.find((input) => input.id === line.priceId)?.label,
     ...(machine && buildMachineParams(line, machine, prices)),
-    ...(hardware && providesDataDisk(charge) && getEtcdDiskTargets([hardware.required], plan)),
-    ...(kind === "server" && buildServerParams(charge, plan, prices))
+    ...(pool && providesDataDisk(line, plan) && getEtcdDiskTargets([pool], plan)),
+    ...(kind === "server" && buildServerParams(line, plan, prices))
   };
 
   const isByMachine = kind === "block" || kind === "hosts";
@@ -461,17 +461,19 @@ function describeItem(charge: ItemCharge, plan: Plan, prices: PriceBook, texts: 
  * Returns the p99 write latency target in ms of an item that provides a data disk: a volume, a VM or a server. Returns
  * `undefined` for other items, or if there is no target.
  */
-function findLatencyTargetMs(charge: ItemCharge, plan: Plan): number | undefined {
-  if (charge.line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
+function findLatencyTargetMs(line: CostLineItem, plan: Plan): number | undefined {
+  if (line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
 
-  return (providesDataDisk(charge) && charge.hardware?.required.latencyMs) || undefined;
+  return (providesDataDisk(line, plan) && findBomLine(line, plan)?.latencyMs) || undefined;
 }
 
-function providesDataDisk({line, hardware}: ItemCharge): boolean {
+const findBomLine = ({lineId}: CostLineItem, {bill}: Plan) => bill.find(({id}) => id === lineId);
+
+function providesDataDisk(line: CostLineItem, plan: Plan): boolean {
   return (
     line.kind === "hosts" ||
     (line.kind === "block" && !isSystemDisk(line)) ||
-    (line.kind === "compute" && hardware?.machines?.disk?.item === "local")
+    (line.kind === "compute" && findMachines(plan, line.lineId)?.disk?.item === "local")
   );
 }
 
@@ -496,11 +498,11 @@ function buildMachineParams(
 
 /** Returns the message parameters that describe a server: its size, power draw, object storage and disk targets. */
 function buildServerParams(
-  {line: {id, priceId, quantity, region}, item}: ItemCharge,
+  {id, priceId, quantity, region}: CostLineItem,
   plan: Plan,
   {host: inputs}: PriceBook
 ): MessageParams {
-  const sibling = (kind: CostCategory) => item.charges.find(({line}) => line.id === id.replace(/server$/, kind))?.line;
+  const sibling = (kind: CostCategory) => plan.cost?.lines.find((line) => line.id === id.replace(/server$/, kind));
   const kilowatts = sibling("space")?.quantity.plan ?? 0;
   const input = (name: string) => inputs.find((row) => row.id === priceId.replace("server-usd", name));
   const [cores, memory, disk, support] = ["cores", "memory-gib", "disk-tb", "support-rate"].map(input);

@@ -12,10 +12,11 @@ import {
   sumBomLines
 } from "../analyses/bom/groups.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
+import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
+import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
-import {forecastRemainingCapacity} from "../analyses/growth/headroom/table.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {findPoolCapacities} from "../analyses/hardware/outlook.js";
+import {getRunway} from "../analyses/growth/runway.js";
 import type {NodeUtilization} from "../analyses/hardware/pool-rows.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows} from "../analyses/hardware/pool-rows.js";
 import {findRequirementMisses} from "../analyses/search/requirements.js";
@@ -48,11 +49,12 @@ import type {PlanBomLine} from "../model/base/bill.js";
 import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
-import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../model/cost/existing-hosts.js";
-import {selectItems} from "../model/cost/line-items.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
+import {getCapacity} from "../model/plan/capacity.js";
+import {hasOwnedPools} from "../model/plan/existing-design.js";
 import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
 import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
+import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../notices/existing-host-fit.js";
 import {
   describeAmortizedCost,
   describeManagementClusters,
@@ -237,7 +239,7 @@ function formatDetails(
     formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog).map(convert))),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
-    nodeUtilizationSection(plan, catalog),
+    nodeUtilizationSection(plan, catalog, forecast),
     limitsSection(plan.limits),
     quotasSection(buildQuotaTableRows(plan, catalog))
   );
@@ -315,7 +317,7 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   const rows = components.map(([name, componentLines]) => {
     const {upfront, monthly} = sumBomLines(componentLines);
     const ids = new Set(componentLines.map(({id}) => id));
-    const items = selectItems(plan.lineItems, "hardware").filter(({id}) => ids.has(id));
+    const items = plan.bill.filter(({id}) => ids.has(id));
     const {machines, disks} = describePurchasedMachinesAndDisks(plan, items);
     return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];
   });
@@ -334,20 +336,18 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   );
 }
 
-function nodeUtilizationSection(plan: Plan, catalog: Catalog): string {
-  const fullAt = findPoolCapacities(plan, catalog);
+function nodeUtilizationSection(plan: Plan, catalog: Catalog, forecast: GrowthForecast | undefined): string {
+  const capacity = forecast && !hasOwnedPools(plan) ? getRunway(forecast).initial : getCapacity(plan);
   const formatUsage = ({used, usedHigh, nodeSize}: NodeUtilization) =>
     `${formatPercent(used / nodeSize)} (${formatPercent(usedHigh / nodeSize)})`;
-  // A global service's request includes its headroom, so it is not a utilization.
-  const formatRequest = ({used}: NodeUtilization, unit: string) => `Requests ${formatToAboutThreeDigits(used)} ${unit}`;
   const rows = listPoolRows(plan, catalog).map((row) => [
     getPoolKey(row),
     `${row.hardware.count}:${row.hardware.size}`,
-    row.isInGlobalTier ? formatRequest(row.usage.vcpu, "vCPU") : formatUsage(row.usage.vcpu),
-    row.isInGlobalTier ? formatRequest(row.usage.memoryGiB, "GiB") : formatUsage(row.usage.memoryGiB),
-    formatPoolCapacity(fullAt[getPoolKey(row)] ?? null)
+    formatUsage(row.usage.vcpu),
+    formatUsage(row.usage.memoryGiB),
+    formatPoolCapacity(capacity.ofPool(row.lineIds))
   ]);
-  const headings = ["NODE POOL", "NODES", "CPU (HIGH\nESTIMATE)", "MEMORY (HIGH\nESTIMATE)", "FULL AT"];
+  const headings = ["NODE POOL", "NODES", "CPU (HIGH\nESTIMATE)", "MEMORY (HIGH\nESTIMATE)", "WORKLOAD\nCLUSTERS"];
   return formatTitledSection("Node utilization with one node down (N+1)", formatTerminalTable(headings, rows));
 }
 

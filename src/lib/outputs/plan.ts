@@ -3,12 +3,10 @@
 import {type PlanV2, toPlanV2} from "../analyses/explain/released-plan.js";
 import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
 import type {FailureAnalysis} from "../analyses/failure/messages.js";
-import {
-  type ActionPlanStep,
-  buildExportedGrowthForecast,
-  type HardwareAndCostForecast
-} from "../analyses/growth/actions.js";
-import {computeCurrentRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/headroom/table.js";
+import type {ActionPlanStep} from "../analyses/growth/actions.js";
+import {computeCurrentRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/capacity-table.js";
+import {buildExportedGrowthForecast} from "../analyses/growth/exported-forecast.js";
+import type {HardwareAndCostForecast} from "../analyses/growth/hardware-outlook.js";
 import type {P10P50P90, P10P90Interval} from "../analyses/risk/summary.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
 import {evaluateAsNumbers} from "../common/engine/value.js";
@@ -24,16 +22,17 @@ import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Scenario} from "../inputs/scenario/fields.js";
 import {CURRENT_DEFAULTS_VERSION} from "../inputs/scenario/legacy-defaults.js";
 import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
+import {findMachines, listExpenses} from "../model/cost/bom-costs.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
-import {selectItems} from "../model/cost/line-items.js";
 import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
 import {estimateSeriesPerWorkloadCluster} from "../model/demand/demand.js";
-import {findMaxSupportedWorkloadClusters, type MaxSupportedWorkloadClusters} from "../model/plan/capacity.js";
 import type {Plan} from "../model/plan/plan.js";
 import {listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
 import {listNotices} from "../notices/plan-notices.js";
 import {buildDetailedBomColumns, type DetailedBomRow} from "./detailed-bom.js";
 import {type ReleasedCapacityForecast, toReleasedCapacityForecast} from "./released-forecast.js";
+import type {MaxSupportedWorkloadClusters} from "./released-lasts.js";
+import {describeHowLongPlanLasts} from "./released-lasts.js";
 
 /**
  * The settings whose "auto" value is replaced by the calculated number in a plan's JSON, for backward compatibility.
@@ -61,10 +60,7 @@ export interface PlanFile extends PlanV2 {
     Pick<RemainingCapacityForecast, "enough" | "rows"> &
     Partial<Pick<ReleasedCapacityForecast, "months" | "shortages">>;
   /** How large the fleet can grow on the purchased hardware, and on the current management clusters. */
-  readonly lasts: Pick<MaxSupportedWorkloadClusters, "layout" | "more"> & {
-    /** The largest number of workload clusters that the planned hardware supports as it is. */
-    readonly bought: number;
-  };
+  readonly lasts: MaxSupportedWorkloadClusters;
   /** The monthly growth forecast up to the scenario's `by` date. It is omitted if the fleet does not grow. */
   readonly outlook?: HardwareAndCostForecast;
   /** The dated steps that growth requires, such as ordering servers. They are omitted if the fleet does not grow. */
@@ -80,17 +76,18 @@ export interface PlanFile extends PlanV2 {
 export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90, today?: string): PlanFile {
   const growth = today ? buildExportedGrowthForecast(plan.scenario, catalog, today) : undefined;
   const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
-  const supported = findMaxSupportedWorkloadClusters(plan, catalog);
   const range = interval && {costInterval: {p10: interval.p10, p50: interval.p50, p90: interval.p90}};
 
+  const released = toPlanV2(plan, catalog);
+
   return {
-    ...toPlanV2(plan, catalog),
+    ...released,
     ...resolveAutoFields(plan.scenario, catalog),
     version: CURRENT_DEFAULTS_VERSION,
     failure: analyzeZoneClusterAndRegionOutages(plan, catalog),
-    lasts: {bought: supported.onHardware, layout: supported.layout, more: supported.more},
+    lasts: describeHowLongPlanLasts(plan, catalog),
     ...range,
-    room: {...plan.capacity, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))},
+    room: {...released.room, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))},
     ...(growth && {outlook: growth.outlook, actions: growth.actions})
   };
 }
@@ -133,7 +130,7 @@ export function formatDetailedBomCsv(
   const warnings = notices.filter(({level, code}) => level === "warning" || code === "extrapolated");
   const loads = plan.platform && splitBomUsageIntoCapiAndPlatform(plan);
 
-  const findPurchase = ({items}: DetailedBomRow) => items[0]?.machines;
+  const findPurchase = ({items}: DetailedBomRow) => findMachines(plan, items[0]?.id ?? null);
   const findSource = ({line}: DetailedBomRow) => sources.find(({id}) => id === line.source);
   const loadColumn = (consumer: "clusterApi" | "platform", resource: "vcpu" | "memoryGiB") => (row: DetailedBomRow) => {
     const amount = loads?.get(row.line.id)?.[consumer][resource];
@@ -187,7 +184,7 @@ export function formatDetailedBomCsv(
     ...displayedColumns
   };
 
-  const extras = selectItems(plan.lineItems, "expense").map(({id, name: component, cost: sum}) => ({
+  const extras = listExpenses(cost).map(({id, name: component, ...sum}) => ({
     line: {id, component},
     items: [],
     regions: [GLOBAL_REGION],

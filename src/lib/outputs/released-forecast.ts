@@ -1,7 +1,7 @@
 // Gives the results of a forecast the names that they have in released JSON.
 
-import type {RemainingCapacityForecast} from "../analyses/growth/headroom/table.js";
-import type {MonthlyPayments} from "../analyses/growth/inventory.js";
+import type {RemainingCapacityForecast} from "../analyses/growth/capacity-table.js";
+import type {MonthlyPayments} from "../analyses/growth/forecast-month.js";
 
 export interface ReleasedCapacityForecast extends Omit<RemainingCapacityForecast, "months"> {
   /** The fleet size and capacity in each month, assuming that every action is completed on time. */

@@ -1,19 +1,26 @@
-// Groups the monthly order items into the purchases of `grow --format json` and `grow --rows purchases`.
+// Groups the order ledger into the purchases of `grow --format json` and `grow --rows purchases`.
 
-import {groups, max, sort, sum} from "d3-array";
+import {flatRollup, groups, max, sort, sum} from "d3-array";
 import type {OrderDeadline} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {
-  buildHardwareResourceQuantities,
-  type HardwareInventory,
-  type HardwareResourceQuantities,
-  hardwareResourceNames,
-  sumInventoryResources,
-  zeroHardwareResourceQuantities
-} from "../analyses/growth/inventory.js";
-import type {OrderItem} from "../analyses/growth/schedule/item.js";
-import {listMonthlyOrderItems} from "../analyses/growth/schedule/monthly-items.js";
+import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
+import {sumQuantity} from "../analyses/growth/orders/describe.js";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {computePurchaseDeadline} from "../analyses/growth/orders/ledger.js";
+import {findCoveringPurchase, getOrder, listPurchaseMonths} from "../analyses/growth/orders/schedule.js";
+import {evaluateAsNumbers} from "../common/engine/value.js";
 import type {BomComponentRole} from "../inputs/catalog/vocabulary.js";
+import {getRegionPriceBookId} from "../inputs/scenario/region-providers.js";
+import type {HardwareResourceName, PlanBomLine} from "../model/base/bill.js";
+import {hardwareResourceNames} from "../model/base/bill.js";
+import {getHostRegion} from "../model/base/host-region.js";
+import {findMachines} from "../model/cost/bom-costs.js";
+import {sumProvisionedHardware} from "../model/cost/purchase-summary.js";
+import {planInstalledNodes} from "../model/plan/existing-design.js";
+import {isProvidedByManagedService} from "../model/plan/plan.js";
+import type {Plan} from "../model/plan/values.js";
+
+export type HardwareResourceQuantities = Readonly<Record<HardwareResourceName, number>>;
 
 /** A quantity before a purchase, the amount that the purchase adds, and the quantity afterward. */
 export type BeforeAndAfter<T> = Readonly<Record<"before" | "after" | "added", T>>;
@@ -50,18 +57,35 @@ export interface ReleasedPurchase extends OrderDeadline {
 }
 
 export function listReleasedPurchases(forecast: GrowthForecast): ReleasedPurchase[] {
-  const {months, purchases} = forecast;
-  const allItems = listMonthlyOrderItems(forecast);
+  const {months, orders: allItems, growth} = forecast;
   const instances = allItems.filter(({kind}) => kind === "instance");
+  const purchaseMonths = listPurchaseMonths(forecast);
+  const onHosts = growth.scenario.priceBook === "onprem" && forecast.money !== undefined;
+  const installed = planInstalledNodes((months[0] as GrowthForecastMonth).plan);
+  let held = installed ? listRoleTotals(installed) : [];
 
-  return purchases.map(({number, lastsTo, month, date, orderBy, late, onHosts, reserved, before, after}) => {
-    const items = allItems.filter((item) => item.month === month);
+  return purchaseMonths.map((month, index) => {
+    const {fleet, design, plan} = months[month] as GrowthForecastMonth;
+    const {date, orderBy, late} = computePurchaseDeadline(fleet, growth);
+    const lastsTo = (purchaseMonths[index + 1] ?? months.length) - 1;
+    const items = getOrder(forecast, month);
     const machines = listInstanceChanges(instances, month);
-    const lines = listRoleChanges(before, after);
+
+    const hostKind = design.hosts[0]?.kind;
+    const isReserved = hostKind === "reserved" || hostKind === "listed";
+    const covered =
+      hostKind === "listed" && !items.some(({kind}) => kind === "server")
+        ? [plan]
+        : months.slice(month, lastsTo + 1).map((later) => later.plan);
+    const before = onHosts || !month ? held : listRoleTotals((months[month - 1] as GrowthForecastMonth).plan);
+    held = onHosts
+      ? covered.map(listRoleTotals).reduce((a, b) => takeLargerTotals(a, b, isReserved), before)
+      : listRoleTotals(plan);
+    const lines = listRoleChanges(before, held);
     const changes: readonly ResourceChange[] = instances.length ? machines : lines;
 
     return {
-      number,
+      number: index + 1,
       lastsTo,
       machines,
       quotas: groups(instances, ({cloudRegion = ""}) => cloudRegion)
@@ -76,11 +100,17 @@ export function listReleasedPurchases(forecast: GrowthForecast): ReleasedPurchas
       orderBy,
       late,
       onHosts,
-      reserved: reserved && {before: sumInventoryResources(before), after: reserved.after},
-      reservedDiskGiB: reserved && sum(after.diskGiB.values()),
+      reserved: isReserved ? {before: sumResources(before), after: sumResources(held)} : null,
+      reservedDiskGiB: isReserved
+        ? sumQuantity(
+            allItems.filter((item) => item.month <= month),
+            "diskGiB"
+          )
+        : null,
       hosts: items.filter(({kind}) => kind === "server").map(toServerChange),
       drives: items.filter(({kind}) => kind === "drives").map(toServerChange),
-      ordersObjects: after.countedResources.includes("objectTB"),
+      ordersObjects:
+        hostKind === "servers" && design.hosted.some((load) => load.isObjectStorageExternal && load.objectTB > 0),
       terms: items.flatMap(({kind, cloudRegion = "", family = "", quantity}) =>
         kind === "commitment" ? {region: cloudRegion, family, vcpu: quantity} : []
       ),
@@ -101,7 +131,7 @@ function toServerChange({region, quantity, total = quantity}: OrderItem): Server
 function sumInstances(items: readonly OrderItem[], month: number): HardwareResourceQuantities {
   const ordered = items.filter((item) => item.month <= month);
   return {
-    ...zeroHardwareResourceQuantities,
+    ...sumResources([]),
     nodes: sum(ordered, ({quantity}) => quantity),
     vcpu: sum(ordered, ({quantity, size}) => quantity * (size?.vcpu ?? 0)),
     memoryGiB: sum(ordered, ({quantity, size}) => quantity * (size?.memoryGiB ?? 0))
@@ -128,16 +158,88 @@ function listInstanceChanges(instances: readonly OrderItem[], month: number): Re
   return sort(changes, ({after}) => after.nodes === 0);
 }
 
-function listRoleChanges(installed: HardwareInventory, next: HardwareInventory): ReleasedPurchase["lines"] {
-  return [...next.roles].flatMap(([key, holding]) => {
-    const before = buildHardwareResourceQuantities((name) => installed.roles.get(key)?.[name] ?? 0);
-    const change = compare(
-      before,
-      buildHardwareResourceQuantities((name) => holding[name])
-    );
-    const isChanged = hardwareResourceNames.some((name) => change.added[name] !== 0);
-    return isChanged ? {region: holding.region, role: holding.role, ...change} : [];
+/** The resources of one role in one region. */
+interface RoleTotals extends HardwareResourceQuantities {
+  readonly region: string;
+  readonly hostRegion: string;
+  readonly role: BomComponentRole;
+}
+
+function buildHardwareResourceQuantities(getValue: (name: HardwareResourceName) => number): HardwareResourceQuantities {
+  return Object.fromEntries(hardwareResourceNames.map((name) => [name, getValue(name)])) as HardwareResourceQuantities;
+}
+
+const sumResources = (totals: readonly HardwareResourceQuantities[]): HardwareResourceQuantities =>
+  buildHardwareResourceQuantities((name) => sum(totals, (total) => total[name]));
+
+const findRole = (totals: readonly RoleTotals[], {region, role}: RoleTotals) =>
+  totals.find((other) => other.region === region && other.role === role);
+
+/** VMs and instances count at their full size, except on new servers. A hybrid fleet lists only its hosts' VMs. */
+function listRoleTotals(plan: Plan): RoleTotals[] {
+  const {scenario, cost} = plan;
+  const lines = plan.bill.filter(
+    (line) =>
+      !isProvidedByManagedService(line, plan) &&
+      (scenario.priceBook !== "onprem" || getRegionPriceBookId(line.region, scenario) === "onprem")
+  );
+  const measure = (line: PlanBomLine): HardwareResourceQuantities => {
+    const objectTB = line.objectTB?.plan ?? 0;
+    const machines = cost?.hosts.length ? undefined : findMachines(plan, line.id);
+    const {vcpu, memoryGiB, storageGB} = machines
+      ? evaluateAsNumbers(() => sumProvisionedHardware([machines]))
+      : line.total;
+    const nodes = (machines?.count ?? line.nodes).plan;
+    return {
+      nodes,
+      vcpu: vcpu.plan,
+      memoryGiB: memoryGiB.plan,
+      storageGB: machines ? Math.round(storageGB.plan) : storageGB.plan,
+      objectTB
+    };
+  };
+  return flatRollup(
+    lines,
+    (same) => sumResources(same.map(measure)),
+    ({region}) => region,
+    ({role}) => role
+  ).map(([region, role, totals]) => ({region, hostRegion: getHostRegion(region, scenario), role, ...totals}));
+}
+
+/** Roles share a reservation, so its resources are compared by region instead of by role. */
+function takeLargerTotals(
+  earlier: readonly RoleTotals[],
+  later: readonly RoleTotals[],
+  isReserved: boolean
+): RoleTotals[] {
+  return [...earlier, ...later.filter((role) => !findRole(earlier, role))].map((role) => {
+    const [before, after] = [earlier, later].map((totals) =>
+      sumResources(
+        totals.filter((other) => (isReserved ? other.hostRegion === role.hostRegion : findRole([other], role)))
+      )
+    ) as [HardwareResourceQuantities, HardwareResourceQuantities];
+    const getLarger = (name: HardwareResourceName) =>
+      findRole(after[name] > before[name] ? later : earlier, role)?.[name] ?? 0;
+    return {...role, ...buildHardwareResourceQuantities(getLarger)};
   });
+}
+
+function listRoleChanges(before: readonly RoleTotals[], after: readonly RoleTotals[]): ReleasedPurchase["lines"] {
+  return after.flatMap((totals) => {
+    const change = compare(sumResources([findRole(before, totals) ?? []].flat()), sumResources([totals]));
+    const isChanged = hardwareResourceNames.some((name) => change.added[name] !== 0);
+    return isChanged ? {region: totals.region, role: totals.role, ...change} : [];
+  });
+}
+
+/** Adds the number of the purchase that provides the hardware for a change, or `null` if it needs none. */
+export function addPurchaseNumber<Change extends OrderDeadline>(
+  {month, date, orderBy, late, ...rest}: Change,
+  forecast: GrowthForecast
+): object {
+  const covering = findCoveringPurchase(forecast, month);
+  const purchase = covering === undefined ? null : listPurchaseMonths(forecast).indexOf(covering) + 1;
+  return {month, date, orderBy, late, purchase, ...rest};
 }
 
 function compare(

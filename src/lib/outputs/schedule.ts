@@ -1,18 +1,18 @@
 // Exports the order schedule as CSV, as a workbook sheet and as a terminal table.
 
-import type {ScheduleRow} from "../analyses/growth/schedule/schedule.js";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
 import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatDelta, formatNumber, formatPriceWithoutSymbol} from "../common/text/format.js";
 import {formatTerminalTable} from "../common/text/terminal.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** Returns a row's region, followed by the cloud region if that has a different name. */
-export function formatScheduleRegion({region, cloudRegion = region}: ScheduleRow): string {
+export function formatScheduleRegion({region, cloudRegion = region}: OrderItem): string {
   return cloudRegion === region ? region : `${region} (${cloudRegion})`;
 }
 
 /** Formats the price of one unit, such as "$14,700" for a server or "$1.25/month" for a vCPU. */
-export function formatScheduleUnitPrice({quantity, upfront, monthly}: ScheduleRow, currency: Currency): string {
+export function formatScheduleUnitPrice({quantity, upfront, monthly}: OrderItem, currency: Currency): string {
   const format = (usd: number) =>
     usd >= 100
       ? formatUsdInCurrency(usd, currency)
@@ -22,12 +22,12 @@ export function formatScheduleUnitPrice({quantity, upfront, monthly}: ScheduleRo
 }
 
 /** Formats a row's added quantity. Only units of measure are stated, because the item names what is counted. */
-export function formatScheduleQuantity({quantity, unit}: ScheduleRow): string {
+export function formatScheduleQuantity({quantity, unit}: OrderItem): string {
   return ["vCPU", "GiB", "TB"].includes(unit) ? `${formatDelta(quantity)} ${unit}` : formatDelta(quantity);
 }
 
 /** Defines the schedule's columns, with amounts converted to a currency. */
-export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDefinition<ScheduleRow> {
+export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDefinition<OrderItem> {
   const unitUpfront = `Unit price, upfront (${code})`;
   const upfront = `Upfront (${code})`;
   const unitMonthly = `Unit price, monthly (${code})`;
@@ -66,11 +66,11 @@ export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDef
   };
 }
 
-export function formatScheduleCsv(rows: readonly ScheduleRow[], currency: Currency): string {
+export function formatScheduleCsv(rows: readonly OrderItem[], currency: Currency): string {
   return formatSheetCsv(defineScheduleSheet(currency), rows);
 }
 
-export function formatScheduleTable(rows: readonly ScheduleRow[], currency: Currency): string {
+export function formatScheduleTable(rows: readonly OrderItem[], currency: Currency): string {
   const hasRegions = new Set(rows.flatMap(({region}) => region || [])).size > 1;
   const formatAmount = (usd: number) => (usd ? formatUsdInCurrency(usd, currency) : "");
 

@@ -3,19 +3,19 @@
 import {buildBom} from "../analyses/bom/bom.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {buildActionPlan, formatActionWithDeadlineAndReason} from "../analyses/growth/actions.js";
+import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../analyses/growth/capacity-table.js";
 import {formatForecastDate} from "../analyses/growth/dates.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../analyses/growth/headroom/table.js";
 import {
   buildCashFlow,
   buildCostSummaryRows,
   type CostSummaryRow,
   type ForecastCostTotals
 } from "../analyses/growth/money.js";
+import {sumCapacity} from "../analyses/growth/orders/describe.js";
+import type {HostCapacity} from "../analyses/growth/orders/host-capacity.js";
+import {getOrder} from "../analyses/growth/orders/schedule.js";
 import {describeHardwareToReserveNow} from "../analyses/growth/reserve.js";
-import {sumCapacity} from "../analyses/growth/schedule/describe.js";
-import type {HostCapacity} from "../analyses/growth/schedule/host-capacity.js";
-import {buildOrderSchedule} from "../analyses/growth/schedule/schedule.js";
 import {
   type Currency,
   convertDollarAmountsInText,
@@ -148,7 +148,7 @@ export function formatHardwareToReserveNow(forecast: GrowthForecast): string | u
   if (!reserve) return undefined;
 
   const servers = forecast.money?.servers;
-  const firstOrder = buildOrderSchedule(forecast).filter(({order}) => order === 0);
+  const firstOrder = getOrder(forecast, 0);
   const hardware = servers ? formatCount(servers, "servers") : formatCapacity(sumCapacity(firstOrder));
   const place = forecast.money?.isHybrid ? " on premises" : "";
   return `Reserve now${place} (covers growth to ${reserve.until}): ${hardware}`;

@@ -5,7 +5,7 @@ import {type BomLine, buildBom} from "../analyses/bom/bom.js";
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {buildOrderSchedule} from "../analyses/growth/schedule/schedule.js";
+import {buildOrderSchedule} from "../analyses/growth/orders/schedule.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";

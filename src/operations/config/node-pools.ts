@@ -6,7 +6,7 @@ import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import type {BomComponentRole} from "../../lib/inputs/catalog/vocabulary.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../../lib/model/base/bill.js";
-import {findHardwareItem} from "../../lib/model/cost/line-items.js";
+import {findMachines} from "../../lib/model/cost/bom-costs.js";
 import {findPrometheusNodeRole} from "../../lib/model/nodes/pool-pods.js";
 import {buildMachineTemplateSizeFields} from "./clusters/machine-sizes.js";
 import {getSystemDiskSizeParameter, resolveInfrastructureProviderTemplates} from "./clusters/templates.js";
@@ -54,12 +54,12 @@ export const hasWorkerNodes = (context: ConfigGenerationInputs): boolean =>
 
 /** Returns one pool for each BOM line of the management cluster, followed by the pools for Thanos. */
 export function listNodePools(context: ConfigGenerationInputs): NodePool[] {
-  const {bill, scenario, lineItems, selectedClusterId} = context.plan;
+  const {bill, scenario, selectedClusterId} = context.plan;
   const lines = listLargestManagementClusterBomLines(context).filter(
     (line) => !scenario.managedControlPlane || isWorkerPool(line)
   );
   // With bare-metal nodes, Thanos shares servers and has no machines of its own.
-  const isPod = ({id}: PlanBomLine) => findHardwareItem(lineItems, id)?.machines?.item === "pod";
+  const isPod = ({id}: PlanBomLine) => findMachines(context.plan, id)?.item === "pod";
   // The scaling guide lists Prometheus as instances. Its Thanos sidecar runs in the same pod, so it gets no pool.
   const isService = (line: PlanBomLine) =>
     line.managementCluster === null
@@ -105,8 +105,8 @@ export function buildPoolPlacement(role: BomComponentRole): {tolerations: object
 }
 
 function buildNodePool(line: PlanBomLine, isTainted: boolean, context: ConfigGenerationInputs): NodePool {
-  const {lineItems, cost} = context.plan;
-  const provisioned = findHardwareItem(lineItems, line.id)?.machines;
+  const {cost} = context.plan;
+  const provisioned = findMachines(context.plan, line.id);
   const key = `node-role.kubernetes.io/${line.role}`;
   const count = (provisioned?.count ?? getNodeOrInstanceCount(line)).plan;
   return {
@@ -150,9 +150,9 @@ function chooseDisks(
   volumesGiB: number,
   context: ConfigGenerationInputs
 ): Pick<NodePool, "rootDisk" | "dataDisk"> {
-  const {lineItems, cost} = context.plan;
+  const {cost} = context.plan;
   const {disk, system} = cost?.fits.find(({lineId}) => lineId === line.id)?.chosen.plan ?? {};
-  const provisioned = findHardwareItem(lineItems, line.id)?.machines?.disk;
+  const provisioned = findMachines(context.plan, line.id)?.disk;
   const whole: NodeDisk = disk
     ? {sizeGiB: disk.sizeGiB, type: disk.volume, iops: disk.extraIops ? (provisioned?.iops ?? undefined) : undefined}
     : {sizeGiB: Math.ceil((provisioned?.sizeGiB ?? line.storageGB).plan)};

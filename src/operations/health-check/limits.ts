@@ -16,7 +16,7 @@ import {
   listPeakUsagePerCapacityLimit,
   pinCapacityLimitsToPlannedNodeSize
 } from "../../lib/model/base/limits.js";
-import {selectItems} from "../../lib/model/cost/line-items.js";
+import {findMachines} from "../../lib/model/cost/bom-costs.js";
 import {etcdQuotaAlertMBFormula, type ManagementClusterDemand} from "../../lib/model/demand/demand.js";
 import {findNumericPerformanceTarget, getPlanPathOfPerformanceTarget} from "../../lib/model/demand/targets.js";
 import type {NodeGroupCountAndSize} from "../../lib/model/evaluation/limit-check.js";
@@ -304,11 +304,12 @@ export function findReadingValueByQueryId(values: readonly HealthCheckQueryReadi
  * Returns the count and size of each group of nodes planned for a management cluster. If the plan is priced, these
  * describe the selected instances rather than the BOM's requirements.
  */
-export function listPlannedNodeGroups({lineItems}: TraceablePlan, managementCluster: string): NodeGroupCountAndSize[] {
-  const items = selectItems(lineItems, "hardware").filter(
-    ({required}) => required.managementCluster === managementCluster && required.instances === undefined
+export function listPlannedNodeGroups(plan: TraceablePlan, managementCluster: string): NodeGroupCountAndSize[] {
+  const lines = plan.bill.filter(
+    (line) => line.managementCluster === managementCluster && line.instances === undefined
   );
-  return items.map(({required: line, machines}) => {
+  return lines.map((line) => {
+    const machines = findMachines(plan, line.id);
     if (!machines) return line;
     const {count, vcpu, memoryGiB} = machines;
     return {...line, nodes: count, vcpu, memoryGiB};

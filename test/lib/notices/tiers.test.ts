@@ -1,4 +1,5 @@
 import {describe, expect, test} from "vitest";
+import {countManageableClusters} from "../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
 import {describeCostOfEnablingBomTier, describeHardwareChange} from "../../../src/lib/notices/tier-quote.js";
 import {listDisabledOptionalBomTiers, summarizeBomTiers} from "../../../src/lib/notices/tiers.js";
@@ -38,7 +39,7 @@ describe("the table of BOM tiers", () => {
     (platform) => {
       const input = {clusters: 20, platform, centraliseMetrics: true};
       const small = plan(input, onprem);
-      const full = plan({...input, clusters: small.capacity.clusters}, onprem);
+      const full = plan({...input, clusters: countManageableClusters(small)}, onprem);
       const announced = summarizeBomTiers(small, onprem).filter(({thresholdClusters}) => thresholdClusters !== null);
       const dedicated = full.bill.filter(({role}) => ["etcd", "observability", "controllers"].includes(role));
       expect(announced.map(({id}) => id)).toEqual(dedicated.map(({role}) => role));

@@ -2,6 +2,7 @@ import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
+import type {Plan} from "../../../src/lib/model/plan/plan.js";
 import {getPlanHardwareTotals, plan} from "../../../src/lib/model/plan/plan.js";
 import {buildPurchaseOrderRows, type PurchaseOrderRow} from "../../../src/lib/outputs/order.js";
 import {listReleasedPurchases} from "../../../src/lib/outputs/released-purchases.js";
@@ -58,7 +59,7 @@ describe("the order list on existing hosts", () => {
 
   test("covers the schedule if regions peak in different months", () => {
     const {rows, forecast} = buildOrder("clusters=1500&regions=a,b,c&centraliseMetrics=true");
-    const reserved = forecast.purchases[0]?.reserved?.after;
+    const reserved = listReleasedPurchases(forecast)[0]?.reserved?.after;
     expect(sumFirstOrder(rows).vcpu).toBeGreaterThanOrEqual(Number(reserved?.vcpu));
     expect(sumFirstOrder(rows).memoryGiB).toBeGreaterThanOrEqual(Number(reserved?.memoryGiB));
   });
@@ -71,13 +72,13 @@ describe("the order list on existing hosts", () => {
   test("covers the peak during a scale-out", () => {
     const {forecast} = buildOrder(RETAILER);
     const {month} = forecast.scaleOuts[0] ?? expect.fail("The fleet never scales out.");
-    const [before = 0, , balanced = 0] = forecast.months
-      .slice(month - 1)
-      .map(({plan}) => getPlanHardwareTotals(plan).vcpu.plan);
-    // The original management cluster keeps its size, next to a new one for half of the fleet.
-    const peak = before + balanced / 2;
-    const reserved = forecast.purchases.findLast((purchase) => purchase.month <= month)?.reserved?.after;
-    expect(peak).toBeGreaterThan(balanced);
+    const [before, during] = forecast.months.slice(month - 1).map(({plan}) => plan) as [Plan, Plan];
+    const countVcpu = (planned: Plan) => getPlanHardwareTotals(planned).vcpu.plan;
+    const added = sum(during.bill, ({managementCluster, total}) => (managementCluster === "mc2" ? total.vcpu.plan : 0));
+    // The original management cluster keeps its size, next to the new one.
+    const peak = countVcpu(before) + added;
+    const reserved = listReleasedPurchases(forecast).findLast((purchase) => purchase.month <= month)?.reserved?.after;
+    expect(added).toBeGreaterThan(0);
     expect(reserved?.vcpu).toBeGreaterThanOrEqual(peak);
   });
 });

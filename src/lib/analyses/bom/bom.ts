@@ -13,8 +13,9 @@ import {
   getBomTierContainingRole
 } from "../../inputs/tiers/registry.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
+import type {Expense} from "../../model/cost/bom-costs.js";
+import {findLineCost, findMachines, listExpenses} from "../../model/cost/bom-costs.js";
 import {computeDiskPerVmGiB} from "../../model/cost/disk-size.js";
-import {type HardwareItem, selectItems} from "../../model/cost/line-items.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import type {PoolViolation} from "../../model/evaluation/violations.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
@@ -108,17 +109,15 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     );
 
   const shortfalls = findPoolShortfalls(plan);
-  const hardware = selectItems(plan.lineItems, "hardware").map(
+  const hardware = plan.bill.map(
     (item): BomLine => ({
       ...describeLine(item, plan),
-      ...toBomCosts(item.cost),
+      ...toBomCosts(findLineCost(plan, item.id)),
       ...(shortfalls.has(item.id) && {shortfall: describePoolShortfall(shortfalls.get(item.id) as PoolViolation)}),
-      prerequisites: [...listVmManagersForBomLine(item.id, plan), ...listPrerequisiteNames(item.required)]
+      prerequisites: [...listVmManagersForBomLine(item.id, plan), ...listPrerequisiteNames(item)]
     })
   );
-  const others = selectItems(plan.lineItems, "expense").map(({id, name, cost}) =>
-    createCostOnlyLine(id, name, toBomCosts(cost))
-  );
+  const others = listExpenses(plan.cost).map(({id, name, ...cost}) => createCostOnlyLine(id, name, toBomCosts(cost)));
   if (addedPurchase)
     others.push({
       ...createCostOnlyLine(PREPURCHASED_HARDWARE_BOM_LINE_ID, addedPurchase.name, {
@@ -154,11 +153,12 @@ export function getBomTierName(tier: BomTierId): string {
   return getBomTier(tier).name;
 }
 
-function toBomCosts(cost: HardwareItem["cost"]): BomCosts {
+function toBomCosts(cost: Omit<Expense, "id" | "name"> | undefined): BomCosts {
   return {upfront: cost?.atStart?.plan ?? 0, monthly: cost?.eachMonth.plan ?? 0, amortized: cost?.month.plan ?? 0};
 }
 
-function describeLine({required: line, machines}: HardwareItem, plan: Plan): Omit<BomLine, BomCostColumnKey> {
+function describeLine(line: PlanBomLine, plan: Plan): Omit<BomLine, BomCostColumnKey> {
+  const machines = findMachines(plan, line.id);
   const hasTargets = !isProvidedByManagedService(line, plan);
   return {
     id: line.id,

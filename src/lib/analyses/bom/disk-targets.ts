@@ -6,8 +6,8 @@ import type {RecommendedControlPlaneSettingRow} from "../../inputs/catalog/schem
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
+import {findMachines} from "../../model/cost/bom-costs.js";
 import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
-import {findHardwareItem} from "../../model/cost/line-items.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {type BomTierId, buildBom} from "./bom.js";
 import {getBomLineName} from "./groups.js";
@@ -25,16 +25,15 @@ export interface DiskRequirement {
 /** Lists the disks to order, with one entry per component and disk specification. Stateless components are left out. */
 export function listDiskRequirements(plan: Plan): DiskRequirement[] {
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskRequirement[] => {
-    const item = findHardwareItem(plan.lineItems, bomLine.id);
-    if (!item) return [];
+    const line = plan.bill.find(({id}) => id === bomLine.id);
+    if (!line) return [];
 
-    const {required: line} = item;
-    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, item.id));
+    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, line.id));
     if (!sizeGiB || !line.storageGB.high) return [];
     return [{line, name: getBomLineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
   });
 
-  const getInstanceType = ({id}: PlanBomLine) => findHardwareItem(plan.lineItems, id)?.machines?.item;
+  const getInstanceType = ({id}: PlanBomLine) => findMachines(plan, id)?.item;
   const specification = ({name, sizeGiB, line}: DiskRequirement) =>
     JSON.stringify([
       name,
@@ -55,8 +54,8 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
  * Returns the unrounded size in GiB of one VM's data disk, or of its boot disk if it has no data disk. Returns 0 if the
  * BOM line has neither.
  */
-export function getRequiredDiskGiB({lineItems}: Plan, lineId: string): number {
-  const vm = findHardwareItem(lineItems, lineId)?.machines;
+export function getRequiredDiskGiB(plan: Plan, lineId: string): number {
+  const vm = findMachines(plan, lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }
 

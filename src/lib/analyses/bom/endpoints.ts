@@ -4,8 +4,9 @@ import {groups} from "d3-array";
 import {exactCostSumFormula, sumValues} from "../../common/engine/common-formulas.js";
 import {evaluateAsNumbers, figure, labelValueWithPlanSection, type ModelValue} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {TraceableBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
-import {selectItems, type TraceableHardwareItem} from "../../model/cost/line-items.js";
+import {findMachines} from "../../model/cost/bom-costs.js";
 import {listNetworkEndpoints} from "../../model/cost/network-endpoints.js";
 import {createPricingContext, getRegionPricing} from "../../model/cost/pricing.js";
 import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
@@ -39,24 +40,26 @@ export function traceEndpointRows(plan: TraceablePlan, catalog: Catalog): Endpoi
   const pricing = createPricingContext(plan.scenario, catalog);
   if (!pricing) return [];
 
-  const listEndpoints = ({id: lineId, required, charges}: TraceableHardwareItem) =>
+  const listEndpoints = (required: TraceableBomLine) =>
     listNetworkEndpoints(required, plan, getRegionPricing(required.region, pricing)).map(
       ({id, item, purpose, count}) => ({
         item,
         purpose,
-        count: labelValueWithPlanSection(lineId, count),
-        costs: charges.flatMap(({line}) => (line.id.startsWith(`${lineId}/${id}`) ? line.month.plan : []))
+        count: labelValueWithPlanSection(required.id, count),
+        costs: (plan.cost?.lines ?? []).flatMap((line) =>
+          line.id.startsWith(`${required.id}/${id}`) ? line.month.plan : []
+        )
       })
     );
-  const listNodeAddresses = ({id, machines}: TraceableHardwareItem) =>
-    machines && machines.item !== "pod"
+  const listNodeAddresses = ({id}: TraceableBomLine) => {
+    const machines = findMachines(plan, id);
+    return machines && machines.item !== "pod"
       ? {item: "private-address" as const, purpose: "Nodes", count: labelValueWithPlanSection(id, machines.count.plan)}
       : [];
+  };
 
   return plan.scenario.regions.flatMap(({name: region}, index) => {
-    const items = selectItems(plan.lineItems, "hardware").filter(
-      ({required}) => getHostRegion(required.region, plan.scenario) === region
-    );
+    const items = plan.bill.filter((required) => getHostRegion(required.region, plan.scenario) === region);
     const addresses = items.flatMap(listNodeAddresses).map((address) => ({...address, costs: []}));
     const endpoints = [...items.flatMap(listEndpoints), ...addresses];
 

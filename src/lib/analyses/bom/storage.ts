@@ -8,8 +8,8 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {TraceableBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
+import {findMachines} from "../../model/cost/bom-costs.js";
 import {DISK_SIZE_INCREMENT_GIB} from "../../model/cost/disk-size.js";
-import {selectItems, type TraceableHardwareItem} from "../../model/cost/line-items.js";
 import {createPricingContext, getRegionPricing, type PricingContext} from "../../model/cost/pricing.js";
 import {estimateBucketRequests} from "../../model/cost/services.js";
 import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
@@ -60,17 +60,16 @@ export function listStorageRows(plan: Plan, catalog: Catalog): StorageRow[] {
 export function traceStorageRows(plan: TraceablePlan, catalog: Catalog): StorageRow<ModelValue>[] {
   const pricing = createPricingContext(plan.scenario, catalog);
   if (!pricing) return [];
-  const items = selectItems(plan.lineItems, "hardware");
 
   return plan.scenario.regions.flatMap(({name: region}, index) => {
-    const local = items.filter(({required}) => getHostRegion(required.region, plan.scenario) === region);
+    const local = plan.bill.filter((required) => getHostRegion(required.region, plan.scenario) === region);
     const disks = sort(
       local.flatMap((item) => listDisks(item, plan, getRegionPricing(region, pricing))),
       ({storageClass}) => storageClass
     );
     const rows = [
       ...groups(disks, getClassKey).map(([id, matching]) => ({...sumDisks(matching), id})),
-      ...local.flatMap(({required}) => describeBucket(required, plan, getRegionPricing(region, pricing)) ?? [])
+      ...local.flatMap((required) => describeBucket(required, plan, getRegionPricing(region, pricing)) ?? [])
     ];
     return rows.map((row) => ({...row, id: `region${index + 1}-${row.id}`, region}));
   });
@@ -95,11 +94,8 @@ const orderableSizeFormula = formula(
   `floor(log2({required GiB})) < log2({required GiB}) ? ${DISK_SIZE_INCREMENT_GIB} × ceil({required GiB} / ${DISK_SIZE_INCREMENT_GIB}) : {required GiB}`
 );
 
-function listDisks(
-  {required: line, machines}: TraceableHardwareItem,
-  plan: TraceablePlan,
-  pricing: PricingContext
-): Disks[] {
+function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: PricingContext): Disks[] {
+  const machines = findMachines(plan, line.id);
   if (!machines) return [];
   const {disk, systemDisk} = machines;
   const count = machines.count.plan;

@@ -3,7 +3,7 @@
 import {findRowById} from "../../inputs/catalog/lookup.js";
 import type {InstanceTypeRow, VolumeTypeRow} from "../../inputs/catalog/price-schemas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {findHardwareItem} from "../../model/cost/line-items.js";
+import {findMachines} from "../../model/cost/bom-costs.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {Plan} from "../../model/plan/plan.js";
 
@@ -28,7 +28,7 @@ export function findCloudDiskPerformance(
   catalog: Catalog,
   lineId: string
 ): CloudDiskPerformance | undefined {
-  const machines = findHardwareItem(plan.lineItems, lineId)?.machines;
+  const machines = findMachines(plan, lineId);
   const {prices} = getRegionCatalog(machines?.region ?? "", plan.scenario, catalog);
   const instance = prices?.shapes.find((shape) => shape.instance === machines?.item);
   if (!prices || !instance || !machines?.disk) return undefined;

@@ -8,7 +8,8 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {bomLineRoleIds} from "../../inputs/catalog/vocabulary.js";
 import {type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
 import {getOptionLabel} from "../../inputs/scenario/link.js";
-import type {Notice} from "../../model/base/bill.js";
+import type {HardwareResourceName, Notice} from "../../model/base/bill.js";
+import {hardwareResourceNames} from "../../model/base/bill.js";
 import {FLEET_WIDE_COST_GROUP_ID, type PlanCostBreakdown, roundPreservingTotal} from "../../model/cost/cost.js";
 import {fleetWideCostCategories} from "../../model/cost/pricing.js";
 import {hardwareTotalLabels} from "../../model/cost/purchase-summary.js";
@@ -20,8 +21,7 @@ import {createNotice} from "../../notices/notice.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
 import {type FailureAnalysisRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
-import type {ExportedGrowthForecast} from "../growth/actions.js";
-import {type HardwareResourceName, hardwareResourceNames} from "../growth/inventory.js";
+import type {ExportedGrowthForecast} from "../growth/exported-forecast.js";
 import {computeDepreciationInWholeUsd, type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
 import {
   type EvaluatedManagementLayout,

@@ -13,7 +13,9 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {Notice} from "../../model/base/bill.js";
 import {listUnmodeledCosts} from "../../model/cost/cost.js";
-import {findSmallestFleetOverCapacity, getPlanOutgrownLabel} from "../../model/plan/capacity.js";
+import {isWorkable} from "../../model/evaluation/violations.js";
+import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
+import {countManageableClusters, countNextManagementClusters} from "../../model/plan/capacity.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
 import {formatPriceDateRange, listEstimatedCostLines} from "../../notices/cost-notices.js";
 import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
@@ -34,7 +36,7 @@ import {buildActionPlan, formatActionWithDeadlineAndReason} from "../growth/acti
 import {formatForecastDate} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
-import {explainWhyLayoutIsRuledOut, isLayoutViable} from "../layout/layouts.js";
+import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
 import {findRequirementMisses} from "../search/requirements.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
@@ -165,13 +167,17 @@ const evaluate = memoize((plan: Plan, catalog: Catalog, today: string): Evaluati
     managedAfter: worst.filter(recoversWithoutRestore).map(({scope}) => scope),
     losses: Object.fromEntries(worst.map((row) => [row.scope, formatFailureSummary(row, catalog)])),
     lasts: describeCapacity(plan, catalog),
-    next: getPlanOutgrownLabel(findSmallestFleetOverCapacity(plan), plan)
+    next:
+      countManageableClusters(plan) < MAX_WORKLOAD_CLUSTERS &&
+      countNextManagementClusters(plan) <= plan.management.clusters
+        ? "Capacity exceeded"
+        : "Next management cluster"
   };
 });
 
 function describeCapacity(plan: Plan, catalog: Catalog): string {
-  const {clusters} = findSmallestFleetOverCapacity(plan) ?? {};
-  if (clusters === undefined) return formatMessage(catalog, "memo-lasts/beyond");
+  const clusters = countManageableClusters(plan) + 1;
+  if (clusters > MAX_WORKLOAD_CLUSTERS) return formatMessage(catalog, "memo-lasts/beyond");
   return formatMessage(catalog, `memo-lasts/${clusters > plan.scenario.clusters ? "at" : "now"}`, {clusters});
 }
 
@@ -295,7 +301,8 @@ function buildOptionParams(option: AnalyzedCandidatePlan, currency: Currency, ca
   };
 }
 
-const findFirstInfeasibleMonth = ({months}: GrowthForecast) => months.find(({plan}) => !isLayoutViable(plan));
+const findFirstInfeasibleMonth = ({months}: GrowthForecast) =>
+  months.find(({plan}) => !isWorkable(plan.evaluation.verdict));
 
 function suggestFeasible(feasible: readonly AnalyzedCandidatePlan[], currency: Currency, catalog: Catalog): string {
   const lasting = feasible.filter(({forecast}) => !findFirstInfeasibleMonth(forecast));

@@ -16,11 +16,12 @@ import {
   listPeakUsagePerCapacityLimit
 } from "../../model/base/limits.js";
 import type {TraceableProvisionedHardware} from "../../model/cost/purchase-summary.js";
-import type {ManagementPlaneCapacity} from "../../model/fleet/management-headroom.js";
 import type {Plan, PlanInternals, TraceablePlan} from "../../model/plan/values.js";
 import {listNotices} from "../../notices/plan-notices.js";
+import type {ManagementPlaneCapacity} from "./released-room.js";
+import {describeManagementPlaneCapacity} from "./released-room.js";
 
-type RenamedKey = "provisioned" | "capacity" | "publishedSizes";
+type RenamedKey = "provisioned" | "publishedSizes";
 
 export interface TraceablePlanV2 extends Omit<TraceablePlan, keyof PlanInternals | RenamedKey> {
   /**
@@ -60,7 +61,7 @@ export function toPlanV2(plan: TraceablePlan, catalog: Catalog): TraceablePlanV2
       poolLoads: () => plan.poolLoads,
       binding: () => plan.binding,
       needed: () => plan.needed,
-      room: () => plan.capacity,
+      room: () => describeManagementPlaneCapacity(plan),
       targets: () => plan.targets,
       ladder: () => ({...plan.publishedSizes, largestManagementCluster: plan.selectedClusterId}),
       quotas: () => plan.quotas,

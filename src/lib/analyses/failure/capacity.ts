@@ -22,8 +22,9 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {countNodesAndInstances, type TraceableBomLine} from "../../model/base/bill.js";
 import {formatLimitUsage, toNumericLimitUsage} from "../../model/base/limits.js";
-import {selectItems, type TraceableHardwareItem} from "../../model/cost/line-items.js";
+import {findLineCost, findMachines} from "../../model/cost/bom-costs.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../../model/cost/purchase-summary.js";
+import {measureHosts} from "../../model/evaluation/host-usage.js";
 import {keepsZoneReserve} from "../../model/placement/failover-policy.js";
 import {isProvidedByManagedService, type TraceablePlan} from "../../model/plan/plan.js";
 import {getZonesPerRegion} from "./losses.js";
@@ -88,18 +89,19 @@ export function computeFailoverHardwareShortfall(
   lostRegion: string | undefined
 ): HardwareShortfall {
   // Workload VMs stay with their Prism Central or vCenter unless their region is lost.
-  const isAffected = ({required}: TraceableHardwareItem) => required.role !== "vm-manager" || lostRegion !== undefined;
-  const required = selectItems(after.lineItems, "hardware").filter(isAffected);
-  const surviving = selectItems(before.lineItems, "hardware").filter(
-    (item) => isAffected(item) && !isGone(item.required)
-  );
+  const isAffected = ({role}: TraceableBomLine) => role !== "vm-manager" || lostRegion !== undefined;
+  const required = after.bill.filter(isAffected);
+  const surviving = before.bill.filter((item) => isAffected(item) && !isGone(item));
   const isPriced = before.cost !== undefined && after.cost !== undefined;
-  const fitsOnRemainingServers = areRemainingServersEnough(before, after, lostRegion);
+  const servers = before.design.hosts.filter(({kind, region}) => kind === "servers" && region !== lostRegion);
+  const fitsOnRemainingServers =
+    servers.length > 0 &&
+    !measureHosts({hosted: after.design.hosted, hosts: servers}).some(({isExceeded}) => isExceeded);
 
   const byRole = Array.from(
-    group(required, (item) => item.required.role),
+    group(required, (item) => item.role),
     ([role, needed]): NodeRoleHardwareShortfall => {
-      const remaining = surviving.filter((item) => item.required.role === role);
+      const remaining = surviving.filter((item) => item.role === role);
       const shortfall = (amount: Amount, unit: string) => {
         if (amount === "month" && fitsOnRemainingServers)
           return createValueCitingScenarioField("priceBook", "Fits on the remaining servers", unit, 0);
@@ -112,10 +114,10 @@ export function computeFailoverHardwareShortfall(
   );
 
   const lacking = new Set(byRole.filter((role) => hasHardwareShortfall(role)).map(({role}) => role));
-  const changes = (items: readonly TraceableHardwareItem[], plan: TraceablePlan, sign: number) =>
+  const changes = (items: readonly TraceableBomLine[], plan: TraceablePlan, sign: number) =>
     items.flatMap((item) =>
-      lacking.has(item.required.role)
-        ? toInstanceChanges(item, sign * toNumberBranchingOnSamples(getItemAmount("nodes", item, plan)))
+      lacking.has(item.role)
+        ? toInstanceChanges(item, plan, sign * toNumberBranchingOnSamples(getItemAmount("nodes", item, plan)))
         : []
     );
   return sumHardwareShortfalls(byRole, [...changes(required, after, 1), ...changes(surviving, before, -1)], isPriced);
@@ -127,48 +129,31 @@ export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: StandbyHardwareTo
 }
 
 /**
- * Returns whether each surviving region already has enough physical servers for the plan after failover (`after`). It
- * is false if that plan has no servers, as in a cloud.
- */
-function areRemainingServersEnough(
-  before: TraceablePlan,
-  after: TraceablePlan,
-  lostRegion: string | undefined
-): boolean {
-  const existing = before.cost?.hosts ?? [];
-  const needed = after.cost?.hosts ?? [];
-  if (!needed.length) return false;
-
-  const inRegion = (name: string) => existing.find(({region}) => region === name)?.hosts.plan ?? 0;
-  return needed.every(({region, hosts}) => region !== lostRegion && hosts.plan <= inRegion(region));
-}
-
-/**
  * Computes the hardware that the management plane lacks after a zone failure. Each BOM line is sized to lose one node
  * (N+1), so its shortfall is the number of its nodes in the zone minus one. A pool that is sized for the zone lacks none.
  */
 export function computeZoneFailureShortfall(region: string, plan: TraceablePlan, catalog: Catalog): HardwareShortfall {
   const machines: InstanceCountChange[] = [];
   const hasZoneReserve = keepsZoneReserve(plan.scenario) && !plan.evaluation.violations.pools.length;
-  const inRegion = selectItems(plan.lineItems, "hardware").filter(
-    ({required}) => runsInRegion(required, region, plan.scenario) && !(hasZoneReserve && required.managementCluster)
+  const inRegion = plan.bill.filter(
+    (required) => runsInRegion(required, region, plan.scenario) && !(hasZoneReserve && required.managementCluster)
   );
   const lacking = inRegion.flatMap((item): NodeRoleHardwareShortfall[] => {
     const nodes = getItemAmount("nodes", item, plan);
-    const lost = figure(`Nodes lost beyond N+1: ${item.required.role}`, "nodes")`
+    const lost = figure(`Nodes lost beyond N+1: ${item.role}`, "nodes")`
       max(0, ceil({nodes}${nodes} / {zones}${getZonesPerRegion(catalog)}) − 1)`;
     if (toNumberBranchingOnSamples(lost) === 0) return [];
 
-    machines.push(...toInstanceChanges(item, toNumberBranchingOnSamples(lost)));
+    machines.push(...toInstanceChanges(item, plan, toNumberBranchingOnSamples(lost)));
     const shortfall = (amount: Amount, unit: string) => {
       if (amount === "nodes") return lost;
       const perNode = figure("Per node", unit, fractionOfTotalFormula, getItemAmount(amount, item, plan), nodes);
-      const missing = `Shortfall: ${item.required.role}`;
+      const missing = `Shortfall: ${item.role}`;
       return amount === "month"
         ? figure(missing, unit, priceTimesQuantityFormula, perNode, lost)
         : figure(missing, unit, productFormula, lost, perNode);
     };
-    return [{role: item.required.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
+    return [{role: item.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
   });
   return sumHardwareShortfalls(lacking, machines, plan.cost !== undefined);
 }
@@ -177,14 +162,16 @@ export function computeZoneFailureShortfall(region: string, plan: TraceablePlan,
  * Returns one total of a BOM line: its nodes, vCPU, memory (GiB) or cost (USD per month). Hardware is counted as
  * provisioned, or as required if the plan has no prices. A cloud-managed control plane has no hardware.
  */
-function getItemAmount(amount: Amount, item: TraceableHardwareItem, plan: TraceablePlan): ModelValue {
-  const {required: line} = item;
+function getItemAmount(amount: Amount, line: TraceableBomLine, plan: TraceablePlan): ModelValue {
   const unit = units[amount];
   if (amount === "month")
-    return item.cost?.month.plan ?? createValueCitingScenarioField("prices", `No price for ${line.id}`, unit, 0);
+    return (
+      findLineCost(plan, line.id)?.month.plan ??
+      createValueCitingScenarioField("prices", `No price for ${line.id}`, unit, 0)
+    );
   if (isProvidedByManagedService(line, plan))
     return createValueCitingScenarioField("managedControlPlane", "Managed by the cloud provider", unit, 0);
-  const {machines} = item;
+  const machines = findMachines(plan, line.id);
   if (amount === "nodes") return (machines?.count ?? countNodesAndInstances(line)).plan;
   return machines
     ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, machines.count.plan, machines[amount].plan)
@@ -195,7 +182,8 @@ function getItemAmount(amount: Amount, item: TraceableHardwareItem, plan: Tracea
  * Returns a one-item list that records adding `added` cloud instances of a BOM line's instance type. The list is empty
  * if the line has no instance type: on premises, on a managed service, or without prices.
  */
-function toInstanceChanges({machines}: TraceableHardwareItem, added: number): InstanceCountChange[] {
+function toInstanceChanges({id}: TraceableBomLine, plan: TraceablePlan, added: number): InstanceCountChange[] {
+  const machines = findMachines(plan, id);
   return !machines || machines.hosts ? [] : [{item: machines.item, added}];
 }
 

@@ -24,6 +24,7 @@ import {getMachineProvisioningSpeed} from "../../model/demand/controllers.js";
 import type {TraceableManagementClusterDemand} from "../../model/demand/demand.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
 import type {Design} from "../../model/design/design.js";
+import {findServerModel} from "../../model/design/hosts.js";
 import {exceedsHardLimit} from "../../model/evaluation/violations.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import {estimateManagementRecoveryMinutes, needsSeparatePlatformRestore} from "../../model/placement/recovery-time.js";
@@ -264,7 +265,7 @@ function computeAftermath(loss: TraceableFailureBlastRadius, plan: TraceablePlan
   const constraints = {
     deployed: {...design, subfleets: survivors},
     placement: isRebuilt ? design.subfleets : survivors,
-    serverModel: design.servers[0]?.model
+    serverModel: findServerModel(design.hosts)
   };
   // The failure uses up the reserve, so the survivors need not keep another.
   const withoutReserve = next && ({...next, survive: "none", failoverReserve: "none"} as const);

@@ -1,168 +1,39 @@
-// Turns a growth forecast into the action plan, which says what to order or change and by when, and into the monthly
-// outlook of hardware and cost.
+// Turns a forecast's orders and shortages into the action plan, which says what to order or change and by when.
 
-import {ascending, groups, least, max, min, rollups, sort, sum} from "d3-array";
-import {defineLazyProperties} from "../../common/engine/value.js";
+import {ascending, least, max} from "d3-array";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
-import {
-  checkExistingHostCapacity,
-  type ExistingHostCapacityCheck,
-  hasExistingHostInventory
-} from "../../model/cost/existing-hosts.js";
+import {measureHosts} from "../../model/evaluation/host-usage.js";
+import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import type {NodePoolResize} from "../../model/plan/existing-design.js";
+import {listNodePoolResizes, planInstalledNodes} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
+import type {ResourceKind} from "../../model/plan/resource-uses.js";
+import {limitKinds, toPoolUse} from "../../model/plan/resource-uses.js";
+import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
+import {namePoolResource} from "../../notices/resources.js";
 import {listOutgrownPools, type OutgrownPool} from "./chosen-pools.js";
-import {formatForecastDate} from "./dates.js";
-import {computeDeliveryDate, type OrderDeadline, specifiesGrowth} from "./fleet.js";
-import {forecastGrowth, type GrowthForecast} from "./forecast.js";
+import {formatForecastDate, isDueWithinOneMonth} from "./dates.js";
+import type {MonthlyFleetSize} from "./fleet.js";
+import {computeDeliveryDate, type OrderDeadline} from "./fleet.js";
+import type {GrowthForecast} from "./forecast.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
 import {isOutgrownBeforeDelivery} from "./headline.js";
-import {type CapacityShortage, getFleetCapacityCalculator} from "./headroom/search.js";
-import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./headroom/table.js";
-import {type GrowthForecastMonth, rentsInstances, roundToNearestCent, sumRentedAlongside} from "./inventory.js";
-import type {ForecastCostTotals} from "./money.js";
-import {getServerModel} from "./monthly-plans.js";
-import {computePurchaseDeadline, isDueWithinOneMonth, type ScheduledHardwarePurchase} from "./purchases.js";
+import {rentsInstances, sumRentedAlongside} from "./orders/cloud-resources.js";
+import {describeOrder, describeReservation, sumCapacity, sumQuantity} from "./orders/describe.js";
+import type {HostCapacity} from "./orders/host-capacity.js";
+import type {OrderItem} from "./orders/item.js";
+import {computePurchaseDeadline} from "./orders/ledger.js";
+import {findLastCoveredMonth, getOrder, isPurchase} from "./orders/schedule.js";
 import {describeRebalancing} from "./rebalancing.js";
-import {describeOrder, describeReservation} from "./schedule/describe.js";
-import {findFirstMonthOnPlannedHardware} from "./schedule/running-cluster.js";
-import {buildOrderSchedule, type ScheduleRow} from "./schedule/schedule.js";
-
-/** An amount of hardware in vCPU, GiB of memory and GB of disk. */
-export interface CpuMemoryDiskTotals {
-  readonly vcpu: number;
-  readonly memoryGiB: number;
-  readonly storageGB: number;
-}
-
-/** The fleet size, and the management plane's hardware and cost, in one month of a growth forecast. */
-export interface MonthlyHardwareAndCost {
-  /** The first day of the forecast month, as an ISO date in UTC. */
-  readonly date: string;
-  readonly clusters: number;
-  readonly machines: number;
-  readonly managementClusters: number;
-  /**
-   * The resources that the pods request, including headroom. It is `undefined` for plans sized by the NKP scaling
-   * guide.
-   */
-  readonly needed: Omit<CpuMemoryDiskTotals, "storageGB"> | undefined;
-  /** The total size of the nodes in the month's plan. */
-  readonly planned: CpuMemoryDiskTotals;
-  /**
-   * The hardware that is available. This is the first of these that applies: the free N+1 capacity of the hosts that
-   * the user listed, the running cluster's nodes, the reserved capacity, or the planned nodes.
-   */
-  readonly has: CpuMemoryDiskTotals;
-  /**
-   * The most utilized capacity limit, excluding those that a component flag can raise. Its `utilisation` is a ratio.
-   */
-  readonly limit: {readonly id: string; readonly label: string; readonly utilisation: number} | undefined;
-  /** The amortized cost of the month in USD, or `undefined` without prices. */
-  readonly usd: number | undefined;
-}
-
-/** The hardware and cost of a growing fleet, month by month up to the planning horizon. */
-export interface HardwareAndCostForecast {
-  readonly from: string;
-  readonly to: string;
-  /** The months from the start up to and including the planning horizon. */
-  readonly months: readonly MonthlyHardwareAndCost[];
-  /** The amortized cost in USD of each calendar year before the horizon. The list is empty without prices. */
-  readonly years: readonly {readonly year: number; readonly months: number; readonly usd: number}[];
-  /** The amortized cost in USD of all months before the horizon, or `undefined` without prices. */
-  readonly total: number | undefined;
-  /** The payments within the horizon, or `undefined` without prices. */
-  readonly money: ForecastCostTotals | undefined;
-  /**
-   * How the initial fleet fits on the existing hosts and when it outgrows them, or `undefined` if the user listed no
-   * hosts.
-   */
-  readonly hosts: (ExistingHostCapacityCheck & {readonly tooFewFrom: string | undefined}) | undefined;
-}
-
-/** Summarizes a forecast as the hardware and amortized cost of each month and year. */
-export function buildHardwareAndCostForecast(
-  {months, purchases, money}: Pick<GrowthForecast, "months" | "purchases" | "money">,
-  catalog: Catalog
-): HardwareAndCostForecast {
-  const reservedIn = ({fleet}: GrowthForecastMonth) =>
-    purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
-  const monthlyCosts = months
-    .slice(0, -1)
-    .flatMap(({fleet, cost}) => (cost ? {year: fleet.date.slice(0, 4), usd: cost.plan} : []));
-
-  return {
-    from: months[0]?.fleet.date ?? "",
-    to: months.at(-1)?.fleet.date ?? "",
-    months: months.map((month) => summarizeMonth(month, reservedIn(month), catalog)),
-    years: rollups(
-      monthlyCosts,
-      (yearMonths) => ({months: yearMonths.length, usd: roundToNearestCent(sum(yearMonths, ({usd}) => usd))}),
-      ({year}) => Number(year)
-    ).map(([year, sums]) => ({year, ...sums})),
-    total: months.at(-1)?.spent?.plan,
-    money,
-    hosts: forecastExistingHostFit(months, catalog)
-  };
-}
-
-function forecastExistingHostFit(
-  months: readonly GrowthForecastMonth[],
-  catalog: Catalog
-): HardwareAndCostForecast["hosts"] {
-  const now = months[0] && checkExistingHostCapacity(months[0].plan, catalog);
-  const full = now && months.find(({plan}) => !checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost);
-  return now && {...now, tooFewFrom: full?.fleet.date};
-}
-
-function summarizeMonth(
-  {fleet: {date, clusters, machines}, plan, cost}: GrowthForecastMonth,
-  reserved: CpuMemoryDiskTotals | undefined,
-  catalog: Catalog
-): MonthlyHardwareAndCost {
-  const {vcpu, memoryGiB, storageGB} = getPlanHardwareTotals(plan);
-  const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
-  const available = checkExistingHostCapacity(plan, catalog)?.free ?? sumExistingNodes(plan) ?? reserved ?? planned;
-  const rented = available === planned ? {vcpu: 0, memoryGiB: 0} : sumRentedAlongside(plan);
-  const fullest = plan.limits.find(({id}) => getCapacityLimitRow(id, catalog).remedy !== "flags");
-
-  return {
-    date,
-    clusters,
-    machines,
-    managementClusters: plan.management.clusters,
-    needed: sumRequestsWithHeadroom(plan),
-    planned,
-    has: {
-      vcpu: available.vcpu + rented.vcpu,
-      memoryGiB: available.memoryGiB + rented.memoryGiB,
-      storageGB: available.storageGB ?? planned.storageGB
-    },
-    limit: fullest && {id: fullest.id, label: fullest.label, utilisation: fullest.utilisation},
-    usd: cost?.plan
-  };
-}
-
-/** Returns the total size of a running management cluster's nodes, or `undefined` if the scenario has none. */
-function sumExistingNodes({scenario}: Plan) {
-  const pools = listExistingNodeGroups(scenario);
-  const total = (key: "vcpu" | "memoryGiB") => sum(pools, (pool) => pool.nodes * pool[key]);
-  return pools.length ? {vcpu: total("vcpu"), memoryGiB: total("memoryGiB"), storageGB: undefined} : undefined;
-}
-
-function sumRequestsWithHeadroom({platform, scenario: {headroomPercent}}: Plan): MonthlyHardwareAndCost["needed"] {
-  if (!platform) return undefined;
-  const withHeadroom = (key: "vcpu" | "memoryGiB") =>
-    platform.parts.reduce((sum, part) => sum + part[key].plan, 0) / (1 - headroomPercent / 100);
-  return {vcpu: withHeadroom("vcpu"), memoryGiB: withHeadroom("memoryGiB")};
-}
+import {type CapacityShortage, getRunway} from "./runway.js";
+import {getServerModel} from "./steps.js";
 
 /** The kinds of action that an action plan can contain. "version" occurs only in files from earlier releases. */
 export const actionPlanStepKinds = [
@@ -207,6 +78,10 @@ interface Task {
   readonly params: MessageParams;
   /** The resource or limit that runs out unless this task is done, if any. */
   readonly shortage?: CapacityShortage | undefined;
+  /** The ID of the resource that must grow, if the task has no `shortage`. */
+  readonly reason?: string | undefined;
+  /** The message that gives the reason, if it is not the one for `id`. */
+  readonly why?: string | undefined;
   readonly path?: string;
   /** Sentences to append to the reason, without a final period. */
   readonly note?: string;
@@ -215,34 +90,30 @@ interface Task {
 /** Returns the action plan for a forecast, the earliest deadline first. All pages and exports share this list. */
 export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): ActionPlanStep[] {
   const {scenario, start, today} = forecast.growth;
-  const {shortagesIn} = getFleetCapacityCalculator(forecast);
-  // The etcd quota comes first, because a full etcd rejects every other change.
-  const sortsAfterQuota = ({kind}: CapacityShortage) => kind !== "quota";
-  const shortages = sort(
-    forecast.months.flatMap((_, month) => shortagesIn(month)),
-    sortsAfterQuota
-  );
-
+  const {shortages} = getRunway(forecast);
   const isRunning = listExistingNodeGroups(scenario).length > 0;
-  const firstPlannedMonth = findFirstMonthOnPlannedHardware(forecast);
-  // Next to hardware on premises, later cloud instances and VMs need no action, so only the schedule lists them.
-  const isOnPremises = scenario.priceBook === "onprem";
-  const schedule = buildOrderSchedule(forecast).filter(
-    ({month, kind, cloudRegion}) =>
-      month >= firstPlannedMonth && kind !== "vm" && !(isOnPremises && cloudRegion !== undefined)
-  );
 
   const tasks = [
+    // The etcd quota comes first, because a full etcd rejects every other change.
+    ...shortages.filter(({kind}) => kind === "quota").map(etcdQuotaTask),
     ...(isRunning ? [] : [...initialOrderTasks(forecast), ...firstWorkerTasks(forecast)]),
-    ...shortages.flatMap((shortage) => shortageTasks(shortage, forecast, schedule)),
-    ...groups(schedule, ({order}) => order).flatMap(([, rows]) => orderTasks(rows, forecast)),
-    ...listOutgrownPools(forecast.months).map(poolTask),
+    ...shortages.flatMap((shortage) => unresolvedShortageTasks(shortage, forecast)),
+    ...forecast.months.flatMap((_, month) => [
+      ...scaleOutTasks(month, forecast),
+      ...nodeTasks(month, forecast),
+      ...orderTasks(month, forecast)
+    ]),
+    ...listOutgrownPools(forecast.months).map((pool) => poolTask(pool, forecast)),
     ...flagTasks(forecast),
     ...forecast.quotaWarnings.map(quotaTask)
   ];
 
-  const actions = tasks.map(({kind, id = kind, deadline: {date, orderBy, late}, params, shortage, path = "", note}) => {
-    const why = shortage ? describeCapacityShortage(shortage, catalog) : formatMessage(catalog, `reason/${id}`, params);
+  const actions = tasks.map((task) => {
+    const {kind, id = kind, params, shortage, path = "", note} = task;
+    const {date, orderBy, late} = task.deadline;
+    const why = shortage
+      ? describeCapacityShortage(shortage, catalog)
+      : formatMessage(catalog, `reason/${task.why ?? id}`, params);
     const isFirst = date === start && !shortage;
     const isOrdered =
       kind === "order" &&
@@ -262,7 +133,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
         arrival: delivery,
         isWaiting: isFirst && Boolean(delivery)
       }),
-      reason: shortage?.reason ?? "",
+      reason: shortage?.reason ?? task.reason ?? "",
       path
     };
   });
@@ -297,195 +168,196 @@ function initialOrderTasks(forecast: GrowthForecast): Task[] {
   const [now] = months;
   if (!now || !(rentsInstances(now.plan) || now.plan.cost?.fits.length)) return [];
   const {date, clusters} = now.fleet;
-  const rows = buildOrderSchedule(forecast).filter(
-    ({order, cloudRegion}) => order === 0 && (rentsInstances(now.plan) || cloudRegion !== undefined)
-  );
+  const rows = getOrder(forecast, 0).filter(({cloudRegion}) => cloudRegion !== undefined);
   const params = {what: describeOrder(rows, catalog) || "unpriced hardware", clusters};
   return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
 }
 
-/**
- * Returns the action plan steps that prevent a shortage, such as raising the etcd quota, resizing nodes or adding a
- * management cluster. Scheduled purchases and provider quota requests get their steps elsewhere.
- */
-function shortageTasks(shortage: CapacityShortage, forecast: GrowthForecast, schedule: readonly ScheduleRow[]): Task[] {
-  const {kind, month, date} = shortage;
-  const {growth, months, catalog} = forecast;
-  const {plan, fleet} = months[month] as GrowthForecastMonth;
-  const due = computePurchaseDeadline(fleet, growth);
-  const path = vcpuPathAt(month);
+function etcdQuotaTask(shortage: CapacityShortage): Task {
+  return {kind: "flags", id: "etcd-quota", deadline: withoutLeadTime(shortage.date), params: {}, shortage};
+}
 
-  if (kind === "quota")
-    return [{kind: "flags", id: "etcd-quota", deadline: withoutLeadTime(date), params: {}, shortage}];
-  if (kind === "account") return []; // A single increase request covers all provider quotas.
-  if (kind === "objects") return [{kind: "order", id: "objects", deadline: due, params: {}, shortage, path}];
-  if (kind === "limits") {
-    const params = {isSplit: getCapacityLimitRow(shortage.reason, catalog).remedy === "clusters"};
+/** Returns the step for a shortage that no order can prevent: a limit without a remedy, or hosts that are too small. */
+function unresolvedShortageTasks(shortage: CapacityShortage, forecast: GrowthForecast): Task[] {
+  const {kind, month, date, reason} = shortage;
+  const {growth, months, catalog} = forecast;
+  const {fleet, plan, design} = months[month] as GrowthForecastMonth;
+  if (
+    limitKinds.includes(kind) &&
+    plan.evaluation.violations.limits.some((limit) => "limit" in limit && limit.limit === reason)
+  ) {
+    const params = {isSplit: getCapacityLimitRow(reason, catalog).remedy === "clusters"};
     return [{kind: "limit", deadline: withoutLeadTime(date), params, shortage}];
   }
 
-  if (kind === "management") {
-    const added = forecast.scaleOuts.filter((scaleOut) => scaleOut.month === month);
-    const places = growth.scenario.regions.length > 1 && added.map(({region}) => region);
-    const isFirst = isOutgrownBeforeDelivery(shortage, forecast) && forecast.scaleOuts[0]?.month === month;
-    const totalClusters = plan.management.clusters;
-    const params = {
-      more: sum(added, ({from, to}) => to - from) || totalClusters - 1,
-      places,
-      all: totalClusters,
-      now: months[0]?.plan.management.clusters
-    };
-    const id = isFirst ? "first-management-clusters" : "management-clusters";
-    return [
-      {
-        kind: "management-clusters",
-        id,
-        deadline: withoutLeadTime(date),
-        params,
-        shortage,
-        note: isFirst ? "" : describeRebalancing(month, forecast),
-        path: `growth.${month}.management.clusters`
-      }
-    ];
-  }
-
-  const changes = getFleetCapacityCalculator(forecast).timelines.hardware.find(({since}) => since === month)?.changes;
-  if (changes)
-    return changes.map(({current: pool, what, resource: resourceId}): Task => {
-      const tier = pool.role === "worker" ? "platform" : pool.role;
-      const params = {
-        what,
-        machines: formatMessage(catalog, `machines/${tier}`),
-        resource: formatMessage(catalog, `own-hosts/${resourceId}`)
-      };
-      const isFirst = changes.length === 1 || shortage.reason === `machines/${tier}`;
-      return {
-        kind: "order",
-        id: "nodes",
-        deadline: withoutLeadTime(date),
-        params,
-        shortage: isFirst ? shortage : undefined
-      };
-    });
-
   const isTooSmall =
-    hasExistingHostInventory(growth.scenario) && !schedule.some((row) => row.month === month && row.kind === "server");
-  return isTooSmall ? [{kind: "order", id: "larger-hosts", deadline: due, params: {}, shortage, path}] : [];
+    kind === "hardware" &&
+    design.hosts[0]?.kind === "listed" &&
+    measureHosts(design).some(({isExceeded}) => isExceeded);
+  const deadline = computePurchaseDeadline(fleet, growth);
+  return isTooSmall
+    ? [{kind: "order", id: "larger-hosts", deadline, params: {}, shortage, path: vcpuPathAt(month)}]
+    : [];
 }
 
-/** Returns the purchase that an order makes, or `undefined` if it only renews, releases or enlarges volumes. */
-function findPurchaseForOrder(
-  rows: readonly ScheduleRow[],
-  forecast: GrowthForecast
-): ScheduledHardwarePurchase | undefined {
-  const {purchases, months, growth} = forecast;
-  const additions = rows.filter(({kind, quantity}) => quantity > 0 && !kindsWithoutStep.includes(kind));
-  const month = min(additions, (row) => row.month);
-  if (month === undefined) return undefined;
+const findPrevented = (month: number, kind: ResourceKind, forecast: GrowthForecast) =>
+  getRunway(forecast)
+    .listPrevented(month)
+    .find((shortage) => shortage.kind === kind);
 
-  // A running cluster starts on the planned hardware later than the forecast assumes.
-  const isDeferred = month > 0 && month === findFirstMonthOnPlannedHardware(forecast);
-  const purchase = isDeferred
-    ? purchases.findLast((candidate) => candidate.month <= month)
-    : purchases.find((candidate) => additions.some((row) => row.month === candidate.month));
-  const {fleet} = months[month] as GrowthForecastMonth;
-  return purchase && {...purchase, ...computePurchaseDeadline(fleet, growth)};
+function scaleOutTasks(month: number, forecast: GrowthForecast): Task[] {
+  const {growth, months} = forecast;
+  const added = getOrder(forecast, month).filter(({kind}) => kind === "management-cluster");
+  if (!added.length) return [];
+
+  const {plan, fleet} = months[month] as GrowthForecastMonth;
+  const isFirst = isOutgrownBeforeDelivery(month, forecast) && forecast.scaleOuts[0]?.month === month;
+  const params = {
+    more: sumQuantity(added, "management-cluster"),
+    places: growth.scenario.regions.length > 1 && added.map(({region}) => region),
+    all: plan.management.clusters,
+    now: months[0]?.plan.management.clusters
+  };
+  return [
+    {
+      kind: "management-clusters",
+      id: isFirst ? "first-management-clusters" : "management-clusters",
+      why: "management-clusters",
+      deadline: withoutLeadTime(fleet.date),
+      params,
+      shortage: findPrevented(month, "management", forecast),
+      note: isFirst || !month ? "" : describeRebalancing(month, forecast),
+      path: `growth.${month}.management.clusters`
+    }
+  ];
 }
 
-const kindsWithoutStep: readonly ScheduleRow["kind"][] = [
-  "renewal",
-  "volume",
-  "service",
-  "management-cluster",
-  "one-time"
-];
+/** Lists the resizes of a running management cluster's nodes in a month. */
+export function listNodeResizes(month: number, {months, catalog}: GrowthForecast): NodePoolResize[] {
+  const {plan, change} = months[month] as GrowthForecastMonth;
+  const before = month ? change && months[month - 1]?.plan : planInstalledNodes(plan);
+  return before ? listNodePoolResizes(before.design, plan.design, catalog) : [];
+}
+
+function nodeTasks(month: number, forecast: GrowthForecast): Task[] {
+  const {months, catalog} = forecast;
+  const resizes = listNodeResizes(month, forecast);
+  const deadline = withoutLeadTime((months[month] as GrowthForecastMonth).fleet.date);
+  return resizes.map(({current: {role}, what}) => {
+    const reason = `machines/${role === "worker" ? "platform" : role}`;
+    const prevented = findPrevented(month, "hardware", forecast);
+    const shortage = resizes.length === 1 || prevented?.reason === reason ? prevented : undefined;
+    return {kind: "order", id: "nodes", deadline, params: {what, machines: formatMessage(catalog, reason)}, shortage};
+  });
+}
 
 /**
- * Converts one order of the schedule to action plan steps, normally one. The first month gets two if it both reserves
- * capacity on existing hosts and orders more hosts.
+ * Converts a month's order to action plan steps, normally one. The first month gets two if it both reserves capacity on
+ * existing hosts and orders more hosts.
  */
-function orderTasks(rows: readonly ScheduleRow[], forecast: GrowthForecast): Task[] {
-  const purchase = findPurchaseForOrder(rows, forecast);
-  if (!purchase) return [];
-
-  const {month, reserved} = purchase;
+function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   const {growth, months, catalog} = forecast;
-  const shortages = getFleetCapacityCalculator(forecast).shortagesIn(month);
-  const buysServers = rows.some(({kind}) => kind === "server");
-  const {plan, fleet} = months[month] as GrowthForecastMonth;
+  const {plan, fleet, design, change} = months[month] as GrowthForecastMonth;
+  const hostKind = design.hosts[0]?.kind;
+  const isOnPremises = growth.scenario.priceBook === "onprem";
+  const order = getOrder(forecast, month).filter(
+    ({kind, cloudRegion, upfront, paidOn}) => kind !== "node" && !(isOnPremises && cloudRegion) && (!upfront || paidOn)
+  );
+  const isSeparateStorage = ({kind, specification}: OrderItem) =>
+    hostKind === "listed" && kind === "objectTB" && !specification;
+  const items = order.filter((item) => !isSeparateStorage(item));
 
-  const [first] = shortages;
-  const hardwareShortage = shortages.find(({kind}) => kind === "hardware");
-  const isForManagement = first?.kind === "management" && first.clusters >= (hardwareShortage?.clusters ?? 0);
-  const until = !month && forecast.money?.forGrowth && formatForecastDate(months[purchase.lastsTo]?.fleet.date ?? "");
-  const params = {
+  const deadline = computePurchaseDeadline(fleet, growth);
+  const path = vcpuPathAt(month);
+  const params = {what: describeOrder(order.filter(isSeparateStorage), catalog)};
+  const storage: Task[] = params.what
+    ? [{kind: "order", id: "objects", deadline, params, shortage: findPrevented(month, "objects", forecast), path}]
+    : [];
+  if (!items.some((item) => isPurchase(item, forecast))) return storage;
+
+  const lastCovered = findLastCoveredMonth(forecast, month);
+  const until = lastCovered.fleet.month > 0 && formatForecastDate(lastCovered.fleet.date);
+  const [shortage] = getRunway(forecast)
+    .listPrevented(month)
+    .filter(({kind}) => kind !== "objects");
+  const pool = change?.violation;
+  const shared = {
     clusters: fleet.clusters,
     date: formatForecastDate(fleet.date),
-    isKnown: hasExistingHostInventory(growth.scenario),
-    until
+    until: !month && Boolean(forecast.money?.forGrowth) && until,
+    ...(pool && namePoolResource(pool, catalog))
   };
-
-  const task = (kind: "order" | "reserve", what: string, shortage?: CapacityShortage): Task => {
-    const id = shortage || !month ? kind : "renewal";
-    const lacksEndDate = month ? shortage : !reserved && !until;
+  const task = (kind: "order" | "reserve", what: string): Task => {
     const replacesServers =
       month > 0 && getServerModel(plan) !== getServerModel((months[month - 1] as GrowthForecastMonth).plan);
-    const note = [
+    const lacksEndDate = month > 0 || (hostKind === "servers" && !shared.until);
+    const notes = [
       replacesServers && formatMessage(catalog, "reason/replacement"),
-      lacksEndDate && purchase.onHosts && describeCoverage(purchase, forecast)
-    ]
-      .filter(Boolean)
-      .join(". ");
-    return {kind, id, deadline: purchase, params: {...params, what}, shortage, note, path: vcpuPathAt(month)};
+      isOnPremises && lacksEndDate && describeCoverage(fleet, lastCovered.fleet, catalog)
+    ];
+    const laterCause = change?.cause === "scale-out" ? "management-clusters" : pool ? "grows" : "renewal";
+    return {
+      kind,
+      deadline,
+      params: {...shared, what},
+      shortage,
+      reason: pool && toPoolUse(pool).id,
+      why: month ? laterCause : undefined,
+      note: notes.filter(Boolean).join(". "),
+      path
+    };
   };
 
-  const shortage = isForManagement ? first : hardwareShortage;
-  const order = () => task("order", describeOrder(rows, catalog), shortage);
-  if (!reserved || (month && buysServers)) return [order()];
+  const buysServers = items.some(({kind}) => kind === "server");
+  const purchase = () => task("order", describeOrder(items, catalog));
+  if ((hostKind !== "reserved" && hostKind !== "listed") || (month && buysServers)) return [...storage, purchase()];
 
-  const what = describeReservation(rows, reserved.after.vcpu, catalog);
-  if (month) return [task("reserve", what, shortage)];
+  const total = sumCapacity(forecast.orders.filter((item) => item.month <= month));
+  const reservation = task("reserve", describeReservation(items, total.vcpu, catalog));
+  if (month) return [...storage, reservation];
 
-  const coveredUntil =
-    !params.isKnown && purchase.lastsTo > 0 && formatForecastDate(months[purchase.lastsTo]?.fleet.date ?? "");
-  const fits = checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost === true;
-  const growthWords = describeReservedGrowth(purchase, months);
-  const reservation: Task = {
-    ...task("reserve", what),
-    params: {...params, ...growthWords, what, lasts: coveredUntil, fits}
+  const details = {
+    ...describeReservedGrowth(total, plan, lastCovered.plan),
+    lasts: hostKind === "reserved" && until,
+    fits: checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost === true
   };
-  return buysServers ? [order(), reservation] : [reservation];
+  const first = {...reservation, shortage: undefined, params: {...reservation.params, ...details}};
+  return [...storage, ...(buysServers ? [purchase()] : []), first];
 }
 
 /**
  * Returns the numbers for a message that explains why more capacity is reserved than today's fleet needs: today's vCPU
  * and memory, and how many management clusters are added later. Returns `{}` if nothing extra is reserved.
  */
-function describeReservedGrowth(
-  {reserved, lastsTo}: ScheduledHardwarePurchase,
-  months: readonly GrowthForecastMonth[]
-): MessageParams {
-  const {plan} = months[0] as GrowthForecastMonth;
+function describeReservedGrowth(reserved: HostCapacity, plan: Plan, lastCovered: Plan): MessageParams {
   const totals = getPlanHardwareTotals(plan);
   const rented = sumRentedAlongside(plan);
   const vcpu = {plan: totals.vcpu.plan - rented.vcpu};
   const memoryGiB = {plan: totals.memoryGiB.plan - rented.memoryGiB};
-  if (!reserved || (reserved.after.vcpu <= vcpu.plan && reserved.after.memoryGiB <= memoryGiB.plan)) return {};
+  if (reserved.vcpu <= vcpu.plan && reserved.memoryGiB <= memoryGiB.plan) return {};
 
-  const added = (months[lastsTo] as GrowthForecastMonth).plan.management.clusters - plan.management.clusters;
+  const added = lastCovered.management.clusters - plan.management.clusters;
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, isHybrid: rented.vcpu > 0, laterManagers: Math.max(0, added)};
 }
 
 /** States how much growth a purchase covers. Returns "" if it covers none. */
-function describeCoverage({month, lastsTo}: ScheduledHardwarePurchase, {months, catalog}: GrowthForecast): string {
-  const {clusters, date} = (months[lastsTo] as GrowthForecastMonth).fleet;
-  if (clusters <= (months[month] as GrowthForecastMonth).fleet.clusters) return "";
-  return formatMessage(catalog, "reason/coverage", {clusters, date: formatForecastDate(date)});
+function describeCoverage(first: MonthlyFleetSize, {clusters, date}: MonthlyFleetSize, catalog: Catalog): string {
+  return clusters > first.clusters
+    ? formatMessage(catalog, "reason/coverage", {clusters, date: formatForecastDate(date)})
+    : "";
 }
 
 /** The order that provides the hardware is a step of its own, so this one has no lead time. */
-function poolTask({name, fleet: {month, date, clusters}, from, to}: OutgrownPool): Task {
-  const params = {name, from, to, clusters, date: formatForecastDate(date)};
+function poolTask(
+  {name, lineId, fleet: {month, date}, from, to}: OutgrownPool,
+  {months, catalog}: GrowthForecast
+): Task {
+  // The pool is enlarged with the step before it is full.
+  const {design} = (months[month - 1] as GrowthForecastMonth).plan;
+  const isFull = ({plan}: GrowthForecastMonth) =>
+    evaluateFleet(design, plan.scenario, catalog).violations.pools.some((pool) => pool.lineId === lineId);
+  const {fleet} = months.slice(month).find(isFull) ?? (months[month] as GrowthForecastMonth);
+  const params = {name, from, to, clusters: fleet.clusters, date: formatForecastDate(fleet.date)};
   return {kind: "order", id: "pool-outgrown", deadline: withoutLeadTime(date), params, path: vcpuPathAt(month)};
 }
 
@@ -525,32 +397,4 @@ function firstWorkerTasks({months}: GrowthForecast): Task[] {
       path: vcpuPathAt(month)
     }
   ];
-}
-
-/** The parts of a growth forecast that are included in an exported plan. */
-export interface ExportedGrowthForecast {
-  readonly outlook: HardwareAndCostForecast;
-  readonly actions: readonly ActionPlanStep[];
-  readonly capacity: RemainingCapacityForecast;
-}
-
-/**
- * Returns a scenario's monthly hardware and cost, action plan and remaining capacity, or `undefined` if it specifies no
- * growth.
- */
-export function buildExportedGrowthForecast(
-  scenario: Scenario,
-  catalog: Catalog,
-  today: string
-): ExportedGrowthForecast | undefined {
-  if (!specifiesGrowth(scenario)) return undefined;
-  const forecast = forecastGrowth(scenario, catalog, today);
-  return defineLazyProperties(
-    {},
-    {
-      outlook: () => buildHardwareAndCostForecast(forecast, catalog),
-      actions: () => buildActionPlan(forecast, catalog),
-      capacity: () => forecastRemainingCapacity(forecast)
-    }
-  );
 }

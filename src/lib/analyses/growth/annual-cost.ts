@@ -8,10 +8,9 @@ import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {computeExistingHostDepreciation} from "./depreciation.js";
 import {getFiscalPeriod} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
-import type {GrowthForecastMonth} from "./inventory.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
 import {computeDepreciationInWholeUsd, type ForecastCostTotals, findExtraHostPurchase} from "./money.js";
-import {describePaymentPeriod} from "./purchases.js";
-import {findPaymentDate, listMonthlyOrderItems} from "./schedule/monthly-items.js";
+import {describePaymentPeriod} from "./payments.js";
 
 /**
  * The IDs of the cost components that add up to the TCO. The "later" component covers servers and cloud commitments
@@ -49,14 +48,11 @@ export interface CostForecast {
  * Returns the cost of each fiscal year, or `undefined` without prices. The first year includes the upfront payment.
  */
 export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | undefined {
-  const {months, payments, money, catalog, growth} = forecast;
+  const {months, payments, money, growth} = forecast;
   if (!money) return undefined;
 
   const getYear = (date: string) => getFiscalPeriod(date, growth.scenario).year;
-  const ordersByYear = group(listMonthlyOrderItems(forecast), (item) => {
-    const date = findPaymentDate(item, forecast);
-    return date && getYear(date);
-  });
+  const ordersByYear = group(forecast.orders, ({paidOn, year}) => paidOn && year);
   const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => getYear(fleet.date)));
   const years = payments.slice(1).map((payment): FiscalYearCost => {
     const inYear = paidMonths.get(getYear(payment.from)) ?? [];
@@ -67,7 +63,7 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
       upfront: sum(orders, ({month, upfront}) => (month ? 0 : upfront)),
       later: sum(orders, ({month, upfront}) => (month ? upfront : 0)),
       recurring: payment.byMonth,
-      depreciation: sum(inYear, ({plan}) => computeExistingHostDepreciation(plan, catalog))
+      depreciation: sum(inYear, ({plan}) => computeExistingHostDepreciation(plan))
     };
   });
 

@@ -12,7 +12,7 @@ import type {BucketContents} from "../../model/design/design.js";
 import {isCalculatedMetricsBucket} from "../../model/fleet/carry-over.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import type {Plan} from "../../model/plan/values.js";
-import {roundToNearestCent} from "./inventory.js";
+import {roundToNearestCent} from "./prepayments.js";
 
 const DAYS_PER_MONTH = 365 / 12;
 

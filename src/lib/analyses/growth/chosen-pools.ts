@@ -4,13 +4,15 @@ import {pairs} from "d3-array";
 import {formatNumber} from "../../common/text/format.js";
 import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/base/bill.js";
+import {isOwnedPool} from "../../model/design/design.js";
 import type {MonthlyFleetSize} from "./fleet.js";
-import type {GrowthForecastMonth} from "./inventory.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
 
 /** A chosen pool that the forecast has to enlarge. */
 export interface OutgrownPool {
   readonly name: string;
-  /** The first month in which the pool is too small. */
+  readonly lineId: string;
+  /** The month in which the pool is enlarged. */
   readonly fleet: MonthlyFleetSize;
   /** The pool's hardware before and after it is enlarged, such as "5 × 8 vCPU, 32 GiB". */
   readonly from: string;
@@ -21,13 +23,13 @@ export interface OutgrownPool {
 export function listOutgrownPools(months: readonly GrowthForecastMonth[]): OutgrownPool[] {
   const byRole = new Map<string, OutgrownPool>();
   for (const [previous, {fleet, plan}] of pairs(months)) {
-    for (const before of previous.plan.bill.filter(({choice}) => choice)) {
+    for (const before of previous.plan.bill.filter((line) => line.choice && !isOwnedPool(line))) {
       const after = plan.bill.find(({id}) => id === before.id);
       if (!after || byRole.has(before.role) || !exceedsChoice(before, after)) continue;
 
       const showsDisk = before.choice?.diskGB !== undefined && after.storageGB.plan > before.storageGB.plan;
       const [from, to] = [describePool(before, showsDisk), describePool(after, showsDisk)];
-      byRole.set(before.role, {name: getBomRoleDisplayName(before.role), fleet, from, to});
+      byRole.set(before.role, {name: getBomRoleDisplayName(before.role), lineId: before.id, fleet, from, to});
     }
   }
   return [...byRole.values()];

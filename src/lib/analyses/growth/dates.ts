@@ -44,3 +44,6 @@ function toEpochMs(date: string): number {
 export function formatShortMonth(date: string): string {
   return formatForecastDate(date.slice(0, "2028-02-01".length)).replace(/^(\w{3})\w*/, "$1");
 }
+
+/** Returns whether a deadline is overdue or at most one month away. */
+export const isDueWithinOneMonth = (date: string, today: string): boolean => date <= addMonths(today, 1);

@@ -2,7 +2,6 @@
 
 import {sum} from "d3-array";
 import {formatPercent} from "../../common/text/format.js";
-import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
@@ -15,15 +14,17 @@ import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {
   describeNodePoolResize,
   findRequiredNodePoolResizes,
+  hasOwnedPools,
   type NodePoolResize
 } from "../../model/plan/existing-design.js";
 import type {Plan} from "../../model/plan/plan.js";
-import {formatForecastDate} from "./dates.js";
 import {
   computeCurrentRemainingCapacity,
   type RemainingCapacityForecast,
   type ResourceHeadroomRow
-} from "./headroom/table.js";
+} from "./capacity-table.js";
+import {formatForecastDate} from "./dates.js";
+import {describeEtcdQuotaAlarm, findRaisableEtcdQuota} from "./etcd-quota.js";
 
 /**
  * Describes two node configurations of a management cluster for comparison, such as "3 workers (8 vCPU, 32 GiB)" and "5
@@ -40,25 +41,6 @@ export function describeDifferingNodePools(
   const controlPlanes = describeBoth({workers: 0});
   const differing = [workers, controlPlanes].filter(([first, second]) => first !== second);
   return differing.length === 1 && differing[0]?.every(Boolean) ? differing[0] : describeBoth({});
-}
-
-/**
- * Returns etcd's usage against its current storage quota if the plan recommends a larger quota, or else `undefined`.
- */
-function findRaisableEtcdQuota({limits}: Plan): EvaluatedCapacityLimit["withoutFlags"] {
-  const {capacity = 0, withoutFlags} = limits.find(({id}) => id === "etcd-db") ?? {};
-  return withoutFlags && withoutFlags.capacity < capacity ? withoutFlags : undefined;
-}
-
-/**
- * Returns a warning if the etcd database is above the alarm threshold of its current storage quota and the plan
- * recommends a larger quota. Otherwise returns "". The warning ends with a space, so that it can precede other text.
- */
-export function describeEtcdQuotaAlarm(plan: Plan, catalog: Catalog): string {
-  const quota = findRaisableEtcdQuota(plan);
-  if (quota?.status !== "over") return "";
-  const share = (quota.utilisation * getModelParameterRow(catalog, "quota-alarm").value) / 100;
-  return `${formatMessage(catalog, "nodes/quota", {share: formatPercent(share)})} `;
 }
 
 /** How many workload clusters the nodes of a running management cluster support, and until when. */
@@ -82,8 +64,12 @@ export interface FleetSizeSupportedByExistingNodes {
 export function checkExistingNodeCapacity(
   plan: Plan,
   catalog: Catalog,
-  {rows}: RemainingCapacityForecast = computeCurrentRemainingCapacity(plan.scenario, catalog)
+  forecast?: RemainingCapacityForecast
 ): FleetSizeSupportedByExistingNodes {
+  // The question is about the nodes, even if the plan replaces them.
+  const {rows} =
+    (hasOwnedPools(plan) && forecast) ||
+    computeCurrentRemainingCapacity({...plan.scenario, basis: "demand", pools: []}, catalog);
   const quota = findRaisableEtcdQuota(plan) && rows.find(({id}) => id === "etcd-db");
   const bottleneck = rows.find((row) => row !== quota && row.clusters !== null);
   const clusters = bottleneck?.clusters ?? scenarioFields.clusters.max;
@@ -115,12 +101,12 @@ export function recommendNodeUpgrades(
   plan: Plan,
   limits: readonly EvaluatedCapacityLimit[],
   catalog: Catalog
-): Pick<NodePoolResize, "needed" | "what" | "why">[] {
+): (Pick<NodePoolResize, "needed" | "what"> & {readonly why: string})[] {
   const nodes = listExistingNodeGroups(plan.scenario);
   const changes = new Map(
-    findRequiredNodePoolResizes(nodes, plan, catalog).map(({needed, why, current: pool}) => [
+    findRequiredNodePoolResizes(plan).map(({needed, current: pool}) => [
       pool.role,
-      {current: pool, needed, why}
+      {current: pool, needed, why: formatMessage(catalog, "nodes/needed", {clusters: plan.scenario.clusters})}
     ])
   );
 

@@ -1,7 +1,7 @@
 // Forecasts a growing fleet month by month. It projects each month's fleet, plans it, derives the orders that the plans
 // require, and adds up the payments.
 
-import {greatest} from "d3-array";
+import {greatest, group, pairs} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
 import {defineLazyProperties, lazy} from "../../common/engine/value.js";
@@ -16,64 +16,54 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Explanation} from "../../model/base/explanation.js";
-import {type PlanCostBreakdown, sumOneTimeCosts} from "../../model/cost/cost.js";
+import {countManageableClusters} from "../../model/plan/capacity.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {buildQuotaActionRequiredNotice} from "../../notices/open-quotas.js";
 import {listNotices, listWarnings} from "../../notices/plan-notices.js";
 import {explain} from "../explain/explain.js";
+import type {BucketFillCurve} from "./bucket-fill.js";
 import {createBucketFillCurve, priceUnbilledStorage} from "./bucket-fill.js";
 import {formatForecastDate} from "./dates.js";
 import {sumHostDepreciation} from "./depreciation.js";
 import {
   computeOrderDeadline,
   type GrowthForecastInputs,
-  type MonthlyFleetSize,
   type OrderDeadline,
   projectFleetAtMonth,
   resolveForecastInputs
 } from "./fleet.js";
-import {
-  computeServerAndCommitmentCosts,
-  type GrowthForecastMonth,
-  getHardwareRequiredByPlan,
-  listExtraHostsToBuy,
-  listServersAndCloudCommitments,
-  type MonthlyServerAndCommitmentCost,
-  type MonthlyServerAndCommitmentNeeds,
-  rentsInstances
-} from "./inventory.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
 import {buildLimitTimelines, type LimitUtilizationTimeline} from "./limit-timelines.js";
 import {type ForecastCostTotals, summarizeForecastCosts} from "./money.js";
-import {type FleetPlanners, getServerModel, planEachMonth} from "./monthly-plans.js";
+import type {DesignedMonth} from "./monthly-hosts.js";
+import {addHosts} from "./monthly-hosts.js";
+import {planEachMonth} from "./monthly-plans.js";
+import type {OrderItem} from "./orders/item.js";
+import {buildLedger} from "./orders/ledger.js";
+import type {Ledger} from "./orders/schedule.js";
+import {findHardwareDeadline} from "./orders/schedule.js";
+import {groupPaymentsByYear, type PaymentTotalsForPeriod, sumPrepayments} from "./payments.js";
 import {
-  buildScheduledHardwarePurchases,
-  countMonthsCoveredByOrder,
-  groupPaymentsByYear,
-  type HardwarePurchaseOrder,
-  type PaymentTotalsForPeriod,
-  type ScheduledHardwarePurchase,
-  scheduleCloudOrders,
-  schedulePurchaseOrders
-} from "./purchases.js";
+  computeServerAndCommitmentCosts,
+  countHeldHardware,
+  listExtraHostsToBuy,
+  listServersAndCloudCommitments,
+  type MonthlyServerAndCommitmentCost
+} from "./prepayments.js";
+import {MIN_STEP_MONTHS} from "./steps.js";
 
 /**
  * The monthly plans, purchases and payments of a growing fleet. The properties from `limits` onward are computed
  * lazily, on first access.
  */
-export interface GrowthForecast extends FleetPlanners {
-  readonly growth: GrowthForecastInputs;
+export interface GrowthForecast extends Ledger {
   readonly catalog: Catalog;
-  /** The months from the start up to and including the planning horizon. */
-  readonly months: readonly GrowthForecastMonth[];
-
-  readonly orders: readonly HardwarePurchaseOrder[];
-  /** The additions of management clusters, one per month and region. */
-  readonly scaleOuts: readonly RegionScaleOut[];
-  readonly purchases: readonly ScheduledHardwarePurchase[];
   readonly payments: readonly PaymentTotalsForPeriod[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: ForecastCostTotals | undefined;
   readonly limits: readonly LimitUtilizationTimeline[];
+  /** The additions of management clusters after the start, one per month and region. */
+  readonly scaleOuts: readonly RegionScaleOut[];
   readonly tiers: readonly ScaleTierChange[];
   /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
   readonly firstScaleOut: FirstScaleOut | undefined;
@@ -83,16 +73,8 @@ export interface GrowthForecast extends FleetPlanners {
   readonly notices: readonly GrowthNotice[];
 }
 
-/**
- * The deadline to order the hardware for a change such as a new management cluster, and the purchase that covers it.
- */
-interface PurchaseDeadline extends OrderDeadline {
-  /** The sequence number of the purchase that provides the hardware, or `null` if existing capacity is enough. */
-  readonly purchase: number | null;
-}
-
 /** An increase in the number of management clusters in one region. */
-interface RegionScaleOut extends PurchaseDeadline {
+interface RegionScaleOut extends OrderDeadline {
   readonly region: string;
   readonly from: number;
   readonly to: number;
@@ -101,7 +83,7 @@ interface RegionScaleOut extends PurchaseDeadline {
 }
 
 /** A month in which the fleet enters another scale tier (a fleet size class, from Small to Extreme). */
-interface ScaleTierChange extends PurchaseDeadline {
+interface ScaleTierChange extends OrderDeadline {
   readonly from: ScalingGuideTierId;
   readonly to: ScalingGuideTierId;
 }
@@ -142,121 +124,61 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   const catalog = applyOverrides(tables, growth.scenario);
   const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
   const fill = createBucketFillCurve(growth.scenario, catalog);
-  const {plans, ...planners} = planEachMonth(fleets, growth.scenario, catalog, fill);
-  const orders = plans.every(rentsInstances)
-    ? scheduleCloudOrders(plans, catalog)
-    : schedulePurchaseOrders(
-        fleets,
-        plans.map((monthPlan) => getHardwareRequiredByPlan(monthPlan, catalog)),
-        growth
-      );
-  const months = buildMonths(fleets, plans, priceUnbilledStorage(plans, fill), orders, growth, catalog);
-  const purchases = buildScheduledHardwarePurchases(months, orders, growth, catalog);
-  const payments = groupPaymentsByYear(months);
-  const scaleOuts = findRegionScaleOuts(months, purchases, growth);
+  const designs = addHosts(planEachMonth({fleets, scenario: growth.scenario, catalog}, fill), growth);
+  const prepayments = computeServerAndCommitmentCosts(
+    designs.map(({fleet, plan, design}) => ({
+      fleet,
+      assets: [...listServersAndCloudCommitments(plan.cost, growth.scenario, catalog), ...listExtraHostsToBuy(plan)],
+      held: countHeldHardware(design.hosts)
+    }))
+  );
+  const orders = buildLedger(designs, prepayments, growth, catalog);
+  const months = addCosts(designs, prepayments, orders, fill);
+  const payments = groupPaymentsByYear(months, orders);
 
-  const eagerResults = {
-    growth,
-    catalog,
-    months,
-    ...planners,
-    orders,
-    scaleOuts,
-    purchases,
-    payments,
-    money: summarizeForecastCosts(months, payments, catalog)
-  };
+  const ledger = {growth, catalog, months, orders, payments, money: summarizeForecastCosts(months, orders, payments)};
+  const scaleOuts = lazy(() => listRegionScaleOuts(ledger));
   const quotaWarnings = lazy(() => collectQuotaRequests(months, catalog));
-  return defineLazyProperties(eagerResults, {
+  return defineLazyProperties(ledger, {
     limits: () => buildLimitTimelines(months, growth, catalog),
-    tiers: () => findScaleTierChanges(months, purchases, growth),
-    firstScaleOut: () => findFirstScaleOut(months, scaleOuts, growth, catalog),
+    scaleOuts,
+    tiers: () => findScaleTierChanges(ledger),
+    firstScaleOut: () => findFirstScaleOut(months, scaleOuts(), growth, catalog),
     warnings: () => [...quotaWarnings(), ...collectWarnings(months)].sort((a, b) => a.month - b.month),
     quotaWarnings,
     notices: () => growthNotices(months, growth, catalog)
   });
 }
 
-/**
- * Combines each month's fleet and plan with its cost and payments. Totals are summed in cents so that they are exact.
- */
-function buildMonths(
-  fleets: readonly MonthlyFleetSize[],
-  plans: readonly Plan[],
-  unbilled: readonly LowPlanHigh[],
-  orders: readonly HardwarePurchaseOrder[],
-  growth: GrowthForecastInputs,
-  catalog: Catalog
+/** Adds each month's cost and payments. Totals are summed in cents so that they are exact. */
+function addCosts(
+  months: readonly DesignedMonth[],
+  prepayments: readonly MonthlyServerAndCommitmentCost[],
+  orders: readonly OrderItem[],
+  fill: BucketFillCurve
 ): GrowthForecastMonth[] {
-  const monthsCovered = new Map(
-    orders.map(({month, months = countMonthsCoveredByOrder(month, growth, false)}) => [month, months])
+  const unbilledByMonth = priceUnbilledStorage(
+    months.map(({plan}) => plan),
+    fill
   );
-  const commitmentCosts = computeServerAndCommitmentCosts(
-    plans.map(
-      (planned, month): MonthlyServerAndCommitmentNeeds => ({
-        fleet: planned.scenario,
-        assets: [
-          ...listServersAndCloudCommitments(planned.cost, growth.scenario, catalog),
-          ...listExtraHostsToBuy(planned, catalog)
-        ],
-        // No servers are bought ahead for the months after their replacement.
-        monthsCovered: plans
-          .slice(month, month + (monthsCovered.get(month) ?? 1))
-          .filter((later) => getServerModel(later) === getServerModel(planned)).length
-      })
-    )
-  );
-
+  const ordersByMonth = group(orders, ({month}) => month);
   const cents = {low: 0, plan: 0, high: 0};
-  return fleets.flatMap((fleet, index) => {
-    const plan = plans[index];
-    const commitments = commitmentCosts[index];
-    if (!plan || !commitments) return [];
 
-    const cost =
-      plan.cost &&
-      buildLowPlanHigh((bound) =>
-        addUsd(
-          (plan.cost?.month[bound] ?? 0) - (unbilled[index]?.[bound] ?? 0),
-          addUsd(commitments.idle, commitments.rounding)
-        )
-      );
-    const spent = cost && buildLowPlanHigh((bound) => cents[bound] / 100);
-    for (const bound of lowPlanHighKeys) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
-    const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
-    return [
-      {
-        fleet,
-        plan,
-        cost,
-        idle: cost ? commitments.idle : 0,
-        unbilledStorage: unbilled[index]?.plan ?? 0,
-        spent,
-        paid,
-        newAssets: commitments.newAssets,
-        renewedAssets: commitments.renewedAssets
-      }
-    ];
+  return months.map((month, index) => {
+    const planned = month.plan.cost;
+    if (!planned) return {...month, cost: undefined, idle: 0, unbilledStorage: 0, spent: undefined, paid: undefined};
+
+    const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
+    const unbilled = unbilledByMonth[index] as LowPlanHigh;
+    const cost = buildLowPlanHigh((bound) => addUsd(planned.month[bound] - unbilled[bound], addUsd(idle, rounding)));
+    const spent = buildLowPlanHigh((bound) => cents[bound] / 100);
+    for (const bound of lowPlanHighKeys) cents[bound] += Math.round(cost[bound] * 100);
+
+    // Prepayments and the depreciation of existing hosts are costs of this month, but not its payments.
+    const byMonth = exactCostSumFormula.apply(cost.plan, -share, -sumHostDepreciation(planned));
+    const paid = {...sumPrepayments(ordersByMonth.get(index) ?? []), byMonth};
+    return {...month, cost, idle, unbilledStorage: unbilled.plan, spent, paid};
   });
-}
-
-/**
- * Splits a month's cash payments in USD into new purchases (`purchased`), renewals (`renewed`) and recurring charges
- * (`byMonth`). Depreciation of existing hosts is excluded, because it is not a payment.
- */
-function computePayments(
-  planned: PlanCostBreakdown,
-  cost: number,
-  {purchased, renewed, share}: MonthlyServerAndCommitmentCost,
-  isStart: boolean
-) {
-  const oneTimeCosts = sumOneTimeCosts(planned);
-  const depreciation = sumHostDepreciation(planned);
-  return {
-    purchased: addUsd(purchased, isStart ? oneTimeCosts : 0),
-    renewed,
-    byMonth: exactCostSumFormula.apply(cost, -share, -depreciation)
-  };
 }
 
 function addUsd(a: number, b: number): number {
@@ -280,10 +202,14 @@ function findFirstScaleOut(
   if (!before || !after) return undefined;
 
   const rise = rises.find(({month}) => month === index);
-  const {layout, clusters: from} = before.plan.management;
-  // This month's plan already has the added management clusters, so size its fleet with the previous count to find the
-  // causes.
-  const figures = plan({...after.plan.scenario, layout, managementClusters: from}, catalog);
+  const {clusters: from} = before.plan.management;
+  // A step lasts a quarter, so the fleet that outgrows the previous management clusters can be a later month's.
+  const {scenario} = (
+    months
+      .slice(index, index + MIN_STEP_MONTHS)
+      .find(({plan: {scenario}}) => scenario.clusters > countManageableClusters(before.plan)) ?? after
+  ).plan;
+  const figures = plan(scenario, catalog, {placement: before.design.subfleets});
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && getCapacityLimitRow(id, catalog).remedy === "clusters";
   const hubClusters = getModelParameterRow(catalog, "hub-clusters").value;
@@ -301,57 +227,19 @@ function findFirstScaleOut(
   };
 }
 
-function findScaleTierChanges(
-  months: readonly GrowthForecastMonth[],
-  purchases: readonly ScheduledHardwarePurchase[],
-  growth: GrowthForecastInputs
-): ScaleTierChange[] {
-  return months.flatMap(({fleet, plan}, index) => {
-    const from = months[index - 1]?.plan.tier.id ?? plan.tier.id;
-    return from === plan.tier.id ? [] : [{...findPurchaseDeadline(fleet, purchases, growth), from, to: plan.tier.id}];
+function findScaleTierChanges(ledger: Ledger): ScaleTierChange[] {
+  return pairs(ledger.months).flatMap(([previous, {fleet, plan}]) => {
+    const from = previous.plan.tier.id;
+    return from === plan.tier.id ? [] : {...findHardwareDeadline(ledger, fleet.month), from, to: plan.tier.id};
   });
 }
 
-/** Lists each month in which a region needs more management clusters than in any earlier month. */
-function findRegionScaleOuts(
-  months: readonly GrowthForecastMonth[],
-  purchases: readonly ScheduledHardwarePurchase[],
-  growth: GrowthForecastInputs
-): RegionScaleOut[] {
-  const highestCounts = new Map<string, number>();
-  return months.flatMap(({fleet, plan: {management}}) =>
-    management.regions.flatMap(({name: region, managementClusters: to}) => {
-      const from = highestCounts.get(region) ?? 0;
-      if (to <= from) return [];
-      highestCounts.set(region, to);
-      return fleet.month
-        ? [{...findPurchaseDeadline(fleet, purchases, growth), region, from, to, clusters: management.clusters}]
-        : [];
-    })
-  );
-}
-
-/**
- * Returns the order deadline for the hardware that a month needs. If a purchase already covers that month, its deadline
- * is used.
- */
-function findPurchaseDeadline(
-  fleet: MonthlyFleetSize,
-  purchases: readonly ScheduledHardwarePurchase[],
-  growth: GrowthForecastInputs
-): PurchaseDeadline {
-  const last = purchases.findLast(
-    ({month, onHosts, reserved, hosts}) =>
-      month > 0 && month <= fleet.month && (!onHosts || reserved || hosts.length > 0)
-  );
-  const deadline = computeOrderDeadline(fleet, growth);
-  if (
-    !last ||
-    last.month + countMonthsCoveredByOrder(last.month, growth, last.reserved !== null && !last.hosts.length) <=
-      fleet.month
-  )
-    return {...deadline, late: false, purchase: null};
-  return {...deadline, orderBy: last.orderBy, late: last.late, purchase: last.number};
+function listRegionScaleOuts(ledger: Ledger): RegionScaleOut[] {
+  return ledger.orders.flatMap(({kind, month, region, quantity, total: to = 0}) => {
+    if (kind !== "management-cluster" || !month) return [];
+    const {clusters} = (ledger.months[month] as GrowthForecastMonth).plan.management;
+    return {...findHardwareDeadline(ledger, month), region, from: to - quantity, to, clusters};
+  });
 }
 
 /** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */

@@ -1,6 +1,6 @@
 // Writes the sentences that summarize a forecast: what the fleet needs now, and when that stops being enough.
 
-import {sum} from "d3-array";
+import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
 import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
@@ -12,23 +12,19 @@ import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
-import {findMaxSupportedWorkloadClusters} from "../../model/plan/capacity.js";
+import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
+import type {ResourceKind} from "../../model/plan/resource-uses.js";
 import {isSmallFleet} from "../../notices/demand-notices.js";
 import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
+import {nameBottleneck} from "../../notices/resources.js";
 import {formatForecastDate} from "./dates.js";
 import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "./fleet.js";
 import type {GrowthForecast} from "./forecast.js";
-import {measureScalingLimitUsage} from "./headroom/gauges.js";
-import {
-  type CapacityShortage,
-  getBottleneckName,
-  getFleetCapacityCalculator,
-  type MaxSupportedFleet
-} from "./headroom/search.js";
-import type {GrowthForecastMonth} from "./inventory.js";
-import {sumQuantity} from "./schedule/describe.js";
-import {listMonthlyOrderItems} from "./schedule/monthly-items.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
+import {sumCapacity, sumQuantity} from "./orders/describe.js";
+import {findLastCoveredMonth, getOrder, listPurchaseMonths} from "./orders/schedule.js";
+import {describeCeiling, getRunway} from "./runway.js";
 
 /** The summary of a forecast that the site and the CLI show first. */
 export interface ForecastHeadline {
@@ -42,12 +38,11 @@ export interface ForecastHeadline {
 
 /** Summarizes what the current fleet needs, when that stops being enough, and what runs out first. */
 export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadline {
-  const {growth, months, purchases, catalog} = forecast;
-  const {plan} = months[0] as GrowthForecastMonth;
+  const {growth, months, catalog} = forecast;
+  const {plan, design} = months[0] as GrowthForecastMonth;
   const last = months.at(-1) as GrowthForecastMonth;
-  const {initialCeiling, shortagesIn} = getFleetCapacityCalculator(forecast);
-  const nextShortageMonth = months.find(({fleet}) => shortagesIn(fleet.month).length)?.fleet.month;
-  const [shortage] = nextShortageMonth === undefined ? [] : shortagesIn(nextShortageMonth);
+  const {shortages} = getRunway(forecast);
+  const next = findNextNeed(forecast);
 
   const hardware = getPlanHardwareTotals(plan);
   const params = {
@@ -56,10 +51,10 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     vcpu: hardware.vcpu.plan,
     memoryGiB: hardware.memoryGiB.plan,
     servers: hardware.hosts?.plan,
-    own: sum(listExistingNodeGroups(plan.scenario), ({nodes}) => nodes),
+    own: hasOwnedPools(plan) ? sum(listExistingNodeGroups(plan.scenario), ({nodes}) => nodes) : 0,
     service: plan.scenario.managedControlPlane && findProviderMetadata(plan.scenario.priceBook)?.managedService,
     book: priceBookLabels[plan.scenario.priceBook],
-    isShort: shortagesIn(0).some(({kind}) => kind === "hardware")
+    isShort: shortages.some(({kind, month}) => kind === "hardware" && !month)
   };
 
   const smallFleetLimit = getModelParameterRow(catalog, "small-fleet-clusters").value + 1;
@@ -67,7 +62,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   if (
     isSmall(plan) &&
     !plan.cost?.priceBooks &&
-    nextShortageMonth !== 0 &&
+    next?.month !== 0 &&
     !params.own &&
     (growth.isAssumed || isSmall(last.plan))
   ) {
@@ -86,31 +81,23 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     to: to !== params.clusters && to
   };
 
-  const reserved = !hasExistingHostInventory(plan.scenario) && !params.own && purchases[0]?.reserved?.after;
-  const isLimitedByHardware = !shortage || shortage.kind === "hardware";
+  const reserved = design.hosts[0]?.kind === "reserved" && !params.own && sumCapacity(getOrder(forecast, 0));
+  const isLimitedByHardware = !next || next.kind === "hardware";
   const reservesGrowth = reserved && (reserved.vcpu > params.vcpu || reserved.memoryGiB > params.memoryGiB);
   const leadsWithReservation = isLimitedByHardware && reservesGrowth;
-  const until = formatForecastDate((months[purchases[0]?.lastsTo ?? 0] as GrowthForecastMonth).fleet.date);
+  const until = formatForecastDate(findLastCoveredMonth(forecast, 0).fleet.date);
 
-  const due = months[nextShortageMonth ?? 0] as GrowthForecastMonth;
-  const isAtOnce = shortage && isOutgrownBeforeDelivery(shortage, forecast);
+  const due = months[next?.month ?? 0] as GrowthForecastMonth;
+  const isAtOnce = next?.kind === "management" && isOutgrownBeforeDelivery(next.month, forecast);
   const variant =
-    nextShortageMonth === 0
-      ? "now"
-      : isAtOnce
-        ? "at-once"
-        : leadsWithReservation
-          ? "reserve"
-          : shortage
-            ? "later"
-            : "enough";
+    next?.month === 0 ? "now" : isAtOnce ? "at-once" : leadsWithReservation ? "reserve" : next ? "later" : "enough";
   const outlookSentence = formatMessage(catalog, `answer/${variant}`, {
     ...growthParams,
     ...reserved,
     until,
-    date: formatForecastDate((shortage ?? last.fleet).date),
+    date: formatForecastDate((next ? due : last).fleet.date),
     managers: due.plan.management.clusters,
-    need: shortage && describeRemedy(shortage, forecast)
+    need: next && describeRemedy(next, forecast)
   });
 
   const {forGrowth, servers: ordered} = forecast.money ?? {};
@@ -124,28 +111,47 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   // The action plan always lists the reservation, so the lead states it if the heading does not.
   const reservation =
     reservesGrowth && variant !== "reserve" && formatMessage(catalog, "answer/reserve", {...reserved, until});
-  const lead = () =>
-    [obstacle && requirement, reservation, writeLead(forecast, nextShortageMonth === 0 ? shortage : initialCeiling())]
-      .filter(Boolean)
-      .join(" ");
+  const lead = () => [obstacle && requirement, reservation, writeLead(forecast)].filter(Boolean).join(" ");
   return defineLazyProperties({heading: obstacle || requirement, isSmall: false}, {lead});
 }
 
-/** Returns whether the fleet outgrows its management clusters before servers that are ordered today can arrive. */
-export function isOutgrownBeforeDelivery(
-  {kind, month}: CapacityShortage,
-  {months, money, growth}: GrowthForecast
-): boolean {
+/** The first month in which something must be added or raised. */
+interface Need {
+  readonly month: number;
+  readonly kind: ResourceKind;
+}
+
+/** Finds the first order after the start, or an earlier shortage that no order prevents. */
+function findNextNeed(forecast: GrowthForecast): Need | undefined {
+  const {shortages, listPrevented} = getRunway(forecast);
+  const ordered = listPurchaseMonths(forecast).find((month) => month > 0);
+  const scaledOut = forecast.scaleOuts[0]?.month;
+  const candidates: (Need | undefined)[] = [
+    scaledOut === undefined ? undefined : {month: scaledOut, kind: "management"},
+    ordered === undefined ? undefined : {month: ordered, kind: listPrevented(ordered)[0]?.kind ?? "hardware"},
+    shortages[0]
+  ];
+  return least(
+    candidates.flatMap((need) => need ?? []),
+    ({month}) => month
+  );
+}
+
+/** Returns whether a month's scale-out comes before servers that are ordered today can arrive. */
+export function isOutgrownBeforeDelivery(month: number, {months, money, growth}: GrowthForecast): boolean {
   const isLate = month > 0 && computeOrderDeadline((months[month] as GrowthForecastMonth).fleet, growth).late;
-  return kind === "management" && Boolean(money?.servers) && isLate;
+  return Boolean(money?.servers) && isLate;
 }
 
 /**
  * Writes the paragraph on which resource runs out first, how long the management clusters last, and any caveats about
  * the first purchase.
  */
-function writeLead({months, money, catalog}: GrowthForecast, ceiling: MaxSupportedFleet | undefined): string {
+function writeLead(forecast: GrowthForecast): string {
+  const {months, catalog} = forecast;
+  const {initial} = getRunway(forecast);
   const {plan} = months[0] as GrowthForecastMonth;
+  const ceiling = describeCeiling(initial.within(), initial, catalog, plan.scenario.clusters);
   const last = months.at(-1) as GrowthForecastMonth;
   const {scenario, management} = plan;
   const finalCount = last.plan.management.clusters;
@@ -154,11 +160,10 @@ function writeLead({months, money, catalog}: GrowthForecast, ceiling: MaxSupport
     hasExistingHostInventory(scenario) &&
     ceiling &&
     ceiling.clusters >= clusters &&
-    findMaxSupportedWorkloadClusters(plan, catalog).onHardware;
+    initial.ofPool(plan.bill.map(({id}) => id)).clusters;
   const hardwareGrowsAt = hardwareCapacity && hardwareCapacity < ceiling.clusters && hardwareCapacity + 1;
   const isEnough =
-    finalCount <= management.clusters &&
-    !measureScalingLimitUsage(last.plan, catalog).some(({isExceeded}) => isExceeded);
+    finalCount <= management.clusters && !last.plan.evaluation.violations.limits.some(({code}) => code === "limit");
 
   const managers = formatMessage(catalog, `answer/${isEnough ? "managers" : "more-managers"}`, {
     managers: describeManagementClusters(plan, catalog),
@@ -169,25 +174,20 @@ function writeLead({months, money, catalog}: GrowthForecast, ceiling: MaxSupport
   });
 
   const hasHosts = hasExistingHostInventory(scenario);
-  const caveats = {
-    hasGrowth: Boolean(money?.forGrowth),
-    isRunning: listExistingNodeGroups(scenario).length > 0,
-    hasHosts
-  };
   const managersComeFirst =
     ceiling?.kind === "management" && finalCount > management.clusters && management.clusters > 1;
   const capacitySentence =
     ceiling &&
     formatMessage(catalog, "answer/room", {
       ...ceiling,
-      bottleneck: getBottleneckName(ceiling),
+      bottleneck: nameBottleneck(initial.within(), initial, catalog),
       grows: hardwareGrowsAt,
       first: managersComeFirst && management.clusters
     });
 
   const sentences = [capacitySentence ?? formatMessage(catalog, "answer/endless"), upperFirst(managers)];
   return (
-    (managersComeFirst ? sentences.reverse() : sentences).join(" ") + formatMessage(catalog, "answer/rest", caveats)
+    (managersComeFirst ? sentences.reverse() : sentences).join(" ") + formatMessage(catalog, "answer/rest", {hasHosts})
   );
 }
 
@@ -206,20 +206,23 @@ function describeHybridNeeds(plan: Plan, catalog: Catalog): string {
   });
 }
 
-function getInfrastructureKind({scenario, cost}: Plan): string {
-  if (listExistingNodeGroups(scenario).length) return "nodes";
+function getInfrastructureKind(plan: Plan): string {
+  const {scenario, cost} = plan;
+  if (hasOwnedPools(plan)) return "nodes";
   if (cost?.priceBook !== "onprem") return "cloud";
   return hasExistingHostInventory(scenario) ? "hosts" : scenario.hosts;
 }
 
 /** Says in a few words what to add when a resource or limit runs out, such as "9 more servers". */
-function describeRemedy({kind, month}: CapacityShortage, forecast: GrowthForecast): string {
-  const {months, scaleOuts, catalog} = forecast;
-  const items = listMonthlyOrderItems(forecast).filter((item) => item.month === month);
+function describeRemedy({kind, month}: Need, forecast: GrowthForecast): string {
+  const {months, catalog} = forecast;
+  const items = getOrder(forecast, month);
   const {plan} = months[month] as GrowthForecastMonth;
-  const added = sum(scaleOuts, (scaleOut) => (scaleOut.month === month ? scaleOut.to - scaleOut.from : 0));
-  return formatMessage(catalog, `need/${kind === "hardware" ? getInfrastructureKind(plan) : kind}`, {
-    managers: added || plan.management.clusters - 1,
+  const managers = sumQuantity(items, "management-cluster");
+  const remedy =
+    kind === "hardware" ? getInfrastructureKind(plan) : kind === "management" && !managers ? "limits" : kind;
+  return formatMessage(catalog, `need/${remedy}`, {
+    managers,
     hosts: sumQuantity(items, "server"),
     hasDrives: sumQuantity(items, "drives") > 0,
     machines: month && Math.max(0, sumQuantity(items, "instance"))

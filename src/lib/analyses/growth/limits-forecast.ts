@@ -1,12 +1,13 @@
 // Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
 
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
+import {forecastRemainingCapacity, type ResourceHeadroomRow} from "./capacity-table.js";
 import type {GrowthForecast} from "./forecast.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
 import {describeFleetGrowth} from "./headline.js";
-import {forecastRemainingCapacity, type ResourceHeadroomRow} from "./headroom/table.js";
-import type {GrowthForecastMonth} from "./inventory.js";
 import type {LimitUtilizationTimeline} from "./limit-timelines.js";
-import {buildOrderSchedule, type ScheduleRow} from "./schedule/schedule.js";
+import type {OrderItem} from "./orders/item.js";
+import {buildOrderSchedule} from "./orders/schedule.js";
 
 /** One forecast month as the site's Limits page shows it: fleet size, hardware, payment and limit utilization. */
 export interface MonthlyLimitUtilization {
@@ -41,7 +42,7 @@ export interface LimitUtilizationForecast {
   readonly limits: readonly LimitCrossingDates[];
   /** The capacity of each resource, assuming that nothing is added after the first purchase. */
   readonly resources: readonly ResourceHeadroomRow[];
-  readonly schedule: readonly ScheduleRow[];
+  readonly schedule: readonly OrderItem[];
   /** The ISO date of the last month, and the inputs that reproduce its plan. */
   readonly end: Pick<Plan, "scenario" | "constraints"> & {readonly date: string};
 }

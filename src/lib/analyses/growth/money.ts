@@ -2,6 +2,7 @@
 
 import {sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
+import {roundToCents} from "../../common/engine/formula-compiler.js";
 import {formatCount} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -11,13 +12,12 @@ import type {Plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {formatForecastDate} from "./dates.js";
 import {computeExistingHostDepreciation} from "./depreciation.js";
-import {
-  type GrowthForecastMonth,
-  isHardwareAsset,
-  roundToNearestCent,
-  type ServerOrCloudCommitment
-} from "./inventory.js";
-import {buildPaymentScheduleRows, type PaymentTotalsForPeriod} from "./purchases.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
+import {sumQuantity} from "./orders/describe.js";
+import type {OrderItem} from "./orders/item.js";
+import type {Ledger} from "./orders/schedule.js";
+import {buildPaymentScheduleRows, type PaymentTotalsForPeriod} from "./payments.js";
+import {roundToNearestCent} from "./prepayments.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
 export {formatTcoLabel};
@@ -66,7 +66,7 @@ export interface ForecastCostTotals {
   readonly lacksLicences: boolean;
   /** Whether the plan buys servers but omits their networking cost, because the user has not entered it. */
   readonly lacksNetwork: boolean;
-  /** How many of the initial servers are bought for growth that occurs before a second purchase could be delivered. */
+  /** How many of the initial servers are bought for the growth of the first purchase period. */
   readonly forGrowth: number;
   /** The ISO date from which a node's high estimate exceeds the initial server model. The TCO includes new servers. */
   readonly serversOutgrownOn?: string;
@@ -79,8 +79,8 @@ export interface ForecastCostTotals {
  */
 export function summarizeForecastCosts(
   months: readonly GrowthForecastMonth[],
-  payments: readonly PaymentTotalsForPeriod[],
-  catalog: Catalog
+  orders: readonly OrderItem[],
+  payments: readonly PaymentTotalsForPeriod[]
 ): ForecastCostTotals | undefined {
   const [start, ...years] = payments;
   const first = months[0];
@@ -90,15 +90,13 @@ export function summarizeForecastCosts(
   const sumUsd = (paid: readonly PaymentTotalsForPeriod[], getAmount: (payment: PaymentTotalsForPeriod) => number) =>
     roundToNearestCent(sum(paid, getAmount));
   const total = sumUsd(payments, (payment) => payment.total);
-  const depreciation = roundToNearestCent(
-    sum(months.slice(0, -1), ({plan}) => computeExistingHostDepreciation(plan, catalog))
-  );
+  const depreciation = roundToNearestCent(sum(months.slice(0, -1), ({plan}) => computeExistingHostDepreciation(plan)));
   const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
   return {
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
     atStart: start.total,
     ownAtStart: sumOneTimeCosts(first.plan.cost),
-    eachMonth: roundToNearestCent(first.paid.byMonth + first.unbilledStorage),
+    eachMonth: first.plan.cost.eachMonth.plan,
     lastMonth: last.paid.byMonth,
     amortizedMonthly: first.plan.cost.month.plan,
     ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
@@ -110,25 +108,26 @@ export function summarizeForecastCosts(
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
-    servers: countServers(first.newAssets),
+    servers: sumQuantity(
+      orders.filter(({month}) => !month),
+      "server"
+    ),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     ...(first.plan.scenario.priceBook === "onprem" && first.plan.cost.priceBooks && {isHybrid: true}),
     ...(first.plan.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicenseCosts(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && countServers(listHardwareBoughtForGrowth(first))
+    forGrowth: first.plan.cost.hosts.length && sumQuantity(listHardwareBoughtForGrowth({months, orders}), "server")
   };
 }
 
-const countServers = (assets: readonly ServerOrCloudCommitment[]) =>
-  sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
-
-/** Lists the servers and drives bought in a month in excess of that month's total need, such as for future growth. */
-export function listHardwareBoughtForGrowth({newAssets, plan: {cost}}: GrowthForecastMonth): ServerOrCloudCommitment[] {
-  return newAssets.filter(isHardwareAsset).flatMap((asset) => {
-    const planned = cost?.hosts.find(({region}) => region === asset.region);
-    const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
-    return units > 0 ? {...asset, units} : [];
+/** Lists the servers, drives and hosts in the first order that today's plan does not price. */
+export function listHardwareBoughtForGrowth({months, orders}: Pick<Ledger, "months" | "orders">): OrderItem[] {
+  return orders.flatMap((item) => {
+    if (item.month || (item.kind !== "server" && item.kind !== "drives")) return [];
+    const planned = months[0]?.plan.cost?.hosts.find(({region}) => region === item.region);
+    const quantity = item.quantity - (planned?.[item.kind === "server" ? "hosts" : "drives"].plan ?? 0);
+    return quantity > 0 ? {...item, quantity, upfront: roundToCents((quantity * item.upfront) / item.quantity)} : [];
   });
 }
 

@@ -1,14 +1,13 @@
-// Plans each month of a forecast from the design of the month before. Nodes and servers stay until they are outgrown.
-// When management clusters are added, the others keep their size for that month, while workload clusters move.
+// Plans each month of a forecast on the node pools of the month before. They change only when they stop passing
+// evaluation, or when a smaller fleet no longer needs them, and each change lasts at least a quarter.
 
-import {sum} from "d3-array";
-import {memoize} from "../../common/engine/memoize.js";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
-import {getHostRegion} from "../../model/base/host-region.js";
+import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import {plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
-import {type BucketFillCurve, extrapolateBucketContents, projectBucketContents} from "./bucket-fill.js";
+import {type BucketFillCurve, projectBucketContents} from "./bucket-fill.js";
+import type {MonthlyFleetSize} from "./fleet.js";
 import {
   type FleetSize,
   type GrowthForecastInputs,
@@ -16,82 +15,72 @@ import {
   projectFleetAtMonth,
   withFleetSize
 } from "./fleet.js";
+import {
+  describeChange,
+  findGrowth,
+  findRelease,
+  getServerModel,
+  type PoolChange,
+  replaceOutgrownServers,
+  type Step,
+  type Timeline,
+  takeStep
+} from "./steps.js";
 
-/** Functions that plan a fleet of any size as if it had grown along a forecast. They cache their results. */
-export interface FleetPlanners {
-  readonly planFleet: (fleet: FleetSize) => Plan;
-  /** Skips the check that the nodes fit the deployed server model. This is fast, but the cost may be incomplete. */
-  readonly sizeFleet: (fleet: FleetSize) => Plan;
+export interface PlannedMonth {
+  readonly fleet: MonthlyFleetSize;
+  /** The month's node pools, priced for its fleet. In month 0, it is today's plan. */
+  readonly plan: Plan;
+  /** Why the node pools change in this month. It is absent if they stay as they are, and in month 0. */
+  readonly change?: PoolChange;
 }
 
-export function planEachMonth(
-  fleets: readonly FleetSize[],
-  scenario: Scenario,
-  catalog: Catalog,
-  fill: BucketFillCurve
-): FleetPlanners & {readonly plans: readonly Plan[]} {
-  const plans: Plan[] = [];
-  const planForMonth = (month: number, fleet: FleetSize): Plan => {
-    const grown = withFleetSize(scenario, fleet);
-    const previous = plans[month - 1];
-    if (!previous) return plan(grown, catalog, plans[0] && {serverModel: getServerModel(plans[0])});
+export function planEachMonth(timeline: Timeline, fill: BucketFillCurve): PlannedMonth[] {
+  const {fleets, scenario, catalog} = timeline;
+  const [first, ...later] = fleets as [MonthlyFleetSize, ...MonthlyFleetSize[]];
+  let step: Step = {month: 0, peak: first, sized: plan(withFleetSize(scenario, first), catalog)};
+  const months: PlannedMonth[] = [{fleet: first, plan: step.sized}];
 
-    const bucket =
-      month < fleets.length
-        ? projectBucketContents(plans.slice(0, month), countMonthsUntilGrowth(fleets, month), fill)
-        : extrapolateBucketContents(previous);
-    const constraints = {deployed: previous.design, serverModel: getServerModel(previous), bucket};
-    const downsizes =
-      addsManagementClusters(plans[month - 2], previous) || !isFleetSmallerOrEqual(previous.scenario, fleet);
-    const planned = plan(grown, catalog, {...constraints, downsizes});
-    if (needsHardwareToConsolidate(previous, planned))
-      return plan(grown, catalog, {...constraints, placement: previous.design.subfleets});
-    return downsizes && addsManagementClusters(previous, planned) ? plan(grown, catalog, constraints) : planned;
-  };
+  for (const fleet of later) {
+    const {month} = fleet;
+    const plans = months.map((earlier) => earlier.plan);
+    const previous = plans.at(-1) as Plan;
+    const hold = ({sized}: Step) =>
+      plan(withFleetSize(scenario, fleet), catalog, {
+        deployed: sized.design,
+        keeps: "all",
+        placement: sized.design.subfleets,
+        serverModel: getServerModel(sized),
+        bucket: projectBucketContents(plans, countMonthsUntilGrowth(fleets, month), fill)
+      });
 
-  const plansByFleet = new Map<string, Plan>();
-  const getKey = ({clusters, machines, classes}: FleetSize) => JSON.stringify([clusters, machines, classes]);
-  for (const [month, fleet] of fleets.entries()) {
-    const previous = plans.at(-1);
-    const isUnchanged =
-      previous && getKey(previous.scenario) === getKey(fleet) && !addsManagementClusters(plans.at(-2), previous);
-    const planned = isUnchanged ? previous : replaceOutgrownServers(planForMonth(month, fleet), catalog);
-    plans.push(planned);
-    if (!plansByFleet.has(getKey(fleet))) plansByFleet.set(getKey(fleet), planned);
+    const isSameFleet = isSameData(getFleetSize(previous.scenario), getFleetSize(fleet));
+    const held = isSameFleet ? previous : hold(step);
+    const change =
+      (isSameFleet ? undefined : findGrowth(held, month, step, timeline)) ?? findRelease(month, step, timeline);
+    const next = change && takeStep(step, month, change.cause, timeline);
+    if (next && !hasSameHardware(next.sized, step.sized)) {
+      months.push({fleet, plan: hold(next), change: describeChange(change, step, next, catalog)});
+      step = next;
+    } else {
+      months.push({fleet, plan: held});
+    }
   }
-
-  const sizeFleet = (fleet: FleetSize) => {
-    const month = fleets.findIndex(({clusters}) => clusters >= fleet.clusters);
-    const planned = plansByFleet.get(getKey(fleet)) ?? planForMonth(month < 0 ? fleets.length : month, fleet);
-    plansByFleet.set(getKey(fleet), planned);
-    return planned;
-  };
-  const replaceOnce = memoize(replaceOutgrownServers);
-  return {plans, sizeFleet, planFleet: (fleet) => replaceOnce(sizeFleet(fleet), catalog)};
+  return months;
 }
 
-/** Returns the ID of the server model that a plan buys, or `undefined` if it buys no servers. */
-export const getServerModel = ({cost}: Plan): string | undefined => cost?.hosts[0]?.server;
+const getFleetSize = ({clusters, machines, classes}: FleetSize): FleetSize => ({clusters, machines, classes});
 
-function addsManagementClusters(before: Plan | undefined, after: Plan): boolean {
-  return before !== undefined && after.management.clusters > before.management.clusters;
-}
-
-/**
- * Returns whether a shrinking on-premises fleet could drop a management cluster only by adding hardware in another
- * region. The forecast buys nothing for a shrinking fleet, so it keeps the management cluster.
- */
-function needsHardwareToConsolidate(before: Plan, after: Plan): boolean {
-  const consolidates = addsManagementClusters(after, before) && isFleetSmallerOrEqual(after.scenario, before.scenario);
-  if (!consolidates || after.scenario.priceBook !== "onprem") return false;
-
-  const sumRequired = ({bill, scenario}: Plan, region: string, key: "vcpu" | "memoryGiB" | "storageGB") =>
-    sum(bill, (line) => (getHostRegion(line.region, scenario) === region ? line.total[key].plan : 0));
-  return after.scenario.regions.some(({name}) =>
-    (["vcpu", "memoryGiB", "storageGB"] as const).some(
-      (key) => sumRequired(after, name, key) > sumRequired(before, name, key)
-    )
-  );
+function hasSameHardware(a: Plan, b: Plan): boolean {
+  const describe = ({bill}: Plan) =>
+    bill.map((line) => [
+      line.id,
+      getNodeOrInstanceCount(line).plan,
+      line.vcpu.plan,
+      line.memoryGiB.plan,
+      line.objectTB ? 0 : line.storageGB.plan
+    ]);
+  return isSameData(describe(a), describe(b));
 }
 
 /** Counts the months from `month` until the fleet next grows or the forecast ends. */
@@ -99,14 +88,6 @@ function countMonthsUntilGrowth(fleets: readonly FleetSize[], month: number): nu
   const remaining = fleets.slice(month);
   const next = remaining.findIndex((fleet) => !isFleetSmallerOrEqual(fleet, remaining[0] ?? fleet));
   return next < 0 ? remaining.length : next;
-}
-
-/** Chooses another server model if a node does not fit the deployed one. */
-function replaceOutgrownServers(planned: Plan, catalog: Catalog): Plan {
-  const {serverModel, ...constraints} = planned.constraints;
-  return serverModel !== undefined && planned.cost?.unpriced.length
-    ? plan(planned.scenario, catalog, constraints)
-    : planned;
 }
 
 /** Designs one forecast month from scratch, on the first month's server model. It skips the months in between. */

@@ -2,16 +2,19 @@
 
 import {greatest, sum} from "d3-array";
 import {formatMessage} from "../../inputs/catalog/messages.js";
-import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import {roundUpQuantity} from "../../model/cost/disk-size.js";
+import {sumReservedCapacity} from "../../model/evaluation/host-usage.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {sumBucketTB} from "./bucket-fill.js";
 import {formatForecastDate} from "./dates.js";
 import type {GrowthForecast} from "./forecast.js";
-import {getHardwareRequiredByPlan, sumRentedAlongside, sumResourcesByHostRegion} from "./inventory.js";
-import {sumCapacityByRegion} from "./schedule/host-capacity.js";
-import {type CapacityKind, capacityKinds, roundUpQuantity} from "./schedule/item.js";
-import {buildOrderSchedule} from "./schedule/schedule.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
+import {sumRentedAlongside} from "./orders/cloud-resources.js";
+import {sumCapacity} from "./orders/describe.js";
+import {type CapacityKind, capacityKinds} from "./orders/item.js";
+import {findLastCoveredMonth, getOrder} from "./orders/schedule.js";
+import {getServerModel} from "./steps.js";
 
 /** The hardware to reserve or order now, which also covers growth up to a stated month. */
 export type HardwareToReserveNow = {
@@ -28,19 +31,13 @@ export type HardwareToReserveNow = {
  * Describes the hardware to reserve or order now, and the last month of growth that it covers. Returns `undefined` if
  * that hardware is no more than today's fleet requires.
  */
-export function describeHardwareToReserveNow({
-  purchases,
-  months,
-  money,
-  catalog
-}: GrowthForecast): HardwareToReserveNow | undefined {
-  const [first] = purchases;
-  const plan = months[0]?.plan;
-  const lastCovered = first && months[first.lastsTo];
-  if (first?.month !== 0 || !lastCovered || !plan?.provisioned || listExistingNodeGroups(plan.scenario).length > 0)
-    return undefined;
+export function describeHardwareToReserveNow(forecast: GrowthForecast): HardwareToReserveNow | undefined {
+  const {months, money, catalog} = forecast;
+  const {plan, design} = months[0] as GrowthForecastMonth;
+  if (!design.hosts.length || !plan.provisioned) return undefined;
 
-  const {vcpu = 0, memoryGiB = 0} = first.reserved?.after ?? {};
+  const lastCovered = findLastCoveredMonth(forecast, 0);
+  const {vcpu, memoryGiB} = sumCapacity(getOrder(forecast, 0));
   const today = plan.provisioned.totals;
   const servers = money?.forGrowth ? money.servers : 0;
   const rented = sumRentedAlongside(plan);
@@ -63,7 +60,7 @@ export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan
   if (!describeHardwareToReserveNow(forecast)) return undefined;
 
   // Among plans of the same size, the latest has the most disk and object storage.
-  const covered = forecast.months.slice(0, (forecast.purchases[0]?.lastsTo ?? 0) + 1).reverse();
+  const covered = forecast.months.slice(0, findLastCoveredMonth(forecast, 0).fleet.month + 1).reverse();
   const size = ({provisioned}: Plan, key: "vcpu" | "memoryGiB") => provisioned?.totals[key].plan ?? 0;
   const largest = greatest(
     covered.map((month) => month.plan),
@@ -72,7 +69,7 @@ export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan
 
   // The nodes can peak during a scale-out, while the bucket keeps filling.
   const provisionedTB = covered[0] && sumBucketTB(covered[0].plan);
-  if (!largest?.constraints.bucket || !provisionedTB || largest.design.servers.length) return largest;
+  if (!largest?.constraints.bucket || !provisionedTB || getServerModel(largest) !== undefined) return largest;
   return plan(largest.scenario, forecast.catalog, {
     ...largest.constraints,
     bucket: {...largest.constraints.bucket, provisionedTB}
@@ -88,19 +85,13 @@ export interface ExtraCapacity {
 
 /** Subtracts a plan's hardware from the capacity in the first order of the schedule. Servers are not included. */
 export function listCapacityBeyondPlan(forecast: GrowthForecast, planned: Plan): ExtraCapacity[] {
-  const inventory = getHardwareRequiredByPlan(planned, forecast.catalog);
-  const required = sumCapacityByRegion(inventory);
-  const exact = sumResourcesByHostRegion(inventory);
-
-  return buildOrderSchedule(forecast).flatMap((row) => {
-    const kind = capacityKinds.find((candidate) => candidate === row.kind);
-    if (row.order > 0 || !kind) return [];
-    const rounded = required.get(row.region)?.[kind] ?? 0;
-    if (row.quantity <= rounded) return [];
-
+  return getOrder(forecast, 0).flatMap(({kind: itemKind, region, quantity}) => {
+    const kind = capacityKinds.find((candidate) => candidate === itemKind);
+    if (!kind) return [];
+    const load = planned.design.hosted.find((other) => other.region === region);
     // The order list states today's object storage without rounding.
-    const listed = kind === "objectTB" ? (exact.get(row.region)?.objectTB ?? 0) : rounded;
-    return {region: row.region, kind, quantity: roundUpQuantity(row.quantity - listed)};
+    const listed = load ? sumReservedCapacity(load)[kind] : 0;
+    return quantity > roundUpQuantity(listed) ? {region, kind, quantity: roundUpQuantity(quantity - listed)} : [];
   });
 }
 

@@ -14,7 +14,6 @@ import {
   selectEnvironmentChoices
 } from "../../inputs/scenario/pool-choices.js";
 import {listEnvironmentsOfSubfleet} from "../../model/base/environments.js";
-import {findHardwareItem} from "../../model/cost/line-items.js";
 import {serverModelIdBySizeSetting} from "../../model/cost/servers.js";
 import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
 import {isProvidedByManagedService, plan} from "../../model/plan/plan.js";
@@ -168,9 +167,9 @@ export function sizeForHighEstimate(planned: Plan, catalog: Catalog): ScenarioIn
   const automaticRows = index(listPoolRows(automatic, catalog), getPoolKey);
   const edits = listPoolRows(planned, catalog).flatMap((row): PoolEdit[] => {
     const overflows = Object.values(row.usage).some(({usedHigh, nodeSize}) => usedHigh > nodeSize);
-    const item = overflows && findHardwareItem(automatic.lineItems, automaticRows.get(getPoolKey(row))?.id ?? null);
-    if (!item) return [];
-    const {count, size} = describeHardware(item, "high");
+    const line = overflows && automatic.bill.find(({id}) => id === automaticRows.get(getPoolKey(row))?.id);
+    if (!line) return [];
+    const {count, size} = describeHardware(line, automatic, "high");
     return count === row.hardware.count && size === row.hardware.size ? [] : [[row, {count, size}]];
   });
   return edits.length ? {pools: editPools(planned, catalog, edits)} : undefined;

@@ -6,14 +6,12 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {listPoolChoices, mergePoolSettings} from "../../inputs/scenario/pool-choices.js";
 import {formatNodeShape} from "../../inputs/scenario/vm-sizes.js";
-import {evaluate} from "../../model/evaluation/evaluate.js";
-import {findCapacityByExponentialSearch, MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {findNodeSize} from "../../model/nodes/node-catalog.js";
-import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
-import {findRequiredNodePoolResizes, placeFleetOnExistingNodes} from "../../model/plan/existing-design.js";
+import {findRequiredNodePoolResizes, getInstalledCapacity} from "../../model/plan/existing-design.js";
 import {plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
+import {nameBottleneck} from "../../notices/resources.js";
 
 const fieldsByPool = {
   "control-plane": {count: "controlPlanes", vcpu: "controlPlaneVcpu", memoryGiB: "controlPlaneGiB"},
@@ -55,32 +53,24 @@ export function toExistingNodes(pools: readonly string[], {scenario}: Plan, cata
 
 /** Returns a headline such as "Full at 374 clusters; add 1 worker first", or `undefined` without existing nodes. */
 export const describeExistingNodesOutlook = memoize((planned: Plan, catalog: Catalog): string | undefined => {
-  const {scenario} = planned;
-  const nodes = listExistingNodeGroups(scenario);
-  if (!nodes.length) return undefined;
+  const capacity = getInstalledCapacity(planned);
+  if (!capacity) return undefined;
 
-  const exceedsAt = (clusters: number) => {
-    const {design, demand} = placeFleetOnExistingNodes(nodes, scaleScenarioToClusterCount(scenario, clusters), catalog);
-    return evaluate(design, demand).violations.pools.length > 0;
-  };
-  const capacity = findCapacityByExponentialSearch(exceedsAt, {
-    fits: 0,
-    guess: scenario.clusters,
-    firstStep: scenario.clusters
-  });
-  const next = scaleScenarioToClusterCount(
-    scenario,
-    Math.max(scenario.clusters, Math.min(MAX_WORKLOAD_CLUSTERS, capacity + 1))
-  );
-  const steps = findRequiredNodePoolResizes(nodes, {scenario: next}, catalog).map(({current, needed}) => {
+  const ceiling = capacity.within();
+  const {clusters, bottleneck} = ceiling;
+  const fleet = planned.scenario.clusters;
+  const isShort = clusters < fleet;
+  const resizes =
+    bottleneck?.pool || isShort ? findRequiredNodePoolResizes(planned, Math.max(fleet, clusters + 1)) : [];
+  const steps = resizes.map(({current, needed}) => {
     if (current.role === "control-plane") return "enlarge the control plane";
     const isLarger = current.nodes > 0 && (needed.vcpu > current.vcpu || needed.memoryGiB > current.memoryGiB);
     return isLarger ? "enlarge the workers" : `add ${formatCount(needed.nodes - current.nodes, "workers")}`;
   });
 
-  const isShort = capacity < scenario.clusters;
-  const state = isShort
-    ? `Your nodes are too small for ${formatCount(scenario.clusters, "clusters")}`
-    : `Full at ${formatCount(capacity, "clusters")}`;
-  return steps.length ? `${state}; ${formatList(steps)}${isShort ? "" : " first"}` : state;
+  const full = `Full at ${formatCount(clusters, "clusters")}`;
+  if (!steps.length) return bottleneck ? `${full}, limited by ${nameBottleneck(ceiling, capacity, catalog)}` : full;
+  return isShort
+    ? `Your nodes are too small for ${formatCount(fleet, "clusters")}; ${formatList(steps)}`
+    : `${full}; ${formatList(steps)} first`;
 });

@@ -4,7 +4,7 @@ import {greatest, group, groups, index, sum, transpose} from "d3-array";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
 import {memoize} from "../../common/engine/memoize.js";
 import type {ModelValuesAsNumbers} from "../../common/engine/value.js";
-import {formatCount} from "../../common/text/format.js";
+import {formatNumber} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {PoolSelector, PoolSettings} from "../../inputs/scenario/pool-choices.js";
 import {formatPoolSelector} from "../../inputs/scenario/pool-choices.js";
@@ -13,13 +13,14 @@ import {formatNodeShape} from "../../inputs/scenario/vm-sizes.js";
 import type {BomTierId} from "../../inputs/tiers/registry.js";
 import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
+import type {PlanBomLine} from "../../model/base/bill.js";
 import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import type {CpuAndMemory} from "../../model/base/resources.js";
 import {mapCpuAndMemory} from "../../model/base/resources.js";
-import type {HardwareItem} from "../../model/cost/line-items.js";
-import {selectItems} from "../../model/cost/line-items.js";
+import {findLineCost, findMachines} from "../../model/cost/bom-costs.js";
 import type {PodUsage} from "../../model/fleet/pool-loads.js";
 import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
+import type {PoolCapacity} from "../../model/plan/capacity.js";
 import {isProvidedByManagedService} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import {describePoolShortfall, findPoolShortfalls} from "../../notices/pool-notices.js";
@@ -59,17 +60,17 @@ export interface PoolRow {
 
 /** Lists the pools that the plan runs itself. Those of a managed Kubernetes service are left out. */
 export const listPoolRows = memoize((planned: Plan, catalog: Catalog): PoolRow[] => {
-  const items = index(selectItems(planned.lineItems, "hardware"), ({id}) => id);
+  const lines = index(planned.bill, ({id}) => id);
   const usages = group(planned.evaluation.pools, ({lineId}) => lineId);
   const shortfalls = findPoolShortfalls(planned);
   const server = findBareMetalServerSize(planned, catalog);
 
   return planned.poolLoads.flatMap((load): PoolRow | [] => {
     const {id, role, environment, region, lineIds, pods} = load;
-    const item = items.get(id);
-    if (!item || isProvidedByManagedService(load, planned)) return [];
+    const required = lines.get(id);
+    if (!required || isProvidedByManagedService(load, planned)) return [];
 
-    const {required, machines} = item;
+    const machines = findMachines(planned, id);
     const {choice} = required;
     const isSizedByGuide = getSizingMethodTraits(planned.scenario).usesScaleTiers && !choice;
     const usage = mapCpuAndMemory((key): NodeUtilization => {
@@ -98,19 +99,20 @@ export const listPoolRows = memoize((planned: Plan, catalog: Catalog): PoolRow[]
       tier: getBomTierContainingRole(role).id,
       lineIds,
       isInGlobalTier: !clusterPoolRoles.includes(role),
-      hardware: describeHardware(item, "plan"),
+      hardware: describeHardware(required, planned, "plan"),
       diskGiB: Math.ceil(required.storageGB.plan / GB_PER_GIB),
       chosen: {count: Boolean(choice?.count), size: Boolean(choice?.size), disk: Boolean(choice?.diskGB)},
       usage,
       pods,
-      usdPerMonth: sum(lineIds, (lineId) => items.get(lineId)?.cost?.month.plan),
+      usdPerMonth: sum(lineIds, (lineId) => findLineCost(planned, lineId)?.month.plan),
       shortfall: shortfall && describePoolShortfall(shortfall)
     };
   });
 });
 
-/** Returns the settings that choose the hardware that a line item buys in one estimate. */
-export function describeHardware({required, machines}: HardwareItem, bound: "plan" | "high"): PoolRow["hardware"] {
+/** Returns the settings that choose the hardware that a plan buys for a BOM line in one estimate. */
+export function describeHardware(required: PlanBomLine, planned: Plan, bound: "plan" | "high"): PoolRow["hardware"] {
+  const machines = findMachines(planned, required.id);
   const node = machines ?? required;
   const instanceType = machines && !machines.hosts && (bound === "plan" ? machines.item : machines.itemAtHigh);
   const storageGB = Math.ceil(required.storageGB[bound]);
@@ -173,6 +175,6 @@ export function groupPoolRows(rows: readonly PoolRow[], byRegion = false): PoolG
 /** Returns the key that identifies a pool across plans. */
 export const getPoolKey = ({location}: Pick<PoolRow, "location">): string => formatPoolSelector(location);
 
-/** Formats the most workload clusters that a pool carries. `null` means more than Headroom can plan. */
-export const formatPoolCapacity = (clusters: number | null): string =>
-  clusters === null ? "No limit" : formatCount(clusters, "clusters");
+/** Formats the capacity of a pool, such as "Full at 325" or "Grows at 263". */
+export const formatPoolCapacity = ({clusters, isFixed}: PoolCapacity): string =>
+  clusters === null ? "No limit" : `${isFixed ? "Full" : "Grows"} at ${formatNumber(clusters)}`;

@@ -14,6 +14,7 @@ import {hasCanaryCluster, hasSeparatelyManagedEnvironments, splitIntoSubfleets} 
 import {getFleetControllerKind} from "../../model/cluster/shared-services.js";
 import {usesHostedControlPlanes} from "../../model/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../../model/placement/recovery-time.js";
+import {countManageableClusters} from "../../model/plan/capacity.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../../notices/headline.js";
 import {shouldUsePullBasedGitOps} from "../../notices/layout-notices.js";
@@ -267,7 +268,9 @@ function haveSameManagementClusters(a: Plan, b: Plan): boolean {
 }
 
 /** Returns text that explains how the number of management clusters was chosen. */
-function describeCountRule({scenario, management, capacity}: Plan, catalog: Catalog): string {
+function describeCountRule(planned: Plan, catalog: Catalog): string {
+  const {scenario, management} = planned;
+  const capacity = countManageableClusters(planned);
   const {clusters, raised, environments = []} = management;
   return formatMessage(catalog, `layout-rule/${getSizingMethodTraits(scenario).usesScaleTiers ? "guide" : "demand"}`, {
     percent: 100 - scenario.headroomPercent,
@@ -275,7 +278,7 @@ function describeCountRule({scenario, management, capacity}: Plan, catalog: Cata
     isSplit: environments.length > 1,
     raised: raised && clusters,
     clusters,
-    room: capacity.clusters >= scenario.clusters && capacity.clusters
+    room: capacity >= scenario.clusters && capacity
   });
 }
 

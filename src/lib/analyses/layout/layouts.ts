@@ -1,17 +1,19 @@
 // Plans the same fleet in every layout, so that the layouts can be compared by cost, blast radius and latency.
 
 import {evaluateAsNumbers, type ModelValuesAsNumbers} from "../../common/engine/value.js";
-import {splitSentences} from "../../common/text/format.js";
+import {lowerFirst, splitSentences} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import type {Region} from "../../inputs/scenario/field-kinds.js";
 import {managementLayoutIds, type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
 import {isHybridFleet, usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
+import {isWorkable} from "../../model/evaluation/violations.js";
 import {isSingleRegionLayout, type ManagementClusterLayoutId} from "../../model/placement/placement.js";
-import {type Plan, plan, type TraceablePlan} from "../../model/plan/plan.js";
-import {listWarnings} from "../../notices/plan-notices.js";
-import {listInfeasibilityReasons} from "../../notices/violation-notices.js";
+import {getPlanOrigin, type Plan, plan, type TraceablePlan} from "../../model/plan/plan.js";
+import {listInfeasibilityReasons, listWarnings} from "../../notices/plan-notices.js";
 import {computeBlastRadiusPerFailureDomain, type TraceableFailureBlastRadius} from "../failure/losses.js";
 import {findLargestBlastRadius} from "../failure/messages.js";
 import {
@@ -168,17 +170,12 @@ export function computeLayoutBlastRadiusAndLatency(plan: TraceablePlan, catalog:
   };
 }
 
-/** Returns whether a plan meets its requirements and exceeds no hard or soft limit. */
-export function isLayoutViable({evaluation: {violations, limits}}: Plan): boolean {
-  return !violations.placement.length && limits.every((limit) => limit.status !== "over" || limit.class === "policy");
-}
-
 /**
  * Returns one sentence on why a plan's layout is unsuitable, such as an exceeded hard or soft limit. Returns "" if the
  * layout is suitable. Limits that the user set do not rule out a layout.
  */
 export function explainWhyLayoutIsRuledOut(plan: Plan): string {
-  if (isLayoutViable(plan)) return "";
+  if (isWorkable(plan.evaluation.verdict)) return "";
 
   const [why = ""] = splitSentences(findRejectionMessage(plan) ?? "");
   return why; // The remedy is omitted, because the other layouts are shown alongside.
@@ -190,8 +187,15 @@ function findRejectionMessage(plan: Plan): string | undefined {
 
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   if (over) return `${formatLimitUsage(over)}.`;
-  const {placement} = plan.evaluation.violations;
-  return listWarnings(plan).find(({code}) => placement.some((violation) => violation.code === code))?.message;
+  const {placement, pools} = plan.evaluation.violations;
+  if (placement.length)
+    return listWarnings(plan).find(({code}) => placement.some((violation) => violation.code === code))?.message;
+
+  const {catalog} = getPlanOrigin(plan);
+  const [pool] = pools;
+  return pool
+    ? formatMessage(catalog, "design/pool", {pool: lowerFirst(getBomRoleDisplayName(pool.role))})
+    : formatMessage(catalog, "design/unpriced");
 }
 
 type ScoredLayout = Pick<EvaluatedManagementLayout, "plan" | "losses">;

@@ -7,9 +7,9 @@ import {
 } from "../../notices/tiers.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {describeFailureTolerance} from "../failure/messages.js";
+import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../growth/capacity-table.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../growth/headroom/table.js";
-import type {GrowthForecastMonth} from "../growth/inventory.js";
+import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 
 /** The Overview page's utilization, optional BOM tier costs and failure tolerance, which load after the forecast. */
 export interface OverviewPageDetails {

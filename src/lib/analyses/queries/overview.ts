@@ -3,11 +3,11 @@
 import type {Plan} from "../../model/plan/values.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
-import {describeEtcdQuotaAlarm} from "../growth/existing-node-check.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/capacity-table.js";
+import {describeEtcdQuotaAlarm} from "../growth/etcd-quota.js";
 import type {GrowthForecast} from "../growth/forecast.js";
+import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {buildForecastHeadline} from "../growth/headline.js";
-import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/headroom/table.js";
-import type {GrowthForecastMonth} from "../growth/inventory.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
 import {
   describeHardwareToReserveNow,

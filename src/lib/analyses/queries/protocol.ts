@@ -7,7 +7,6 @@ import type {FleetSizeSliderMode, ManagementClusterCountBreakpoint} from "../../
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitUtilizationForecast} from "../growth/limits-forecast.js";
-import type {PoolOutlook} from "../hardware/outlook.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
 import type {MonteCarloReport} from "../risk/risk.js";
 import type {OutcomeSensitivity, SimulationOutcomeId} from "../risk/sensitivity.js";
@@ -19,6 +18,7 @@ import type {CostOfAddingClusters} from "../whatif/marginal-cost.js";
 import type {ClusterLayoutComparison} from "./layout-forecast.js";
 import type {OverviewPageGrowthForecast} from "./overview.js";
 import type {OverviewPageDetails} from "./overview-details.js";
+import type {PoolOutlook} from "./pool-outlook.js";
 
 /**
  * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web
@@ -36,7 +36,7 @@ export interface PlannerQueryInputs {
 export type PlannerQuery =
   | {readonly type: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
   | {readonly type: "marginal"}
-  | {readonly type: "pools"}
+  | {readonly type: "pools"; readonly today: string}
   | ({readonly type: "cost" | "limits" | "ineffectiveOverrides"} & DatedQuery)
   | {readonly type: "outcome"; readonly outcome: SimulationOutcomeId}
   | ({readonly type: "growth"} & DatedQuery)

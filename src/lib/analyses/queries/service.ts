@@ -63,7 +63,6 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.type === "zones")
       return findManagementClusterCountBreakpoints(completeScenario(input, catalog), query.kind, query.range, catalog);
     if (query.type === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
-    if (query.type === "pools") return (await import("../hardware/outlook.js")).computePoolOutlook(input, catalog);
     if (query.type === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeCostOfAddingClusters(input, catalog);
     if (query.type === "ineffectiveOverrides")
@@ -85,6 +84,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     }
 
     const forecast = getForecaster(catalog)(input, query.today);
+    if (query.type === "pools") return (await import("./pool-outlook.js")).computePoolOutlook(forecast);
     if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
     if (query.type === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);

@@ -1,16 +1,16 @@
 // Forecasts one design and reduces it to plain figures. Every design, named layout and saving that Headroom offers is
 // priced and checked here, so applying one gives exactly the figures that were shown.
 
-import {max, sum} from "d3-array";
+import {max} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {lowerFirst, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
+import {isWorkable} from "../../model/evaluation/violations.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
 import type {ManagementClusterLayoutId} from "../../model/placement/placement.js";
 import type {Plan} from "../../model/plan/plan.js";
@@ -19,8 +19,9 @@ import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {computeDeliveryDate} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import type {GrowthForecastMonth} from "../growth/inventory.js";
-import {getServerModel} from "../growth/monthly-plans.js";
+import type {GrowthForecastMonth} from "../growth/forecast-month.js";
+import {sumQuantity} from "../growth/orders/describe.js";
+import {getServerModel} from "../growth/steps.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {listCrossRegionConnections, listRegionPairRtts} from "../layout/latency.js";
 import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
@@ -112,7 +113,7 @@ function assessForecast(forecast: GrowthForecast): DesignAssessment {
   const {plan} = months[0] as GrowthForecastMonth;
   const last = months.at(-1) as GrowthForecastMonth;
   const misses = findRequirementMisses(months, catalog);
-  const fault = findFault(months, catalog);
+  const fault = explainRejection(months, catalog);
 
   return {
     ...describeDesign(plan, last, catalog),
@@ -167,22 +168,15 @@ function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog)
   };
 }
 
-/** Returns a sentence on the first month in which a design does not work, or "" if it always does. */
-export function findFault(months: readonly CheckedMonth[], catalog: Catalog): string {
-  for (const [index, month] of months.entries()) {
-    const {plan} = month;
-    // In later months, the forecast enlarges a pool that has run out.
-    const pool = index ? undefined : plan.evaluation.violations.pools[0];
-    const problem =
-      explainWhyLayoutIsRuledOut(plan) ||
-      (pool && formatMessage(catalog, "design/pool", {pool: lowerFirst(getBomRoleDisplayName(pool.role))})) ||
-      (plan.cost?.unpriced.length && formatMessage(catalog, "design/unpriced"));
-    if (!problem) continue;
+/** Explains the first month whose verdict rules a design out, or whose cost is incomplete. Returns "" if none does. */
+export function explainRejection(months: readonly CheckedMonth[], catalog: Catalog): string {
+  const index = months.findIndex(({plan}) => !isWorkable(plan.evaluation.verdict) || plan.cost?.unpriced.length);
+  const month = months[index];
+  if (!month) return "";
 
-    const date = formatLaterDate(month, index);
-    return date ? formatMessage(catalog, "design/from", {date, problem}) : problem;
-  }
-  return "";
+  const problem = explainWhyLayoutIsRuledOut(month.plan) || formatMessage(catalog, "design/unpriced");
+  const date = formatLaterDate(month, index);
+  return date ? formatMessage(catalog, "design/from", {date, problem}) : problem;
 }
 
 /** Returns a phrase if a design uses up headroom that more management clusters would keep, or has a slow link. */
@@ -206,7 +200,7 @@ export function findDrawback(months: readonly CheckedMonth[], catalog: Catalog):
 }
 
 /** Returns a phrase if a design needs another management cluster or more hardware within the lead time, or else "". */
-function findEarlyShortage({growth, months, scaleOuts, purchases, catalog}: GrowthForecast): string {
+function findEarlyShortage({growth, months, scaleOuts, orders, catalog}: GrowthForecast): string {
   const arrival = computeDeliveryDate(growth.scenario, growth.start);
   const firstModel = getServerModel((months[0] as GrowthForecastMonth).plan);
 
@@ -216,7 +210,7 @@ function findEarlyShortage({growth, months, scaleOuts, purchases, catalog}: Grow
       date < arrival &&
       (getServerModel(plan) !== firstModel ||
         scaleOuts.some((scaleOut) => scaleOut.month === month) ||
-        purchases.some((purchase) => purchase.month === month && purchase.late))
+        orders.some((order) => order.month === month && order.late))
   );
   return full ? formatMessage(catalog, "design/full", {date: formatForecastDate(full.fleet.date)}) : "";
 }
@@ -225,10 +219,10 @@ function findEarlyShortage({growth, months, scaleOuts, purchases, catalog}: Grow
  * Describes the hardware that a design needs now and by the planning horizon: servers to buy, host capacity to reserve,
  * or cloud instances to run.
  */
-function describePurchases({months, purchases, money, catalog}: GrowthForecast): string {
+function describePurchases({months, orders, money, catalog}: GrowthForecast): string {
   const {plan} = months[0] as GrowthForecastMonth;
   const {fleet, plan: last} = months.at(-1) as GrowthForecastMonth;
-  const servers = sum(purchases, ({hosts}) => sum(hosts, ({added}) => added));
+  const servers = sumQuantity(orders, "server");
 
   const [purchaseKind, usageKind] =
     plan.cost && isOnExistingHosts(plan.cost) && !plan.cost.priceBooks ? ["hosts", "room"] : ["servers", "machines"];

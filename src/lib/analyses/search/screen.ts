@@ -8,8 +8,8 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {type MonthlyFleetSize, projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../growth/fleet.js";
-import {getServerModel} from "../growth/monthly-plans.js";
-import {findDrawback, findFault, getKeptReserve} from "./assess.js";
+import {getServerModel} from "../growth/steps.js";
+import {explainRejection, findDrawback, getKeptReserve} from "./assess.js";
 import {findRequirementMisses, type RequirementMiss} from "./requirements.js";
 
 /** A scenario with the months of its forecast at which candidates are sampled. */
@@ -93,7 +93,7 @@ export function createScreener(fleet: SampledFleet): (changes: ScenarioInput) =>
       recoveryMinutes: findSlowestRecovery(first.plan, catalog).minutes,
       blastRadius: countLargestShare(first.plan) / first.plan.scenario.clusters,
       misses: findRequirementMisses(months, catalog),
-      fault: findFault(months, catalog),
+      fault: explainRejection(months, catalog),
       drawback: findDrawback(months, catalog)
     };
     screenedByKey.set(key, screened);

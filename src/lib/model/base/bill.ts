@@ -50,6 +50,8 @@ export interface HardwareChoice {
   readonly count?: number;
   readonly size?: ChosenNodeSize;
   readonly diskGB?: number;
+  /** Whether these are the nodes of a running management cluster. */
+  readonly isOwned?: true;
 }
 
 /**
@@ -217,3 +219,7 @@ export function findChosenNodeSize({
     size && toNumberFromOneSample(vcpu.high) <= size.vcpu && toNumberFromOneSample(memoryGiB.high) <= size.memoryGiB;
   return isKept ? size : undefined;
 }
+
+/** The quantities of a BOM: nodes, vCPU, memory, disk and object storage. */
+export const hardwareResourceNames = ["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
+export type HardwareResourceName = (typeof hardwareResourceNames)[number];

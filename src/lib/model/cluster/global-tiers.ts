@@ -148,7 +148,8 @@ function buildComponentLine(
   return Object.assign(
     buildLine(role, {id: role + suffix, region}, size, instances),
     size.instances !== undefined && {instanceRange: toLowPlanHigh(size.instances)},
-    estimateDiskWrites(size, context)
+    estimateDiskWrites(size, context),
+    size.usage && {usage: size.usage}
   );
 }
 

@@ -54,8 +54,6 @@ import {
   PLATFORMS_FILE,
   type PlatformWithEnabledComponents
 } from "../demand/platform.js";
-import type {Demand} from "../design/demand.js";
-import {matchClusters, type TraceableDesign} from "../design/design.js";
 import {addReservationDifference, FIXED_RESERVATION, getKubeletReservation} from "../nodes/kubelet-reservation.js";
 import {estimateMonitoringRequests} from "../nodes/monitoring-pods.js";
 import {findNodeGroupRunningControllers, findPrometheusNodeRole} from "../nodes/pool-pods.js";
@@ -220,22 +218,6 @@ export function listCpuAndMemoryByComponent({
   context
 }: SizedManagementCluster): ComponentCpuAndMemory[] {
   return listComponentsCached(rows(), sharedDemand(), getPlatformWithEnabledComponents(context), context);
-}
-
-/** Lists the components of every management cluster of a design. The NKP scaling guide alone models none. */
-export function listComponentsOnDesign(design: TraceableDesign, {subfleets}: Demand): ComponentCpuAndMemory[] {
-  return subfleets.flatMap(({name, clusters, context}) => {
-    if (!getSizingMethodTraits(context.scenario).hasPlatform) return [];
-    const matches = matchClusters(
-      clusters,
-      design.subfleets.find((subfleet) => subfleet.name === name)
-    );
-    return clusters.flatMap(({demand}, index) => {
-      const cluster = matches[index];
-      if (!cluster) return [];
-      return listComponentsCached(cluster.pools, demand.load(), getPlatformWithEnabledComponents(context), context);
-    });
-  });
 }
 
 function listComponents(

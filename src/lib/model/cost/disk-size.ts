@@ -15,7 +15,7 @@ export function roundUpToOrderableDiskGiB(sizeGiB: number): number {
 }
 
 /** Returns the disk space to order for one VM in GiB: its data disk plus its boot disk. */
-export function computeDiskPerVmGiB({disk, systemDisk}: VmsProvisionedForBomLine): number {
+export function computeDiskPerVmGiB({disk, systemDisk}: Pick<VmsProvisionedForBomLine, "disk" | "systemDisk">): number {
   return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
 }
 
@@ -23,3 +23,6 @@ export function computeDiskPerVmGiB({disk, systemDisk}: VmsProvisionedForBomLine
 export function computeTotalDiskGiB(lines: readonly VmsProvisionedForBomLine[]): number {
   return sum(lines, (line) => line.count.plan * computeDiskPerVmGiB(line));
 }
+
+/** Rounds a requirement up to one decimal, so that the order covers it. */
+export const roundUpQuantity = (quantity: number): number => Math.ceil(10 * quantity - 1e-9) / 10 || 0;

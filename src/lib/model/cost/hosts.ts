@@ -243,10 +243,17 @@ function computeUsedFraction(region: Packable, count: number): number {
  * Bin-packs a region's VMs for the low, planned and high estimates. `gaps` are the extra hosts that fragmentation adds.
  */
 function packAllEstimates(region: Packable): RegionPacking {
-  // First-fit packing can need more hosts for a smaller load, so no estimate gets more hosts than a higher estimate.
+  // First-fit packing can need more hosts for a smaller load, so the range is widened to contain the planned count.
   const {low, plan, high} = buildLowPlanHigh((bound) => packVmsCached(buildVmsAt(region, bound), region.setting.host));
-  const gaps = ({hosts, needs, reason}: typeof plan, ...larger: number[]) => Math.min(hosts, ...larger) - needs[reason];
-  return {plan, gaps: {low: gaps(low, plan.hosts, high.hosts), plan: gaps(plan, high.hosts), high: gaps(high)}};
+  const gaps = ({needs, reason}: typeof plan, hosts: number) => hosts - needs[reason];
+  return {
+    plan,
+    gaps: {
+      low: gaps(low, Math.min(low.hosts, plan.hosts)),
+      plan: plan.gaps,
+      high: gaps(high, Math.max(high.hosts, plan.hosts))
+    }
+  };
 }
 
 /**

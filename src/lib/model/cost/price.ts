@@ -6,13 +6,11 @@ import type {FleetLoads, PricingDemand} from "../design/demand.js";
 import type {TraceableDesign} from "../design/design.js";
 import {buildBill, pairClustersWithDemand} from "../fleet/design-bill.js";
 import {computeCost, type TraceablePlanCost} from "./cost.js";
-import {buildLineItems, type TraceableLineItem} from "./line-items.js";
 import type {PlanForPricing, PricingContext} from "./pricing.js";
 import {summarizeProvisionedHardware, type TraceableProvisionedHardware} from "./purchase-summary.js";
 
-/** A design's line items, and the lists and totals that a plan's JSON has. Each is computed on first use. */
+/** A design's BOM, its cost lines and the machines that they pay for. Each is computed on first use. */
 export interface PricedDesign {
-  readonly lineItems: () => readonly TraceableLineItem[];
   readonly bill: () => readonly TraceableBomLine[];
   /** It is absent without a price book, and so is `provisioned`. */
   readonly cost?: () => TraceablePlanCost;
@@ -21,10 +19,10 @@ export interface PricedDesign {
 
 /**
  * Prices the node pools and the global tier of a design, whether or not they carry the demand. It chooses the instances
- * or servers that run them, so it does not read the `servers` and `provisioned` sizes of an earlier pricing.
+ * or servers that run them, so it does not read the `hosts` and `provisioned` sizes of an earlier pricing.
  *
  * @param demand The load on this design, from `estimateDemand()`. It determines disk performance and traffic.
- * @param pricing The price book and the scenario's terms. Without it, the line items have no machines or costs.
+ * @param pricing The price book and the scenario's terms. Without it, there is only a BOM.
  */
 export function price(
   design: TraceableDesign,
@@ -32,7 +30,7 @@ export function price(
   pricing: PricingContext | undefined
 ): PricedDesign {
   const bill = lazy(() => buildBill(design, demand));
-  if (!pricing) return {bill, lineItems: lazy(() => buildLineItems(bill()))};
+  if (!pricing) return {bill};
 
   const usage = lazy(
     (): PlanForPricing => ({
@@ -44,8 +42,7 @@ export function price(
   );
   const cost = lazy(() => computeCost(usage(), pricing));
   const provisioned = lazy(() => summarizeProvisionedHardware(usage(), cost(), pricing));
-  const lineItems = lazy(() => buildLineItems(bill(), {cost: cost(), provisioned, pricing}));
-  return {bill, cost, provisioned, lineItems};
+  return {bill, cost, provisioned};
 }
 
 /** Gives each load the ID of its management cluster. Loads are numbered consecutively, but a design need not be. */

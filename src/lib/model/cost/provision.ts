@@ -1,18 +1,13 @@
-// Completes a design with what its price book sells: the real size of each node, and the servers that run them.
+// Completes a design with what its price book sells: the real size of each node.
 
 import {toNumberFromOneSample, toNumbersFromOneSample} from "../../common/engine/value.js";
 import {findChosenNodeSize, getNodeOrInstanceCount} from "../base/bill.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {Design, ManagementClusterDesign, NodePool, TraceableDesign} from "../design/design.js";
-import type {ServersToBuyInRegion} from "./hosts.js";
 import type {TraceableProvisionedHardware} from "./purchase-summary.js";
 
-/** Returns a design as plain data, with the node sizes and servers that were bought for it. */
-export function provisionDesign(
-  design: TraceableDesign,
-  hardware: TraceableProvisionedHardware | undefined,
-  hosts: readonly ServersToBuyInRegion[] = []
-): Design {
+/** Returns a design as plain data, with the node sizes that were bought for it. */
+export function provisionDesign(design: TraceableDesign, hardware: TraceableProvisionedHardware | undefined): Design {
   const linesById = new Map(hardware?.lines.map((line) => [line.lineId, line]));
   const provision = <Pool extends NodePool>(pool: Pool, lineId: string): Pool => {
     const line = linesById.get(lineId);
@@ -35,15 +30,10 @@ export function provisionDesign(
   };
 
   const [canary] = provisionClusters(design.canary ? [design.canary] : []);
-  return toNumbersFromOneSample<TraceableDesign>({
+  const pools = toNumbersFromOneSample<Omit<TraceableDesign, "hosted" | "hosts">>({
     subfleets: design.subfleets.map((subfleet) => ({...subfleet, clusters: provisionClusters(subfleet.clusters)})),
     ...(canary && {canary}),
-    globalTier: design.globalTier.map((line) => provision(line, line.id)),
-    servers: hosts.map(({region, server, hosts, drives}) => ({
-      region,
-      model: server,
-      count: hosts.plan,
-      withDrives: drives.plan
-    }))
+    globalTier: design.globalTier.map((line) => provision(line, line.id))
   });
+  return {...pools, hosted: design.hosted, hosts: design.hosts};
 }

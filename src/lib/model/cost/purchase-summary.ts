@@ -292,7 +292,7 @@ function listOnPremVms(
 }
 
 /** Describes a BOM line's VMs on a server model, or on the existing hosts if `server` is `undefined`. */
-const describeVmsOnServer = cacheByRates((rates, line: BomLineMachines, server: string | undefined) =>
+export const describeVmsOnServer = cacheByRates((rates, line: BomLineMachines, server: string | undefined) =>
   describeVms(line, getHostCapacityAndOvercommit(rates, computeHostCapacityAndWatts(rates, server)), rates)
 );
 

@@ -1,5 +1,6 @@
 // Sizes the fleet cluster, which runs the services that all management clusters share.
 
+import type {Operand} from "../../common/engine/value.js";
 import {figure} from "../../common/engine/value.js";
 import type {GlobalTierSizingContext, SharedServiceComponentSize} from "./global-tier-types.js";
 
@@ -26,5 +27,11 @@ function sizeWorkers(context: GlobalTierSizingContext): SharedServiceComponentSi
     max({minimum}${minimum.nodes},
     1 + ceil(max({memory}${memoryGiB} / {node memory}${minimum.memoryGiB}, {CPU}${cores} / {node vCPU}${minimum.vcpu})
     / {pod share}${rule("thanos-pod-share")}%))`;
-  return {role: "fleet-workers", ...minimum, nodes};
+  const spread = (label: string, unit: string, total: Operand, overhead: Operand) => figure(label, unit)`
+    {total with headroom}${total} × (1 − {headroom}${input("headroomPercent")}%) / max(1, {nodes}${nodes} − 1) + {per-node overhead}${overhead}`;
+  const usage = {
+    vcpu: spread("CPU used per node", "cores", cores, context.nodeOverhead.vcpu),
+    memoryGiB: spread("Memory used per node", "GiB", memoryGiB, context.nodeOverhead.memoryGiB)
+  };
+  return {role: "fleet-workers", ...minimum, nodes, usage};
 }

@@ -3,6 +3,7 @@
 import type {LowLikelyHigh, LowPlanHigh} from "../../common/engine/estimates.js";
 import type {ModelValue, Operand} from "../../common/engine/value.js";
 import type {SizingParameterGetters} from "../../inputs/tiers/definition.js";
+import type {CpuAndMemory} from "../base/resources.js";
 
 /**
  * The inputs for sizing Thanos: the scenario and model parameters, plus the whole fleet's series and metrics storage.
@@ -44,6 +45,8 @@ export interface SharedServiceComponentSize<Role extends string = string> extend
   readonly instances?: Operand;
   readonly vcpu: Operand;
   readonly memoryGiB: Operand;
+  /** What the pods use on each node or instance, without headroom. It is absent if the size is fixed. */
+  readonly usage?: CpuAndMemory<Operand>;
   /** The data disk of each node or instance. Omit it if the component is stateless. */
   readonly storageGB?: Operand;
 }

@@ -6,6 +6,7 @@ import type {LowLikelyHigh} from "../../common/engine/estimates.js";
 import {formula} from "../../common/engine/formula.js";
 import {figure, type ModelValue, type Operand, toLowLikelyHigh} from "../../common/engine/value.js";
 import type {SizingParameterGetters} from "../../inputs/tiers/definition.js";
+import type {CpuAndMemory} from "../base/resources.js";
 import type {GlobalTierSizingContext, SharedServiceComponentSize, ThanosSizingInput} from "./global-tier-types.js";
 import {combineIndependentRanges} from "./independent-ranges.js";
 import {
@@ -49,7 +50,7 @@ export function sizeQueriers(context: GlobalTierSizingContext): SharedServiceCom
   const loadMB = figure("Memory for concurrent queries", "MB")`${input("concurrentQueries")} × ${queryMB}`;
   const baseMB = figure("Base memory of a querier and its frontend", "MB")`
     ${constant("thanos-base-memory")} + ${rule("thanos-frontend-memory")}`;
-  const {capacityMB, ...size} = spreadOverInstances(baseMB, loadMB, context);
+  const {capacityMB, podMB, ...size} = spreadOverInstances(baseMB, loadMB, context);
 
   const servedSeries = figure("Series that one querier reads at a time", "series")`
     min({queries}${input("concurrentQueries")} × {series per query}${series},
@@ -65,7 +66,12 @@ export function sizeQueriers(context: GlobalTierSizingContext): SharedServiceCom
   );
   const cores = figure("CPU of one querier", "cores")`
     {CPU time}${cpuSeconds} / {response time}${rule("thanos-query-seconds")}`;
-  return {role: "thanos-query", ...size, vcpu: sizeInstanceCpu("Thanos Query: CPU", cores, context)};
+  return {
+    role: "thanos-query",
+    ...size,
+    vcpu: sizeInstanceCpu("Thanos Query: CPU", cores, context),
+    usage: addNodeOverhead(cores, podMB, context)
+  };
 }
 
 /** Returns the memory (GiB) of a querier that serves one management cluster's part of the fleet-wide queries. */
@@ -104,18 +110,21 @@ export function sizeStoreGateways(context: GlobalTierSizingContext): SharedServi
     / (1 − {index cache}${rule("thanos-index-cache-share")}%)`;
   const baseMB = figure("Store gateway base memory", "MB")`
     ${constant("thanos-base-memory")} + ${constant("thanos-store-caches")}`;
-  const {instances, memoryGiB} = spreadOverInstances(baseMB, loadMB, context);
+  const {instances, memoryGiB, podMB} = spreadOverInstances(baseMB, loadMB, context);
 
   const plannedInstances = toLowLikelyHigh(instances).likely;
   const allHeadersMB = estimateIndexHeadersMB("Index headers of all blocks", blocks, context);
   const headersGB = figure("Index headers per store gateway", "GB")`
     {replicas}${rule("thanos-instances")} × {all index headers}${allHeadersMB} / 1000 / {instances}${plannedInstances}`;
+  const cores = figure("CPU of one store gateway", "cores")`
+    {pod memory}${podMB} MB in GiB / {memory per vCPU}${rule("thanos-memory-per-vcpu")}`;
   return {
     role: "thanos-store",
     instances,
     vcpu: figure("Thanos Store: CPU", "vCPU")`
       max({minimum}${rule("thanos-vcpu")}, ceil({memory}${memoryGiB} / {memory per vCPU}${rule("thanos-memory-per-vcpu")}))`,
     memoryGiB,
+    usage: addNodeOverhead(cores, podMB, context),
     storageGB: figure("Thanos Store disk", "GB")`
       max({minimum}${rule("node-storage-floor")}, {boot disk}${rule("node-system-storage")}
       + ceil({index headers}${headersGB} / {max. utilization}${rule("thanos-store-disk-share")}%))`,
@@ -195,7 +204,7 @@ function spreadOverInstances(
   baseMB: Operand,
   loadMB: Operand,
   context: GlobalTierSizingContext
-): Record<"instances" | "memoryGiB" | "capacityMB", Operand> {
+): Record<"instances" | "memoryGiB" | "podMB" | "capacityMB", Operand> {
   const {rule} = context;
   const fullMB = figure("Pod memory on a full-size instance", "MB")`
     {node memory}${rule("thanos-memory-cap")} GiB in MB × {pod share}${rule("thanos-pod-share")}%`;
@@ -206,7 +215,22 @@ function spreadOverInstances(
   const replicas = rule("thanos-instances");
   const instances = figure("Instances", "instances", nodeCountForReplicasFormula, replicas, loadMB, capacityMB);
   const podMB = figure("Pod memory", "MB")`{base memory}${baseMB} + min({load}${loadMB}, {capacity}${capacityMB})`;
-  return {instances, memoryGiB: sizeInstanceMemory(podMB, context), capacityMB};
+  return {instances, memoryGiB: sizeInstanceMemory(podMB, context), podMB, capacityMB};
+}
+
+/** Returns what a node with one pod uses. */
+function addNodeOverhead(
+  cores: Operand,
+  podMB: Operand,
+  {nodeOverhead}: GlobalTierSizingContext
+): CpuAndMemory<Operand> {
+  return {
+    vcpu: figure("CPU used per node", "cores")`{pod CPU}${cores} + {per-node overhead}${nodeOverhead.vcpu}`,
+    memoryGiB: figure(
+      "Memory used per node",
+      "GiB"
+    )`{pod memory}${podMB} MB in GiB + {per-node overhead}${nodeOverhead.memoryGiB}`
+  };
 }
 
 /** Returns the memory (GiB) of a node for one pod. On a small node, the overhead exceeds what the pod share leaves. */
@@ -251,6 +275,7 @@ export function sizeCompactors(context: GlobalTierSizingContext): SharedServiceC
     instances,
     vcpu: sizeInstanceCpu("Thanos Compactor: CPU", concurrency, context),
     memoryGiB: sizeInstanceMemory(podMB, context),
+    usage: addNodeOverhead(concurrency, podMB, context),
     storageGB: figure("Thanos Compactor disk", "GB")`
       {boot disk}${rule("node-system-storage")}
       + ceil(max({minimum}${rule("compactor-disk-floor")}, {scratch space}${estimateCompactorScratchDiskGB(series, context)},

@@ -1,8 +1,10 @@
 // Declares the demand that a design is evaluated against: the load that a fleet puts on each management cluster and on
 // the global tier. Functions compute their results on first use.
 
+import type {Operand} from "../../common/engine/value.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {ClusterContext, ManagedMachineCountsByRole, SizingContext} from "../base/context.js";
+import type {CpuAndMemory} from "../base/resources.js";
 import type {FleetDemand, TraceableManagementClusterDemand} from "../demand/demand.js";
 import type {TraceablePerformanceTarget} from "../demand/targets.js";
 import type {
@@ -30,6 +32,14 @@ export interface SubfleetDemand {
   /** The workload clusters in each region, and the region that manages them. */
   readonly regions: readonly RegionManagementAssignment[];
   readonly clusters: readonly {readonly region: string; readonly demand: ClusterDemand}[];
+  /** Returns whether a rule, such as the scale-out threshold, requires more management clusters than `clusters`. */
+  readonly lacksClusters: () => boolean;
+}
+
+/** The nodes that a global service requires. */
+export interface ServiceDemand extends TraceableBomLine {
+  /** What its pods use on each of those nodes. It is absent if the service has a fixed size. */
+  readonly usage?: CpuAndMemory<Operand>;
 }
 
 export interface Demand {
@@ -37,7 +47,7 @@ export interface Demand {
   readonly subfleets: readonly SubfleetDemand[];
   readonly canary?: ClusterDemand | undefined;
   /** Returns the count and size of the pods or nodes that each global service requires. */
-  readonly globalTier: () => readonly TraceableBomLine[];
+  readonly globalTier: () => readonly ServiceDemand[];
 }
 
 /** The load on the whole management plane and on each management cluster. */

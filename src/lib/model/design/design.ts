@@ -1,4 +1,4 @@
-// Declares a design: the management clusters, node pools, global tier and servers that run a fleet. It is plain data,
+// Declares a design: the management clusters, node pools, global tier and hosts that run a fleet. It is plain data,
 // so it can be stored, edited and evaluated against any fleet.
 
 import {group} from "d3-array";
@@ -6,6 +6,7 @@ import type {ModelValue, ModelValuesAsNumbers} from "../../common/engine/value.j
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import type {ManagementClusterLayoutId} from "../placement/placement.js";
+import type {HostedLoad, RegionHosts} from "./hosts.js";
 
 /** A group of identical nodes. `vcpu` and `memoryGiB` are the specified size of one node. */
 export interface NodePool extends BomLineHardware {
@@ -27,40 +28,44 @@ export interface SubfleetDesign {
   readonly clusters: readonly ManagementClusterDesign[];
 }
 
-/** The servers that are bought for one region, including spares. */
-export interface RegionServers {
-  readonly region: string;
-  /** The ID of the server model in the price book. The default model is "". */
-  readonly model: string;
-  readonly count: number;
-  /** The number of these servers that have hard drives for object storage. */
-  readonly withDrives: number;
-}
-
 export interface TraceableDesign {
   readonly subfleets: readonly SubfleetDesign[];
   /** The management cluster that is upgraded first. It manages none of the fleet. */
   readonly canary?: ManagementClusterDesign;
   /** The services that all management clusters share, such as Thanos, its bucket and any priced vCenters. */
   readonly globalTier: readonly (TraceableBomLine & NodePool)[];
-  /** The list is empty in a cloud, on existing hosts and without a price book. */
-  readonly servers: readonly RegionServers[];
+  /** The VMs that the on-premises pools run on. The list is empty in a cloud and without a price book. */
+  readonly hosted: readonly HostedLoad[];
+  /** The servers, listed hosts or reservations for `hosted`. If the list is empty, nothing is known about the hosts. */
+  readonly hosts: readonly RegionHosts[];
 }
 
 export type Design = ModelValuesAsNumbers<TraceableDesign>;
 
+/** The layout of a subfleet and the region of each management cluster. */
+export interface SubfleetPlacement extends Pick<SubfleetDesign, "name" | "layout"> {
+  readonly clusters: readonly {readonly region: string}[];
+}
+
 /** The decisions that a caller makes for the planner. Whatever is left out is automatic. */
 export interface DesignConstraints {
-  /** The hardware that is already running. Its node pools are kept for as long as they carry their load. */
+  /**
+   * The hardware that is already running. Its node pools are kept for as long as they carry their load. By default, it
+   * is the scenario's existing nodes.
+   */
   readonly deployed?: Design | undefined;
+  /** The pools in `deployed` that stay as they are even if they are too small: all, or the owned and chosen ones. */
+  readonly keeps?: "all" | "fixed";
   /** Whether a management cluster in `deployed` is downsized if its load has fallen. */
   readonly downsizes?: boolean;
-  /** Whether a pool that the user chose is enlarged if it is too small. It always is if `deployed` is set. */
+  /** Whether a pool that the user chose is enlarged if it is too small. By default, it is if `deployed` is set. */
   readonly enlargesChosenPools?: boolean;
   /** The contents of the metrics bucket. By default, it holds a full retention period of this fleet's samples. */
   readonly bucket?: BucketContents | undefined;
-  /** The management clusters to plan for, even if the fleet needs more. Only their layout and regions are read. */
-  readonly placement?: readonly SubfleetDesign[] | undefined;
+  /** The management clusters to plan for, even if the fleet needs more. */
+  readonly placement?: readonly SubfleetPlacement[] | undefined;
+  /** The hosts to evaluate the VMs against. By default, they are the fewest that carry them. Prices do not change. */
+  readonly hosts?: readonly RegionHosts[] | undefined;
   /** The ID of the server model to buy. */
   readonly serverModel?: string | undefined;
   /** An earlier packing of VMs onto `serverModel`, which simulations reuse because packing is slow. */
@@ -80,6 +85,11 @@ export interface BucketContents {
   /** Each bucket's share of these totals, by BOM line ID, if data residency divides the metrics. */
   readonly shares?: Readonly<Record<string, number>>;
 }
+
+export const isOwnedPool = ({choice}: Pick<NodePool, "choice">): boolean => choice?.isOwned === true;
+
+export const listClusters = ({subfleets}: Pick<Design, "subfleets">): Design["subfleets"][number]["clusters"] =>
+  subfleets.flatMap(({clusters}) => clusters);
 
 /** Returns the vCPU or memory (GiB) that each node of a pool really has. */
 export function getNodeSize(pool: NodePool, resource: CpuOrMemoryKey): ModelValue {

@@ -1,7 +1,7 @@
 // Evaluates one management cluster. The checks run in stages from fastest to slowest, so that a search can stop early.
 
 import {memoize} from "../../common/engine/memoize.js";
-import {defineLazyProperties, figure, lazy, type ModelValue} from "../../common/engine/value.js";
+import {figure, lazy, type ModelValue} from "../../common/engine/value.js";
 import {type CapacityLimitUsage, utilizationFormula} from "../base/limits.js";
 import type {ClusterDemand} from "../design/demand.js";
 import type {NodePool} from "../design/design.js";
@@ -9,7 +9,6 @@ import {
   checkAllCapacityLimits,
   checkCountLimits,
   checkLimitsRelievedByScaleOut,
-  checkOneLimit,
   checkUntunableLimits
 } from "./limit-usage.js";
 import {measurePools, type PoolUsage} from "./pool-usage.js";
@@ -64,17 +63,3 @@ export const evaluateCluster = memoize((pools: readonly NodePool[], demand: Clus
     pools: lazy(() => measurePools(pools, demand))
   };
 });
-
-/** Returns a management cluster's usage of one limit. It estimates the load and reads the pools only if the limit needs them. */
-export function evaluateOneLimit(
-  id: string,
-  getPools: () => readonly NodePool[],
-  demand: ClusterDemand
-): CapacityLimitUsage | undefined {
-  const {isSharded, shards, context} = demand;
-  const input = defineLazyProperties(
-    {isSharded, shards, fleetTier: context.fleetTier(), context},
-    {demand: demand.load, rows: getPools}
-  );
-  return checkOneLimit(id, input, demand.counts);
-}

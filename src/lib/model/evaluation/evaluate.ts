@@ -17,9 +17,12 @@ import type {Demand} from "../design/demand.js";
 import {matchClusters, type TraceableDesign} from "../design/design.js";
 import {canAddManagementClusters} from "../placement/placement.js";
 import {type ClusterEvaluation, evaluateCluster, evaluateCounts} from "./evaluate-cluster.js";
+import type {HostUtilization} from "./host-usage.js";
+import {measureHosts} from "./host-usage.js";
 import {findPlacementViolations} from "./placement-rules.js";
 import {isPoolOverloaded, measureGlobalTier, measurePools} from "./pool-usage.js";
-import type {PoolUtilization, Violations} from "./violations.js";
+import type {PoolUtilization, Verdict, Violations} from "./violations.js";
+import {judge} from "./violations.js";
 
 /** The utilization and the violations of a design. Each property is computed on first access. */
 export interface TraceableEvaluation {
@@ -30,7 +33,9 @@ export interface TraceableEvaluation {
   /** The highest ratio of demand to usable capacity for each of `untunableLimits` and for `CLUSTER_SIZE_LIMIT_ID`. */
   readonly usableShares: Readonly<Record<string, number>>;
   readonly pools: readonly PoolUtilization[];
+  readonly hosts: readonly HostUtilization[];
   readonly violations: Violations;
+  readonly verdict: Verdict;
 }
 
 export type Evaluation = ModelValuesAsNumbers<TraceableEvaluation>;
@@ -55,12 +60,15 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
     ...measureGlobalTier(design.globalTier, demand.globalTier())
   ]);
 
+  const hosts = lazy(() => measureHosts(design));
+
   const violations: Violations = defineLazyProperties(
     {},
     {
       placement: () => findPlacementViolations(design, demand),
       limits: () => [
-        ...(clusters().length < sum(demand.subfleets, (subfleet) => subfleet.clusters.length)
+        ...(clusters().length < sum(demand.subfleets, (subfleet) => subfleet.clusters.length) ||
+        demand.subfleets.some(({lacksClusters}) => lacksClusters())
           ? [{code: "missing-cluster"} as const]
           : []),
         ...findLimitViolations(usableShares(), clusters())
@@ -68,7 +76,8 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
       pools: () =>
         pools()
           .filter(isPoolOverloaded)
-          .map((pool) => ({code: "pool", ...pool}) as const)
+          .map((pool) => ({code: "pool", ...pool}) as const),
+      hosts: () => hosts().filter(({isExceeded}) => isExceeded)
     }
   );
   return defineLazyProperties(
@@ -77,7 +86,9 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
       limits: () => summarizeLimits("limitUsages"),
       untunableLimits: () => summarizeLimits("untunableUsages"),
       usableShares,
-      pools
+      pools,
+      hosts,
+      verdict: () => judge(violations)
     }
   );
 }

@@ -11,7 +11,7 @@ import {isWithinUsableCapacity, utilizationFormula} from "../base/limits.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {ClusterDemand} from "../design/demand.js";
 import type {NodePool, TraceableDesign} from "../design/design.js";
-import {getNodeSize} from "../design/design.js";
+import {getNodeSize, isOwnedPool} from "../design/design.js";
 import {computeServiceShare, countServiceReplicas, scalesOut} from "../nodes/global-pools.js";
 import {countNodesForPlacement, listNodeSizesForLargePods} from "../nodes/pod-placement.js";
 import type {PodGroup} from "../nodes/pods.js";
@@ -34,9 +34,9 @@ export function measurePools(pools: readonly NodePool[], demand: ClusterDemand):
   const isManaged = scenario.managedControlPlane && scenario.priceBook !== "onprem";
   const findPool = ({role}: Pick<NodePool, "role">) => pools.find((pool) => pool.role === role);
 
-  // The NKP scaling guide decides what its own pools need, but a pool that the user chose must carry its load.
+  // The NKP scaling guide decides what its own pools need, but a pool that the user chose or owns must carry its load.
   const usages =
-    demand.prescribedPools()?.flatMap((prescribed) => {
+    (pools.some(isOwnedPool) ? undefined : demand.prescribedPools())?.flatMap((prescribed) => {
       const pool = findPool(prescribed);
       return pool && prescribed.choice ? compareWithLoad(pool, pools, demand) : compareWithPrescribed(pool, prescribed);
     }) ?? pools.flatMap((pool) => compareWithLoad(pool, pools, demand));
@@ -55,13 +55,13 @@ export function measureGlobalTier(
     .filter(({objectTB}) => !objectTB)
     .flatMap((line) => {
       const pool = linesById.get(line.id);
-      const usages = pool && pool !== line ? compareWithService(pool, line) : compareWithPrescribed(pool, line);
+      const usages = pool ? compareWithService(pool, line) : compareWithPrescribed(pool, line);
       return usages.map((usage) => ({...markIfChosen(usage, pool), cluster: null, lineId: line.id}));
     });
 }
 
 /** Compares a pool of the global tier with the replicas that its service requires. */
-function compareWithService(pool: NodePool, required: TraceableBomLine): PoolUsage[] {
+export function compareWithService(pool: NodePool, required: TraceableBomLine): PoolUsage[] {
   const count = getNodeOrInstanceCount(pool).plan;
   const share = likely(computeServiceShare(required, count));
   const replicas = likely(countServiceReplicas(required));
@@ -79,8 +79,10 @@ function compareWithService(pool: NodePool, required: TraceableBomLine): PoolUsa
   ];
 }
 
-const markIfChosen = (usage: PoolUsage, pool: NodePool | undefined): PoolUsage =>
-  pool?.choice ? {...usage, isChosen: true} : usage;
+function markIfChosen(usage: PoolUsage, {choice}: Partial<NodePool> = {}): PoolUsage {
+  const isChosen = usage.resource === "storageGB" ? choice?.diskGB !== undefined : choice !== undefined;
+  return isChosen ? {...usage, isChosen} : usage;
+}
 
 function compareWithLoad(pool: NodePool, pools: readonly NodePool[], {load, context}: ClusterDemand): PoolUsage[] {
   const disk = compareDisk(pool, () => computeRequiredDisk(pool, pools, load(), context));
@@ -123,11 +125,9 @@ function compareWithPods(pool: NodePool, load: PoolLoad): PoolUsage[] {
 /** Returns whether a pod needs a second node to move to. */
 const isRescheduled = ({scheduling}: PodGroup) => scheduling === "movable" || scheduling === "summed";
 
-/** Automatic disks grow with their data, so only a disk that the user chose can be too small. */
+/** A pool without a disk size is stateless, or its disks are unknown. */
 function compareDisk(pool: NodePool, getRequiredGB: () => number): PoolUsage[] {
-  return pool.choice?.diskGB === undefined
-    ? []
-    : [compare(pool.role, "storageGB", getRequiredGB(), pool.storageGB.plan)];
+  return likely(pool.storageGB) ? [compare(pool.role, "storageGB", getRequiredGB(), pool.storageGB.plan)] : [];
 }
 
 /** Compares a pool, which may be missing, with a given node count and size. */
@@ -143,7 +143,8 @@ function compareWithPrescribed(pool: NodePool | undefined, prescribed: BomLineHa
 
   return [
     nodes,
-    ...resources.map((resource) => compare(role, resource, prescribed[resource].plan, getNodeSize(pool, resource)))
+    ...resources.map((resource) => compare(role, resource, prescribed[resource].plan, getNodeSize(pool, resource))),
+    ...compareDisk(pool, () => likely(prescribed.storageGB))
   ];
 }
 

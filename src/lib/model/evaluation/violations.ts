@@ -4,6 +4,7 @@ import type {LimitSeverity} from "../../inputs/catalog/vocabulary.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import type {CpuOrMemoryKey} from "../base/resources.js";
 import type {OversizedPod} from "../nodes/pod-placement.js";
+import type {HostUtilization} from "./host-usage.js";
 
 /** A requirement that the number or the regions of the management clusters do not meet. */
 export type PlacementViolation =
@@ -29,7 +30,7 @@ export interface LimitViolation {
 
 /** A part of the fleet that needs more management clusters for a reason that has no row in limits.csv. */
 export interface ClusterCountViolation {
-  /** The design lacks a management cluster, or has one with more workload clusters than any benchmark. */
+  /** The design lacks a management cluster that a rule requires, or has one with more workload clusters than any benchmark. */
   readonly code: "missing-cluster" | "cluster-size";
 }
 
@@ -49,7 +50,7 @@ export interface PoolUtilization {
   readonly utilization: number;
   /** The largest pod, if it fits on no node of the pool. */
   readonly oversizedPod?: OversizedPod;
-  /** Whether the user chose any of the pool's hardware. */
+  /** Whether the user chose or owns any of the pool's hardware. For `storageGB`, only the disk counts. */
   readonly isChosen?: boolean;
 }
 
@@ -65,11 +66,8 @@ export interface Violations {
   readonly limits: readonly (LimitViolation | ClusterCountViolation)[];
   /** More or larger nodes resolve these. */
   readonly pools: readonly PoolViolation[];
-}
-
-/** Returns whether a design carries its fleet within every limit and on its own nodes, with headroom. */
-export function hasCapacity(violations: Violations): boolean {
-  return !violations.limits.length && !violations.pools.length;
+  /** More servers, hosts or reserved capacity resolve these. */
+  readonly hosts: readonly HostUtilization[];
 }
 
 /** Returns whether a violation prevents a design from being built. The others make it slow or unsupported. */
@@ -84,11 +82,26 @@ export function exceedsHardLimit({limits}: Pick<Violations, "limits">): boolean 
 export const isBlockingPool = ({isChosen, oversizedPod}: PoolViolation): boolean =>
   isChosen === true || oversizedPod !== undefined;
 
-/** Returns whether a design can be built as specified, even if it has less headroom than requested. */
-export function isFeasible(violations: Violations): boolean {
-  return (
-    !violations.placement.some(isBlockingPlacement) &&
-    !exceedsHardLimit(violations) &&
-    !violations.pools.some(isBlockingPool)
+/**
+ * How well a design carries its fleet:
+ *
+ * - "passes": it has no violations.
+ * - "tight": it works, but uses up headroom or exceeds a limit that the user set.
+ * - "unsupported": it can be built, but exceeds a soft limit, breaks a placement rule or outgrows its hardware.
+ * - "infeasible": it cannot be built as specified.
+ */
+export type Verdict = "passes" | "tight" | "unsupported" | "infeasible";
+
+export function judge(violations: Violations): Verdict {
+  const {placement, limits, pools} = violations;
+  if (placement.some(isBlockingPlacement) || exceedsHardLimit(violations) || pools.some(isBlockingPool))
+    return "infeasible";
+
+  const exceedsSoftLimit = limits.some(
+    (limit) => limit.code === "limit" && limit.isOver && limit.severity !== "policy"
   );
+  if (placement.length || exceedsSoftLimit || pools.length || violations.hosts.length) return "unsupported";
+  return limits.length ? "tight" : "passes";
 }
+
+export const isWorkable = (verdict: Verdict): boolean => verdict === "passes" || verdict === "tight";

@@ -1,17 +1,25 @@
 // Carries deployed hardware into a new design. A node pool is kept for as long as it passes evaluation.
 
-import {sum} from "d3-array";
+import {bisector, range, sum} from "d3-array";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {memoize} from "../../common/engine/memoize.js";
 import {
   createValueCitingScenarioField,
   figure,
+  isNumberEvaluatorActive,
   lazy,
   type ModelValue,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
+import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
-import {type BomLineHardware, createBomLineHardware, type TraceableBomLine} from "../base/bill.js";
+import {
+  type BomLineHardware,
+  createBomLineHardware,
+  getNodeOrInstanceCount,
+  type TraceableBomLine
+} from "../base/bill.js";
+import type {NodeGroupSizeField} from "../base/guide.js";
 import {mapNodeGroupSizeFields, nodeGroupSizeFieldLabels} from "../base/guide.js";
 import {type CpuOrMemoryKey, mapCpuAndMemory} from "../base/resources.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
@@ -20,20 +28,22 @@ import {
   type BucketContents,
   type DesignConstraints,
   getNodeSize,
+  isOwnedPool,
   matchClusters,
   type NodePool
 } from "../design/design.js";
-import {isPoolOverloaded, measurePools, type PoolUsage} from "../evaluation/pool-usage.js";
+import {compareWithService, isPoolOverloaded, measurePools, type PoolUsage} from "../evaluation/pool-usage.js";
 import {NO_CHOICES} from "../nodes/cluster-choices.js";
 import {findDedicatedTiers} from "../nodes/dedicated-nodes.js";
+import {getNodeCatalog, holds} from "../nodes/node-catalog.js";
 import {sizeNodeGroupsForEstimatedLoad} from "../nodes/node-groups.js";
+import {computeRequiredDisk} from "../nodes/required-size.js";
 import type {NamedSubfleet} from "./cluster-count.js";
+import {enlargeOwnedPools} from "./owned-pools.js";
 
 /** Gives a subfleet's management clusters the node pools of their deployed counterparts, enlarged where necessary. */
-export function carryOverClusters(
-  subfleet: NamedSubfleet,
-  {deployed, downsizes = false, enlargesChosenPools}: DesignConstraints
-): NamedSubfleet {
+export function carryOverClusters(subfleet: NamedSubfleet, constraints: DesignConstraints): NamedSubfleet {
+  const {deployed, enlargesChosenPools} = constraints;
   if (!deployed && !enlargesChosenPools) return subfleet;
 
   const counterparts = matchClusters(
@@ -41,35 +51,105 @@ export function carryOverClusters(
     deployed?.subfleets.find(({name}) => name === subfleet.name)
   );
   // Management clusters with the same load and the same deployed pools share one result.
-  const enlarge = memoize((_: ClusterDemand, rows: SizedManagementCluster["rows"]) => () => rows());
   const carry = memoize(
-    (pools: readonly NodePool[], demand: ClusterDemand, automatic: SizedManagementCluster["rows"]) =>
-      lazy(() =>
-        downsizes && isSmaller(automatic(), pools) ? automatic() : carryOverPools(pools, automatic(), demand)
-      )
+    (pools: readonly NodePool[] | undefined, demand: ClusterDemand, automatic: SizedManagementCluster["rows"]) =>
+      lazy(() => (pools ? carryOverCluster(pools, automatic, demand, constraints) : automatic()))
   );
 
   const sized = subfleet.sized.map((cluster, index) => {
     const pools = counterparts[index]?.pools;
-    const {clusterDemand, enlargedRows} = cluster;
-    if (pools) return {...cluster, rows: carry(pools, clusterDemand, enlargedRows)};
-    return enlargedRows === cluster.rows ? cluster : {...cluster, rows: enlarge(clusterDemand, enlargedRows)};
+    const automatic = enlargesChosenPools ? cluster.enlargedRows : cluster.rows;
+    return pools || automatic !== cluster.rows
+      ? {...cluster, rows: carry(pools, cluster.clusterDemand, automatic)}
+      : cluster;
   });
   return {...subfleet, sized};
+}
+
+function carryOverCluster(
+  deployed: readonly NodePool[],
+  getAutomatic: SizedManagementCluster["rows"],
+  demand: ClusterDemand,
+  {keeps, downsizes}: DesignConstraints
+): readonly NodePool[] {
+  if (keeps === "all") return isNumberEvaluatorActive() ? deployed : deployed.map(citeDeployedPool);
+
+  if (deployed.some(isOwnedPool)) {
+    const owned = deployed.filter(isOwnedPool);
+    // The user may list only the workers.
+    const missing = findPool(owned, "control-plane") ? [] : getAutomatic().filter(({role}) => isQuorumPool(role));
+    const pools = keeps ? [...missing, ...owned] : enlargeOwnedPools([...missing, ...owned], demand);
+    const getDiskGB = (pool: NodePool) => computeRequiredDisk(pool, pools, demand.load(), demand.context);
+    return pools.map((pool) => (isOwnedPool(pool) ? resizePool(pool, {storageGB: getDiskGB(pool)}) : pool));
+  }
+
+  const automatic = getAutomatic();
+  const pools = downsizes && isSmaller(automatic, deployed) ? automatic : carryOverPools(deployed, automatic, demand);
+  return keeps ? pools.map((pool) => keepIfEnlarged(pool, findPool(deployed, pool.role))) : pools;
+}
+
+/** A forecast can enlarge a pool beyond the user's choice. It then stays at that size instead of the chosen one. */
+function keepIfEnlarged<Pool extends NodePool>(pool: Pool, deployed: Pool | undefined): Pool {
+  const {count, size, diskGB} = pool.choice ?? {};
+  if (!deployed) return pool;
+  const isEnlarged =
+    (count !== undefined && countMachines(deployed) > count) ||
+    (size !== undefined && resources.some((key) => planned(deployed[key]) > size[key])) ||
+    (diskGB !== undefined && planned(deployed.storageGB) > diskGB);
+  if (!isEnlarged) return pool;
+  return resizePool(deployed, diskGB === undefined ? {storageGB: planned(pool.storageGB)} : {});
+}
+
+/**
+ * Keeps each deployed pool of the global tier that carries its load. A bucket has no nodes, so it is always `sized`.
+ *
+ * @param sized The pools that would be built today, in the order of `required`.
+ */
+export function carryOverGlobalTier(
+  sized: readonly TraceableBomLine[],
+  required: readonly TraceableBomLine[],
+  {deployed, keeps, downsizes}: DesignConstraints
+): readonly TraceableBomLine[] {
+  if (!deployed) return sized;
+  return sized.flatMap((pool, index): TraceableBomLine | [] => {
+    const current = deployed.globalTier.find(({id}) => id === pool.id);
+    if (pool.objectTB) return pool;
+    if (!current) return keeps === "all" ? [] : pool;
+
+    // Disk targets follow the load.
+    const {iops, writeMBps, latencyMs} = pool;
+    const old: TraceableBomLine = {...current, iops, ...(writeMBps !== undefined && {writeMBps}), latencyMs};
+    if (keeps === "all") return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
+
+    const usages = compareWithService(old, required[index] ?? pool);
+    const isReplaced = lacksNodes(usages) || hasSameNodes(pool, old) || (downsizes && isSmaller([pool], [old]));
+    const isSameDisk = pool.choice?.diskGB !== undefined || downsizes;
+    const next = isReplaced
+      ? resizePool(pool, isSameDisk || !hasSameNodes(pool, old) ? {} : {storageGB: planned(old.storageGB)})
+      : keepPool(old, pool, usages);
+    return keeps ? keepIfEnlarged(next, old) : next;
+  });
 }
 
 const planned = (range: LowPlanHigh<ModelValue>): number => toNumberFromOneSample(range.plan);
 const findPool = (pools: readonly NodePool[], role: BomComponentRole) => pools.find((pool) => pool.role === role);
 const resources = ["vcpu", "memoryGiB"] as const;
 
-function isSmaller(pools: readonly NodePool[], others: readonly NodePool[]): boolean {
+/** Returns whether `pools` have no more vCPU and no more memory than `others`. */
+export function isSmaller(pools: readonly NodePool[], others: readonly NodePool[]): boolean {
   const total = (list: readonly NodePool[], key: CpuOrMemoryKey) => sum(list, (pool) => planned(pool.total[key]));
   return resources.every((key) => total(pools, key) <= total(others, key));
 }
 
-function hasSameNodes(a: NodePool, b: NodePool | undefined): boolean {
-  return b !== undefined && (["nodes", ...resources] as const).every((key) => planned(a[key]) === planned(b[key]));
+const countMachines = (pool: NodePool): number => planned(getNodeOrInstanceCount(pool));
+
+function hasSameNodes(a: NodePool, b: NodePool): boolean {
+  return countMachines(a) === countMachines(b) && resources.every((key) => planned(a[key]) === planned(b[key]));
 }
+
+/** Returns whether a pool needs more or larger nodes. A disk can be enlarged in place. */
+const lacksNodes = (usages: readonly PoolUsage[]): boolean =>
+  usages.some((usage) => usage.resource !== "storageGB" && isPoolOverloaded(usage));
 
 /** Keeps each deployed pool that carries its load, and enlarges the others to at most their automatic size. */
 function carryOverPools(
@@ -78,11 +158,10 @@ function carryOverPools(
   demand: ClusterDemand
 ): readonly BomLineHardware[] {
   const hasSameRoles = deployed.length === automatic.length && automatic.every(({role}) => findPool(deployed, role));
-  if (hasSameRoles && automatic.every((pool) => hasSameNodes(pool, findPool(deployed, pool.role)))) return automatic;
 
   // Tiers move to dedicated nodes when the cluster has to change anyway.
   const usages = measurePools(deployed, demand);
-  if (!hasSameRoles && usages.some(isPoolOverloaded)) return automatic;
+  if (!hasSameRoles && lacksNodes(usages)) return automatic;
 
   const references =
     hasSameRoles || demand.prescribedPools()
@@ -97,47 +176,128 @@ function carryOverPools(
   return deployed.map((pool) => {
     const reference = findPool(references, pool.role);
     const own = usages.filter(({role}) => role === pool.role);
-    if (reference && hasSameRoles && hasSameNodes(pool, reference)) return reference;
-    return reference && own.some(isPoolOverloaded) ? reference : keepPool(pool, reference, own);
+    if (reference && hasSameRoles && hasSameNodes(pool, reference))
+      return resizePool(reference, {storageGB: planned(pool.storageGB)});
+    if (!reference || !lacksNodes(own)) return keepPool(pool, reference, own);
+    return addNodesOfSameSize(pool, reference, deployed, demand) ?? reference;
   });
 }
 
-/**
- * Returns the BOM line of a pool whose nodes stay as they are. Its specified size follows the load up to the size that
- * was bought, and its disks grow with their data.
- */
-function keepPool(pool: NodePool, automatic: NodePool | undefined, usages: readonly PoolUsage[]): BomLineHardware {
-  const reference = automatic ?? pool;
-  // Prometheus divides its data among its nodes, so fewer nodes need larger disks.
-  const diskFactor = pool.role === "observability" ? Math.max(1, planned(reference.nodes) / planned(pool.nodes)) : 1;
-  const kept = {
-    nodes: planned(pool.nodes),
-    storageGB: Math.max(
-      planned(pool.storageGB),
-      pool.choice?.diskGB ? 0 : Math.ceil(diskFactor * planned(reference.storageGB))
-    ),
-    ...mapCpuAndMemory((key) => {
-      const required = Math.ceil(usages.find(({resource}) => resource === key)?.required ?? 0);
-      return Math.min(toNumberFromOneSample(getNodeSize(pool, key)), Math.max(planned(pool[key]), required));
-    })
+/** Workers are replaced by another size only if more of the same would cost this many times as much. */
+const REPLACEMENT_THRESHOLD = 1.25;
+
+/** Adds nodes to an automatic worker pool until it carries its load, unless `replacement` is clearly cheaper. */
+function addNodesOfSameSize(
+  pool: NodePool,
+  replacement: NodePool,
+  pools: readonly NodePool[],
+  demand: ClusterDemand
+): NodePool | undefined {
+  if (isQuorumPool(pool.role) || pool.choice || demand.prescribedPools()) return undefined;
+  if (resources.every((key) => planned(pool[key]) === planned(replacement[key]))) return undefined;
+
+  const {offers} = getNodeCatalog(demand.context);
+  const getPrice = (other: NodePool) =>
+    offers.find((offer) =>
+      holds(
+        offer,
+        mapCpuAndMemory((key) => planned(other[key]))
+      )
+    )?.price ?? Number.NaN;
+  const most = (REPLACEMENT_THRESHOLD * countMachines(replacement) * getPrice(replacement)) / getPrice(pool);
+  if (!Number.isFinite(most)) return undefined;
+
+  const withCount = (count: number): NodePool => {
+    const scale = (bound: ModelValue) => Math.round((toNumberFromOneSample(bound) * count) / countMachines(pool));
+    return {...pool, nodes: {low: scale(pool.nodes.low), plan: count, high: scale(pool.nodes.high)}};
   };
+  const measure = (count: number) =>
+    measurePools(
+      pools.map((other) => (other === pool ? withCount(count) : other)),
+      demand
+    ).filter(({role}) => role === pool.role);
+  const counts = range(countMachines(pool) + 1, Math.floor(most) + 1);
+  const count = counts[bisector((nodes: number) => Number(!lacksNodes(measure(nodes)))).left(counts, 1)];
+  return count === undefined ? undefined : keepPool(withCount(count), undefined, measure(count));
+}
+
+/**
+ * Returns a pool whose nodes stay as they are. Its specified size follows the load up to the size that was bought, and
+ * its disks grow with their data.
+ */
+function keepPool<Pool extends NodePool>(
+  pool: Pool,
+  automatic: NodePool | undefined,
+  usages: readonly PoolUsage[]
+): Pool {
+  const getRequired = (key: PoolUsage["resource"]) =>
+    Math.ceil(usages.find(({resource}) => resource === key)?.required ?? 0);
+  const diskGB = automatic ? planned(automatic.storageGB) : 0;
+  return resizePool(
+    pool,
+    {
+      ...mapCpuAndMemory((key) => Math.min(toNumberFromOneSample(getNodeSize(pool, key)), getRequired(key))),
+      storageGB: pool.choice?.diskGB ? diskGB : Math.max(diskGB, getRequired("storageGB"))
+    },
+    automatic ?? pool
+  );
+}
+
+const citeDeployedPool = <Pool extends NodePool>(pool: Pool): Pool => resizePool(pool, {}, pool);
+
+/**
+ * Raises a pool's sizes to at least `minimum`.
+ *
+ * @param ranges The pool that has the low and high estimates. If it is given, every size cites the deployed pool.
+ */
+function resizePool<Pool extends NodePool>(
+  pool: Pool,
+  minimum: Partial<Record<NodeGroupSizeField, number>>,
+  ranges?: NodePool
+): Pool {
+  const getSize = (key: NodeGroupSizeField) => Math.max(planned(pool[key]), minimum[key] ?? 0);
+  const isRaised = (key: NodeGroupSizeField) => getSize(key) > planned(pool[key]);
+  if (!ranges && !isOwnedPool(pool) && !isRaised("storageGB")) return pool;
 
   const cite = (name: string, unit: string, value: number) =>
-    createValueCitingScenarioField("clusters", `${pool.component}: ${name} of the deployed pool`, unit, value);
-  const sizes = mapNodeGroupSizeFields((key) => {
-    const {name, unit} = nodeGroupSizeFieldLabels[key];
-    const plan = cite(name, unit, kept[key]);
-    const {low = plan, high = plan} = automatic?.[key] ?? {};
+    createValueCitingScenarioField(
+      isOwnedPool(pool) ? "ownNodes" : "clusters",
+      `${pool.component}: ${name} of the deployed pool`,
+      unit,
+      value
+    );
+  const citeRange = (
+    {name, unit}: {name: string; unit: string},
+    size: number,
+    {low, high}: LowPlanHigh<ModelValue>
+  ) => {
+    const plan = cite(name, unit, size);
+    const citeBound = (bound: ModelValue) => (typeof bound === "number" ? cite(name, unit, bound) : bound);
     return {
-      low: toNumberFromOneSample(low) < kept[key] ? low : plan,
+      low: toNumberFromOneSample(low) < size && !isOwnedPool(pool) ? citeBound(low) : plan,
       plan,
-      high: toNumberFromOneSample(high) > kept[key] ? high : plan
+      high: toNumberFromOneSample(high) > size ? citeBound(high) : plan
     };
-  });
+  };
+  const sizes = mapNodeGroupSizeFields((key) =>
+    ranges || isOwnedPool(pool) || isRaised(key)
+      ? citeRange(nodeGroupSizeFieldLabels[key], getSize(key), (ranges ?? pool)[key])
+      : pool[key]
+  );
 
-  const line = createBomLineHardware(pool, sizes, sizes.nodes);
-  if (pool.unsharedVcpu === undefined) return line;
-  return {...line, unsharedVcpu: cite("vCPU without overcommit", "vCPU", toNumberFromOneSample(pool.unsharedVcpu))};
+  const isService = "instances" in pool;
+  const count = isService
+    ? citeRange(nodeGroupSizeFieldLabels.nodes, countMachines(pool), getNodeOrInstanceCount(ranges ?? pool))
+    : sizes.nodes;
+  const {provisioned: _, unsharedVcpu, ...rest} = pool;
+  return {
+    ...rest,
+    ...createBomLineHardware(pool, sizes, count),
+    ...(isService && {instances: count.plan, instanceRange: count}),
+    ...(unsharedVcpu !== undefined && {
+      unsharedVcpu: cite("vCPU without overcommit", "vCPU", toNumberFromOneSample(unsharedVcpu))
+    })
+  } as Pool;
 }
 
 /** Returns whether a BOM line is the bucket whose size follows from the fleet's samples. */

@@ -31,7 +31,7 @@ export function pairClustersWithDemand(design: TraceableDesign, demand: PricingD
   });
   if (design.canary && demand.canary) pairs.push({cluster: design.canary, demand: demand.canary});
 
-  const clusters = listClusters(design);
+  const clusters = listClustersWithCanary(design);
   if (pairs.length < clusters.length) {
     const unpaired = clusters.filter((cluster) => !pairs.some((pair) => pair.cluster === cluster));
     throw new Error(`design: no demand was estimated for ${unpaired.map(({id}) => id).join(", ")}`);
@@ -49,13 +49,13 @@ export function buildBill(design: TraceableDesign, demand: PricingDemand): Trace
 
 /** Returns the BOM lines without the disk targets of the node pools, which saves estimating the demand. */
 export function buildBillWithoutDiskWrites(design: TraceableDesign): TraceableBomLine[] {
-  const lines = listClusters(design).flatMap((cluster) =>
+  const lines = listClustersWithCanary(design).flatMap((cluster) =>
     cluster.pools.map((pool) => locatePool({...toRequiredHardware(pool), ...noDiskWriteRequirements}, cluster))
   );
   return [...lines, ...design.globalTier.map(toRequiredHardware)];
 }
 
-function listClusters({subfleets, canary}: TraceableDesign): ManagementClusterDesign[] {
+function listClustersWithCanary({subfleets, canary}: TraceableDesign): ManagementClusterDesign[] {
   return subfleets.flatMap(({clusters}) => clusters).concat(canary ?? []);
 }
 

@@ -16,10 +16,12 @@ import type {CpuOrMemoryKey} from "../base/resources.js";
 import {cpuAndMemoryLabels, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {findLargestManagementCluster} from "../cluster/size-cluster.js";
+import type {ServiceDemand} from "../design/demand.js";
 import {computeServiceShare} from "../nodes/global-pools.js";
 import {addReservationDifference} from "../nodes/kubelet-reservation.js";
 import {computeLoadPerNode, getTotalRequests} from "../nodes/pool-load.js";
 import {describePoolLoad} from "../nodes/pool-pods.js";
+import {orderRange} from "../nodes/size-pool.js";
 import type {ResolvedDesign} from "./resolve-design.js";
 
 /** The CPU (cores) and memory (GiB) used on each remaining node of a node pool, with one node down. */
@@ -118,27 +120,34 @@ function estimatePoolLoad(
   return {id: `${fleetShare.id}-${pool.role}`, role: pool.role, ...usage, pods};
 }
 
-/** The size that a service requires already includes its headroom and a spare replica. */
-function estimateServiceLoad(pool: TraceableBomLine, required: TraceableBomLine): PoolUsageAndPods {
+/** A service's replicas include a spare. One with a fixed size counts as using all of it. */
+function estimateServiceLoad(pool: TraceableBomLine, required: ServiceDemand): PoolUsageAndPods {
+  const used = required.usage ?? required;
   const share = computeServiceShare(required, getNodeOrInstanceCount(pool).plan);
   const usage = mapCpuAndMemory((key) =>
-    toLowPlanHigh(
+    orderRange(
+      `${pool.component}: ${cpuAndMemoryLabels[key]} per node`,
+      cpuAndMemoryUnits[key],
       figure(
         `${pool.component}: ${cpuAndMemoryLabels[key]} per node`,
         cpuAndMemoryUnits[key],
         productFormula,
-        required[key],
+        used[key],
         share
       )
     )
   );
   const replicas = getNodeOrInstanceCount(required).plan;
-  return {
-    id: pool.id,
-    role: pool.role,
-    ...usage,
-    pods: [{name: pool.component, replicas, ...mapCpuAndMemory((key) => required.total[key].plan)}]
-  };
+  const totals = mapCpuAndMemory((key) =>
+    figure(
+      `${pool.component} on all nodes`,
+      cpuAndMemoryUnits[key],
+      productFormula,
+      replicas,
+      toLowLikelyHigh(used[key]).likely
+    )
+  );
+  return {id: pool.id, role: pool.role, ...usage, pods: [{name: pool.component, replicas, ...totals}]};
 }
 
 /**

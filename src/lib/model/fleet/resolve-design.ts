@@ -5,6 +5,7 @@ import {defineLazyProperties, evaluateAsNumbers, lazy, type ModelValue} from "..
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {listPoolChoices} from "../../inputs/scenario/pool-choices.js";
 import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
@@ -14,14 +15,15 @@ import {estimateEtcdDiskWrites} from "../cluster/disk-writes.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {aggregateFleetDemand, copyDemandToIdenticalCluster} from "../demand/demand.js";
 import {selectPerformanceTargets} from "../demand/targets.js";
-import type {Demand, PricingDemand} from "../design/demand.js";
+import type {Demand, PricingDemand, ServiceDemand} from "../design/demand.js";
 import type {Design, DesignConstraints, TraceableDesign} from "../design/design.js";
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
+import {clusterPoolRoles} from "../nodes/cluster-choices.js";
 import {buildGlobalPool} from "../nodes/global-pools.js";
-import {carryOverBucket} from "./carry-over.js";
-import type {NamedSubfleet} from "./cluster-count.js";
+import {carryOverBucket, carryOverGlobalTier, isSmaller} from "./carry-over.js";
 import {buildGlobalTierStandby} from "./failover-reserve.js";
-import {type AllSizedManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
+import {findInstalledDesign} from "./owned-pools.js";
+import {type AllSizedManagementClusters, lacksManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
 import {buildVmManagerBomLine, sizeVmManagers} from "./vm-managers.js";
 
 export interface DesignWithDemand {
@@ -39,18 +41,17 @@ export interface ResolvedDesign extends DesignWithDemand {
  * Designs a management plane with the scenario's sizing method. The management cluster count is computed immediately,
  * and the rest on first access.
  */
-export function resolveDesign(
-  scenario: Scenario,
-  catalog: Catalog,
-  constraints: DesignConstraints = {}
-): ResolvedDesign {
-  const {ignoresMachineBenchmark} = constraints;
+export function resolveDesign(scenario: Scenario, catalog: Catalog, given: DesignConstraints = {}): ResolvedDesign {
   const context = createSizingContext(scenario, catalog);
+  const constraints: DesignConstraints = given.deployed
+    ? {enlargesChosenPools: !given.keeps, ...given}
+    : {...given, deployed: keepsExistingNodes(scenario) ? findInstalledDesign(context) : undefined};
+  const {ignoresMachineBenchmark} = constraints;
   const managed = sizeAllManagementClusters(
     ignoresMachineBenchmark ? {...context, ignoresMachineBenchmark} : context,
     constraints
   );
-  const {management, parts, sized, subfleets, canary} = managed;
+  const {management, parts, sized, canary} = managed;
 
   const fleetLoad = lazy(() =>
     aggregateFleetDemand(
@@ -82,10 +83,13 @@ export function resolveDesign(
     )
   );
 
-  const canGrow = constraints.deployed !== undefined || constraints.enlargesChosenPools === true;
-  const {design, demand} = separateDesignFromDemand(subfleets, context, globalTier, canary, canGrow);
+  const {design, demand} = separateDesignFromDemand(managed, globalTier, constraints);
   return {design, demand: Object.assign(demand, {management, canary: canary?.clusterDemand, loads}), managed};
 }
+
+/** The NKP scaling guide and pools that the user chose both replace the existing nodes. */
+const keepsExistingNodes = ({basis, pools}: Scenario): boolean =>
+  basis === "demand" && !listPoolChoices(pools).some(({pool}) => clusterPoolRoles.includes(pool));
 
 function getLoadAfterFailover({fleetShare, failoverShare = fleetShare, sharedDemand}: SizedManagementCluster) {
   return copyDemandToIdenticalCluster(sharedDemand(), {...failoverShare, id: fleetShare.id});
@@ -102,20 +106,19 @@ export function evaluateFleet(design: Design, scenario: Scenario, catalog: Catal
 }
 
 /** Splits the results of sizing into the hardware and the load that it was sized for. */
-export function separateDesignFromDemand(
-  subfleets: readonly NamedSubfleet[],
-  context: SizingContext,
-  globalTier: () => readonly TraceableBomLine[] = () => [],
-  canary?: SizedManagementCluster,
-  enlargesChosenPools = false
+function separateDesignFromDemand(
+  {subfleets, context, canary}: AllSizedManagementClusters,
+  globalTier: () => readonly ServiceDemand[],
+  constraints: DesignConstraints
 ): DesignWithDemand {
+  const {enlargesChosenPools = false, keeps, deployed, placement} = constraints;
   const toClusterDesign = (id: string, {fleetShare, rows}: SizedManagementCluster) => ({
     id,
     region: fleetShare.region,
     pools: rows()
   });
   const design = defineLazyProperties(
-    {servers: []},
+    {hosted: [], hosts: []},
     {
       subfleets: () => {
         let numbered = 0;
@@ -126,11 +129,21 @@ export function separateDesignFromDemand(
         }));
       },
       ...(canary && {
-        canary: () =>
-          toClusterDesign(canary.fleetShare.id, enlargesChosenPools ? {...canary, rows: canary.enlargedRows} : canary)
+        canary: () => {
+          // The canary's load never changes, so a pool that was enlarged once stays that size.
+          const isEnlarged =
+            enlargesChosenPools || (keeps && deployed?.canary && !isSmaller(deployed.canary.pools, canary.rows()));
+          return toClusterDesign(canary.fleetShare.id, isEnlarged ? {...canary, rows: canary.enlargedRows} : canary);
+        }
       }),
       globalTier: () =>
-        globalTier().map((line) => buildGlobalPool(line, getRegionContext(line.region, context), enlargesChosenPools))
+        carryOverGlobalTier(
+          globalTier().map(({usage: _, ...line}) =>
+            buildGlobalPool(line, getRegionContext(line.region, context), enlargesChosenPools)
+          ),
+          globalTier(),
+          constraints
+        )
     }
   );
 
@@ -138,7 +151,8 @@ export function separateDesignFromDemand(
     name: subfleet.name,
     context: subfleet.context,
     regions: subfleet.management.regions,
-    clusters: subfleet.sized.map(({fleetShare: {region}, clusterDemand: demand}) => ({region, demand}))
+    clusters: subfleet.sized.map(({fleetShare: {region}, clusterDemand: demand}) => ({region, demand})),
+    lacksClusters: () => placement !== undefined && lacksManagementClusters(subfleet, placement)
   }));
   return {design, demand: {context, subfleets: subfleetDemands, globalTier}};
 }

@@ -33,7 +33,6 @@ import {evaluate, type TraceableEvaluation} from "../evaluation/evaluate.js";
 import type {Violations} from "../evaluation/violations.js";
 import type {SizedManagementClusterPlacement} from "../placement/placement.js";
 import {buildBill, buildBillWithoutDiskWrites} from "./design-bill.js";
-import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
 import type {NodeUsageWithOneNodeDown, PoolLoadSummary} from "./pool-loads.js";
 import {listNodeLoads, listPoolLoads} from "./pool-loads.js";
 import {type ResolvedDesign, resolveDesign} from "./resolve-design.js";
@@ -75,7 +74,6 @@ export interface TraceableUnpricedPlan {
   readonly needed: Readonly<Record<LimitSeverity, RequiredManagementClusterCount>>;
   /** The Prism Central or vCenter instances that the fleet requires. It is absent for other providers. */
   readonly vmManagers?: readonly VmManagerGroup[];
-  readonly capacity: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly TraceablePerformanceTarget[];
 }
@@ -146,7 +144,6 @@ export function summarizeDesign(
     poolLoads: () => listPoolLoads(resolved),
     binding: () => limits()[0]?.id ?? "",
     needed: () => countManagementClustersByLimitSeverity(limits(), context),
-    capacity: () => computeManagementPlaneCapacity(managed, evaluation),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskPerformanceTargets(bill())]
   });
   return {

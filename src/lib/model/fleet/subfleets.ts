@@ -2,7 +2,12 @@
 
 import {greatestIndex, leastIndex, sum} from "d3-array";
 import {sumValues, sumValuesBy} from "../../common/engine/common-formulas.js";
-import {labelValueWithPlanSection, lazy, toNumberBranchingOnSamples} from "../../common/engine/value.js";
+import {
+  labelValueWithPlanSection,
+  lazy,
+  toNumberBranchingOnSamples,
+  toNumberFromOneSample
+} from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
 import {
@@ -13,9 +18,10 @@ import {
   splitIntoSubfleets
 } from "../base/environments.js";
 import {listDistinctScaleTiers} from "../base/guide.js";
+import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
 import {copyDemandToIdenticalCluster} from "../demand/demand.js";
-import type {DesignConstraints, SubfleetDesign} from "../design/design.js";
+import type {DesignConstraints, SubfleetPlacement} from "../design/design.js";
 import {
   keepManagementClustersInPlace,
   placeManagementClusters,
@@ -86,13 +92,27 @@ export function sizeAllManagementClusters(
 /** Sizes the management clusters that a subfleet has in `placement`. If it has none, it gets as many as it needs. */
 function sizeInPlace(
   {name, context}: SeparatelySizedSubfleet,
-  placement: readonly SubfleetDesign[]
+  placement: readonly SubfleetPlacement[]
 ): SubfleetSizingResult {
   const placed = placement.find((subfleet) => subfleet.name === name);
   const regions = placed?.clusters.map(({region}) => region) ?? [];
   if (!placed || !context.scenario.regions.some((region) => regions.includes(region.name)))
     return sizeWithFewestManagementClusters(context);
   return sizeWithPlacement(keepManagementClustersInPlace(placed.layout, regions, context), context);
+}
+
+/** Returns whether a rule requires more management clusters than a subfleet has in `placement`. Limits do not count. */
+export function lacksManagementClusters(
+  {name, context}: NamedSubfleet,
+  placement: readonly SubfleetPlacement[]
+): boolean {
+  const count = placement.find((subfleet) => subfleet.name === name)?.clusters.length ?? 0;
+  if (!count || context.scenario.managementClusters !== "auto") return !count;
+
+  // A minimum count applies to the whole fleet, not to each subfleet.
+  const alone = name ? withScenarioOverrides(context, {minManagementClusters: "none"}) : context;
+  const {clusters} = placeManagementClusters(alone, getSizingMethodImplementation(alone).advice(alone));
+  return toNumberFromOneSample(clusters) > count;
 }
 
 /**

@@ -13,6 +13,7 @@ import type {CpuAndMemory} from "../base/resources.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {NodeOffer} from "./node-catalog.js";
 import {holds} from "./node-catalog.js";
+import {countNodesForPlacement} from "./pod-placement.js";
 import type {PoolLoad} from "./pool-load.js";
 import {countNodesForTotalLoad} from "./pool-load.js";
 
@@ -71,7 +72,10 @@ export function findCheaperNodeSize(
     const pools = offers
       .filter((offer) => holds(offer, floor) && holds(offer, largestPod) && offer.price * fewestNodes(offer) < budget)
       .map((offer) => {
-        const nodes = Number(evaluateAsNumbers(() => countNodesForTotalLoad("Nodes", likelyLoad, offer, floor.nodes)));
+        const forTotal = Number(
+          evaluateAsNumbers(() => countNodesForTotalLoad("Nodes", likelyLoad, offer, floor.nodes))
+        );
+        const nodes = countNodesForPlacement(load, offer, forTotal);
         return {offer, nodes, cost: nodes * offer.price};
       });
 

@@ -4,6 +4,7 @@ import {createExactLowPlanHigh} from "../../common/engine/estimates.js";
 import type {ModelValuesAsNumbers} from "../../common/engine/value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware} from "../base/bill.js";
 import {createBomLineHardware} from "../base/bill.js";
 import {mapNodeGroupSizeFields} from "../base/guide.js";
@@ -30,11 +31,16 @@ export function listExistingNodeGroups({ownNodes: existing}: Pick<Scenario, "own
 export function convertExistingNodeGroupToBomLine(existing: ExistingNodeGroup): ModelValuesAsNumbers<BomLineHardware> {
   const isControlPlane = existing.role === "control-plane";
   const row = {role: isControlPlane ? "control-plane" : "platform", hostsEtcd: isControlPlane} as const;
-  const provenance = {storageClass: "", basis: "demand", source: "headroom"} as const;
+  const provenance = {storageClass: "SSD", basis: "demand", source: "headroom"} as const;
+  const choice = {
+    count: existing.nodes,
+    size: {vcpu: existing.vcpu, memoryGiB: existing.memoryGiB},
+    isOwned: true
+  } as const;
   const sizes = mapNodeGroupSizeFields((column) => createExactLowPlanHigh(existing[column]));
   return evaluateAsNumbers(() =>
     createBomLineHardware(
-      {...row, component: isControlPlane ? "Control plane" : "Workers", ...provenance},
+      {...row, component: getBomComponentRoleDefinition(row.role).name, ...provenance, choice},
       sizes,
       sizes.nodes
     )

@@ -130,7 +130,7 @@ function listOrderableSizes(limit: NodeShape, {scenario}: CatalogContext): reado
 }
 
 /**
- * Lists the allowed instance types by list price in the price book's default region, so that neither regional prices nor
+ * Lists the allowed instance types by on-demand price in the price book's default region, so that neither regional prices nor
  * a discount change the design. The list is empty on premises and without prices.
  */
 function listInstanceTypes({scenario, catalog: {prices: book}}: CatalogContext): (InstanceTypeRow & NodeOffer)[] {
@@ -140,7 +140,7 @@ function listInstanceTypes({scenario, catalog: {prices: book}}: CatalogContext):
   const offers = listAllowedInstanceTypes(book, scenario).map((shape) => ({
     ...shape,
     instanceType: shape.instance,
-    price: prices.get(shape.instance) ?? Number.POSITIVE_INFINITY
+    price: (prices.get(shape.instance) ?? Number.POSITIVE_INFINITY) * (1 - shape.sustainedUse)
   }));
   return sort(offers, ({price}) => price);
 }

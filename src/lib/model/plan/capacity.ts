@@ -1,106 +1,176 @@
-// Finds the fleet size at which a plan outgrows its nodes, its servers or its management clusters.
+// Finds the largest fleet that a design carries, in total and for each resource. Every capacity that Headroom shows
+// comes from here.
+//
+// Only what is fixed can be full: limits, hosts, and pools that the user owns or chose. An automatic pool is enlarged
+// within those, so it only has a fleet size at which it grows.
 
-import type {Catalog} from "../../inputs/catalog/tables.js";
-import {capacityLimitSeverities, type LimitSeverity} from "../../inputs/catalog/vocabulary.js";
-import type {EvaluatedCapacityLimit} from "../base/limits.js";
-import {findCapacityByBisection} from "../fleet/capacity-search.js";
+import {greatest, max, rollup, sort} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
+import {defineLazyProperties} from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {BucketContents} from "../design/design.js";
+import type {RegionHosts} from "../design/hosts.js";
+import {findServerModel} from "../design/hosts.js";
+import {findCapacityByBisection, findCapacityByInterpolation, MAX_WORKLOAD_CLUSTERS} from "../fleet/capacity-search.js";
 import {evaluateFleet} from "../fleet/resolve-design.js";
 import {scaleScenarioToClusterCount} from "../placement/placement.js";
-import {getPlanHardwareTotals, type Plan, plan} from "./plan.js";
+import {getPlacement, getPlanOrigin, plan} from "./plan.js";
+import type {ResourceKind, ResourceUse} from "./resource-uses.js";
+import {isExhausted, limitKinds, listResourceUses, resourceKinds, toPoolUse} from "./resource-uses.js";
+import type {Plan} from "./values.js";
 
-/** Returns whether a limit's severity is at least `upTo`, where hard > advice (soft) > policy. Used by `--fail-on`. */
-export function isLimitAtLeastAsSevereAs(limit: Pick<EvaluatedCapacityLimit, "class">, upTo: LimitSeverity): boolean {
-  return capacityLimitSeverities.indexOf(limit.class) <= capacityLimitSeverities.indexOf(upTo);
-}
-
-/** The smallest fleet that exceeds the capacity of a plan's management clusters. */
-export interface SmallestFleetOverCapacity {
+/** The most workload clusters that fit, and what runs out next. */
+export interface Ceiling {
+  /** It is `MAX_WORKLOAD_CLUSTERS` if nothing runs out. */
   readonly clusters: number;
-  readonly machines: number;
-  /** The capacity limit that this fleet exceeds. It is absent if the planner would add a management cluster instead. */
-  readonly by?: EvaluatedCapacityLimit;
-  /** The number of management clusters that this fleet requires. */
-  readonly managementClusters: number;
+  /** The use of the resource that runs out, with one more workload cluster. It is computed on first access. */
+  readonly bottleneck: ResourceUse | undefined;
 }
 
-/**
- * Returns the label for the point at which a growing fleet outgrows its plan: "Next management cluster" if one would be
- * added, or else "Capacity exceeded".
- */
-export function getPlanOutgrownLabel(
-  outgrown: SmallestFleetOverCapacity | null,
-  {management}: Pick<Plan, "management">
-): string {
-  return outgrown && outgrown.managementClusters <= management.clusters
-    ? "Capacity exceeded"
-    : "Next management cluster";
+export interface PoolCapacity {
+  /** The most workload clusters that the pool carries, or `null` if it carries any fleet. */
+  readonly clusters: number | null;
+  /** Whether the pool is full then. Otherwise it is enlarged. */
+  readonly isFixed: boolean;
 }
 
-/**
- * Returns the smallest fleet that a plan's management clusters cannot support, or `null` if they support even the
- * largest fleet that Headroom accepts.
- */
-export function findSmallestFleetOverCapacity({
-  capacity: headroom,
-  scenario,
-  management,
-  limits
-}: Plan): SmallestFleetOverCapacity | null {
-  const {next} = headroom;
-  if (!next) return null;
+/** The capacity of a design. Each function searches on first use. */
+export interface Capacity {
+  /** Returns the largest fleet within all resources of some kinds. By default, those are all kinds. */
+  readonly within: (kinds?: readonly ResourceKind[]) => Ceiling;
+  /** Returns the largest fleet within one resource. */
+  readonly ofResource: (resource: Pick<ResourceUse, "id" | "kind">) => Ceiling;
+  /** Returns the capacity of the pools with the given BOM line IDs. */
+  readonly ofPool: (lineIds: readonly string[]) => PoolCapacity;
+  /** Returns the plan that is evaluated for a kind of resource, with the fleet scaled to a number of clusters. */
+  readonly planAt: (clusters: number, kind: ResourceKind) => Plan;
+}
 
-  const clusters = headroom.clusters + 1;
-  const required = next.managementClusters;
-  const limit = required > management.clusters ? undefined : limits.find(({id}) => id === next.limit);
-  return {
-    clusters,
-    machines: scaleScenarioToClusterCount(scenario, clusters).machines,
-    ...(limit && {by: limit}),
-    managementClusters: required
+export interface CapacityOptions {
+  /** The hosts that are bought or reserved. By default, they are those that the plan requires. */
+  readonly hosts?: readonly RegionHosts[];
+  /** The plan that the same pools grow into before anything fixed is added. Searches start from its fleet. */
+  readonly grown?: Plan;
+  /** Returns the fleet of a size. By default, it has the plan's machines per cluster. */
+  readonly scale?: (clusters: number) => Scenario;
+  /** The size of the fleet from which searches start, in the unit of `scale`. */
+  readonly start?: number;
+  /** A fleet that is likely to be too large for the hardware. It shortens the search. */
+  readonly guess?: number | undefined;
+  /** Returns the contents of the metrics bucket once the fleet has a size. By default, the bucket is full. */
+  readonly getBucket?: (clusters: number) => BucketContents | undefined;
+}
+
+export function findCapacity(current: Plan, options: CapacityOptions = {}): Capacity {
+  const {grown = current, guess, getBucket} = options;
+  const {start = grown.scenario.clusters} = options;
+  const {scale = (clusters) => scaleScenarioToClusterCount(current.scenario, clusters)} = options;
+  const {catalog} = getPlanOrigin(current);
+  const inPlace = {
+    placement: getPlacement(current),
+    ...(current.constraints.ignoresMachineBenchmark && {ignoresMachineBenchmark: true})
   };
+
+  // Limits allow for the largest nodes, so they need no hardware to grow from.
+  const planLimits = memoize((clusters: number) => plan(scale(clusters), catalog, inPlace));
+  const planHardware = memoize((clusters: number) =>
+    plan(scale(clusters), catalog, {
+      ...inPlace,
+      deployed: grown.design,
+      keeps: "fixed",
+      downsizes: clusters < start,
+      hosts: options.hosts ?? grown.design.hosts,
+      serverModel: findServerModel(grown.design.hosts),
+      bucket: getBucket?.(clusters)
+    })
+  );
+  const planAt = (clusters: number, kind: ResourceKind) =>
+    limitKinds.includes(kind) || kind === "quota" ? planLimits(clusters) : planHardware(clusters);
+  const listUses = memoize((clusters: number, kind: ResourceKind) => listResourceUses(planAt(clusters, kind), kind));
+  const measure =
+    (kinds: readonly ResourceKind[], isSelected: (use: ResourceUse) => boolean = () => true) =>
+    (clusters: number) =>
+      kinds.flatMap((kind) => listUses(clusters, kind).filter(isSelected));
+
+  const within = memoize(
+    (kinds: readonly ResourceKind[] = resourceKinds): Ceiling => {
+      const limits = kinds.filter((kind) => limitKinds.includes(kind));
+      if (limits.length === kinds.length) return toCeiling(interpolate(measure(kinds), start), measure(kinds));
+
+      // Hardware grows in steps, so it is bisected below the limits.
+      const exceedsAt = (clusters: number) => measure(kinds)(clusters).some(isExhausted);
+      const ceiling = limits.length ? within(limits).clusters : MAX_WORKLOAD_CLUSTERS;
+      const candidates = sort([start, guess ?? ceiling, ceiling].filter((clusters) => clusters && clusters <= ceiling));
+      const exceeds = candidates.find(exceedsAt);
+      const fits = candidates.findLast((clusters) => exceeds === undefined || clusters < exceeds) ?? 0;
+      return toCeiling(exceeds ? findCapacityByBisection(exceedsAt, {fits, exceeds}) : ceiling, measure(kinds));
+    },
+    (kinds = resourceKinds) => [kinds.join()]
+  );
+
+  /** No resource runs out before the design as a whole does. */
+  const searchOne = (usesAt: UsesByFleetSize): Ceiling => {
+    const {clusters: lowest} = within();
+    const from = lowest < start && !usesAt(start).some(isExhausted) ? start : Math.max(1, lowest);
+    return toCeiling(Math.max(lowest, interpolate(usesAt, from)), usesAt);
+  };
+
+  const listPoolUsesAsIs = memoize((clusters: number) =>
+    evaluateFleet({...current.design, hosts: []}, scale(clusters), catalog).pools.map(toPoolUse)
+  );
+  const ofPool = (lineIds: readonly string[]): PoolCapacity => {
+    const isInPool = ({pool}: ResourceUse) => pool !== undefined && lineIds.includes(pool.lineId);
+    const choices = current.bill.filter(({id}) => lineIds.includes(id)).map(({choice}) => choice);
+    // An automatic disk is enlarged in place, so the pool does not grow with it.
+    const listNodeUses = (clusters: number) =>
+      listPoolUsesAsIs(clusters).filter((use) => isInPool(use) && use.pool?.resource !== "storageGB");
+    const growsAt = choices.every((choice) => choice?.count && choice.size)
+      ? MAX_WORKLOAD_CLUSTERS
+      : interpolate(listNodeUses, current.scenario.clusters);
+    const fullAt = choices.some(Boolean)
+      ? searchOne(measure(["hardware"], isInPool)).clusters
+      : Number.POSITIVE_INFINITY;
+
+    const clusters = Math.min(growsAt, fullAt);
+    return {clusters: clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null, isFixed: fullAt <= growsAt};
+  };
+
+  return {within, ofResource: ({id, kind}) => searchOne(measure([kind], (use) => use.id === id)), ofPool, planAt};
 }
 
-/** The number of workload clusters that a plan supports on its planned hardware, and with more or larger nodes. */
-export interface MaxSupportedWorkloadClusters {
-  /** The largest number of workload clusters that the planned hardware supports as it is. */
-  readonly onHardware: number;
-  /**
-   * The largest number of workload clusters that the planned management clusters support if their nodes are scaled up.
-   */
-  readonly layout: number;
-  /** The extra nodes, vCPU and memory needed to support `layout` workload clusters. */
-  readonly more: {readonly nodes: number; readonly vcpu: number; readonly memoryGiB: number};
+/** Returns the capacity of a plan as it is, with the hosts that it requires today. */
+export const getCapacity = memoize((planned: Plan): Capacity => findCapacity(planned));
+
+type UsesByFleetSize = (clusters: number) => readonly ResourceUse[];
+
+function interpolate(usesAt: UsesByFleetSize, start: number): number {
+  const utilizationAt = (clusters: number) =>
+    rollup(
+      usesAt(clusters),
+      (uses) => max(uses, ({utilization}) => utilization) ?? 0,
+      ({id, pool}) => id + (pool?.resource ?? "")
+    );
+  return findCapacityByInterpolation(utilizationAt, {clusters: start, utilization: utilizationAt(start)});
 }
 
-/**
- * Finds how many workload clusters a plan supports on its planned hardware, and how many it supports with more or
- * larger nodes but no additional management cluster.
- */
-export function findMaxSupportedWorkloadClusters(currentPlan: Plan, catalog: Catalog): MaxSupportedWorkloadClusters {
-  const {scenario, design, capacity: headroom} = currentPlan;
-  const current = getPlanHardwareTotals(currentPlan);
-  const planAt = (clusters: number) =>
-    plan(scaleScenarioToClusterCount(scenario, clusters), catalog, {deployed: design});
-  const layoutCapacity = Math.max(scenario.clusters, headroom.clusters);
-  const atCapacity = layoutCapacity > scenario.clusters ? getPlanHardwareTotals(planAt(layoutCapacity)) : current;
-
-  // On purchased servers, the nodes can grow until the servers are full.
-  const serverModel = design.servers[0]?.model;
-  const exceedsAt = (clusters: number) => {
-    const fleet = scaleScenarioToClusterCount(scenario, clusters);
-    if (serverModel === undefined) return evaluateFleet(design, fleet, catalog).violations.pools.length > 0;
-    const {cost} = plan(fleet, catalog, {deployed: design, serverModel});
-    const countServers = (name: string) => design.servers.find(({region}) => region === name)?.count ?? 0;
-    return !cost || cost.unpriced.length > 0 || cost.hosts.some(({region, hosts}) => hosts.plan > countServers(region));
+function toCeiling(clusters: number, usesAt: UsesByFleetSize): Ceiling {
+  const findBottleneck = () => {
+    const exhausted = clusters < MAX_WORKLOAD_CLUSTERS ? usesAt(clusters + 1).filter(isExhausted) : [];
+    return greatest(
+      exhausted.filter(({kind}) => kind === exhausted[0]?.kind),
+      ({utilization}) => utilization
+    );
   };
-  const hardwareCapacity = exceedsAt(layoutCapacity)
-    ? findCapacityByBisection(exceedsAt, {fits: scenario.clusters, exceeds: layoutCapacity})
-    : layoutCapacity;
+  return defineLazyProperties({clusters}, {bottleneck: findBottleneck});
+}
 
-  const additional = (key: "nodes" | "vcpu" | "memoryGiB") => Math.max(0, atCapacity[key].plan - current[key].plan);
-  return {
-    onHardware: hardwareCapacity,
-    layout: headroom.clusters,
-    more: {nodes: additional("nodes"), vcpu: additional("vcpu"), memoryGiB: additional("memoryGiB")}
-  };
+/** Returns the most workload clusters that a plan's management clusters can manage, with any hardware. */
+export function countManageableClusters(planned: Plan): number {
+  return getCapacity(planned).within(limitKinds).clusters;
+}
+
+/** Returns the number of management clusters that a fleet needs once it has outgrown those of a plan. */
+export function countNextManagementClusters(planned: Plan): number {
+  const outgrown = scaleScenarioToClusterCount(planned.scenario, countManageableClusters(planned) + 1);
+  return plan(outgrown, getPlanOrigin(planned).catalog).management.clusters;
 }

@@ -2,7 +2,9 @@
 
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
 import type {SliderRange} from "../../inputs/scenario/slider-range.js";
+import {findCapacity} from "./capacity.js";
 import {plan} from "./plan.js";
 
 /**
@@ -27,29 +29,21 @@ export function findManagementClusterCountBreakpoints(
   {min, max, step}: SliderRange,
   catalog: Catalog
 ): ManagementClusterCountBreakpoint[] {
-  // The bisection assumes that a larger fleet never needs fewer management clusters.
-  const zoneAt = (stop: number): ManagementClusterCountBreakpoint => {
-    const from = min + stop * step;
-    const clusters = kind === "machines" ? input.clusters : from;
+  const lastStop = Math.round((max - min) / step) + 1;
+  const getValue = (stop: number) => min + (Math.min(stop, lastStop) - 1) * step;
+  const scale = (stop: number) => {
+    const clusters = kind === "machines" ? input.clusters : getValue(stop);
     const linked = Math.round((clusters * input.machines) / input.clusters);
-    const machines = kind === "machines" ? from : kind === "clusters" ? input.machines : linked;
-    return {from, managementClusters: plan({...input, clusters, machines}, catalog).management.clusters};
+    const machines = kind === "machines" ? getValue(stop) : kind === "clusters" ? input.machines : linked;
+    return completeScenario({...input, clusters, machines}, catalog);
   };
 
-  const findChanges = (
-    low: number,
-    high: number,
-    atLow: ManagementClusterCountBreakpoint,
-    atHigh: ManagementClusterCountBreakpoint
-  ): ManagementClusterCountBreakpoint[] => {
-    if (atLow.managementClusters === atHigh.managementClusters) return [];
-    if (high - low === 1) return [atHigh];
-    const middle = Math.floor((low + high) / 2);
-    const atMiddle = zoneAt(middle);
-    return [...findChanges(low, middle, atLow, atMiddle), ...findChanges(middle, high, atMiddle, atHigh)];
-  };
-
-  const lastStop = Math.round((max - min) / step);
-  const first = zoneAt(0);
-  return [first, ...findChanges(0, lastStop, first, zoneAt(lastStop))];
+  const zones: ManagementClusterCountBreakpoint[] = [];
+  for (let stop = 1; stop <= lastStop; ) {
+    const planned = plan(scale(stop), catalog);
+    const managementClusters = planned.management.clusters;
+    if (managementClusters !== zones.at(-1)?.managementClusters) zones.push({from: getValue(stop), managementClusters});
+    stop = Math.max(stop, findCapacity(planned, {scale, start: stop}).within(["management"]).clusters) + 1;
+  }
+  return zones;
 }

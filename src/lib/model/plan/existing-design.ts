@@ -1,43 +1,51 @@
-// Turns the nodes of a running management cluster into a design, and finds the resizes that it needs.
+// Plans a fleet on the nodes of a running management cluster, and finds the resizes that they need.
 
-import {bisector, greatest, max, range} from "d3-array";
-import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
+import {greatest} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
-import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import {createSizingContext} from "../base/context.js";
-import {splitIntoSubfleets} from "../base/environments.js";
-import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../base/resources.js";
-import type {SubfleetDesign} from "../design/design.js";
-import {evaluate} from "../evaluation/evaluate.js";
-import {isPoolOverloaded, type PoolUsage} from "../evaluation/pool-usage.js";
-import {type DesignWithDemand, estimateDemand} from "../fleet/resolve-design.js";
-import {convertExistingNodeGroupToBomLine, type ExistingNodeGroup} from "../nodes/existing-nodes.js";
+import {hasExistingHostInventory} from "../cost/existing-hosts.js";
+import type {Design} from "../design/design.js";
+import {isOwnedPool, listClusters} from "../design/design.js";
+import type {ListedHosts} from "../design/hosts.js";
+import {findInstalledDesign, listOwnedNodeGroups} from "../fleet/owned-pools.js";
+import {type ExistingNodeGroup, listExistingNodeGroups} from "../nodes/existing-nodes.js";
+import {scaleScenarioToClusterCount} from "../placement/placement.js";
+import type {Capacity} from "./capacity.js";
+import {findCapacity} from "./capacity.js";
+import {getPlanOrigin, plan} from "./plan.js";
 import type {Plan} from "./values.js";
 
 /**
- * Returns the design of one management cluster with the given nodes, and the fleet's demand on it. If the fleet is split
- * by environment, each environment is tested on such a cluster.
+ * Plans a fleet on its existing nodes as they are, or returns `undefined` if it has none. The global tier is assumed to
+ * be running as planned.
  */
-export function placeFleetOnExistingNodes(
-  nodes: readonly ExistingNodeGroup[],
-  scenario: Scenario,
-  catalog: Catalog
-): DesignWithDemand {
+export const planInstalledNodes = memoize((planned: Plan): Plan | undefined => {
+  const {catalog} = getPlanOrigin(planned);
   // Running nodes are compared with the load, whichever method would size new ones.
-  const calculated: Scenario = {...scenario, basis: "demand"};
-  const pools = nodes.map(convertExistingNodeGroupToBomLine);
-  const subfleets = splitIntoSubfleets(createSizingContext(calculated, catalog)).map(
-    ({name, context}, index): SubfleetDesign => ({
-      name,
-      layout: scenario.layout === "sharded" ? "sharded" : "single",
-      clusters: [{id: `mc${index + 1}`, region: context.scenario.regions[0]?.name ?? "", pools}]
-    })
-  );
-  const design = {subfleets, globalTier: [], servers: []};
-  return {design, demand: {...estimateDemand(calculated, design, catalog), globalTier: () => []}};
+  const scenario: Scenario = {...planned.scenario, basis: "demand"};
+  const deployed = findInstalledDesign(createSizingContext(scenario, catalog));
+  return deployed && plan(scenario, catalog, {deployed, placement: deployed.subfleets, keeps: "fixed"});
+});
+
+/** Returns the hosts that exist before anything is ordered, which are those that the user listed. */
+export function listInstalledHosts({scenario, design}: Plan): ListedHosts[] {
+  return hasExistingHostInventory(scenario)
+    ? design.hosts.flatMap((hosts) => (hosts.kind === "listed" ? {...hosts, added: 0, objectTB: 0} : []))
+    : [];
 }
+
+/** Returns whether a plan builds on existing nodes, instead of replacing them or having none. */
+export const hasOwnedPools = ({scenario, bill}: Plan): boolean =>
+  listExistingNodeGroups(scenario).length > 0 && bill.some(isOwnedPool);
+
+/** Returns the capacity of the existing nodes that a plan builds on, before anything is added. */
+export const getInstalledCapacity = memoize((planned: Plan): Capacity | undefined => {
+  const installed = hasOwnedPools(planned) && planInstalledNodes(planned);
+  return installed ? findCapacity(installed, {hosts: listInstalledHosts(installed)}) : undefined;
+});
 
 /** A resize that a node pool of a running management cluster needs to support the fleet: more nodes or larger nodes. */
 export interface NodePoolResize {
@@ -45,95 +53,35 @@ export interface NodePoolResize {
   readonly current: ExistingNodeGroup;
   /** The node pool after the change. */
   readonly needed: ExistingNodeGroup;
-  /** The resource, vCPU or memory, with the largest shortfall. */
-  readonly resource: CpuOrMemoryKey | undefined;
   /** The change, as an instruction for the user. */
   readonly what: string;
-  /** The reason for the change. */
-  readonly why: string;
 }
 
-/** The most workers to try. Kubernetes supports no larger cluster. */
-const MAX_WORKERS = 5_000;
+/** Lists the differences between the owned pools of two designs. With several environments, the largest counts. */
+export function listNodePoolResizes(before: Design, after: Design, catalog: Catalog): NodePoolResize[] {
+  const findLargest = (design: Design, role: ExistingNodeGroup["role"]) =>
+    greatest(
+      listOwnedNodeGroups(listClusters(design).flatMap(({pools}) => pools)).filter((group) => group.role === role),
+      ({nodes, vcpu, memoryGiB}) => nodes * (vcpu + memoryGiB)
+    );
 
-/**
- * Returns the resizes that existing node pools need to support a plan's fleet: more worker nodes, or larger control
- * plane nodes. Pools that are already large enough are left out.
- */
-export function findRequiredNodePoolResizes(
-  nodes: readonly ExistingNodeGroup[],
-  {scenario}: Pick<Plan, "scenario">,
-  catalog: Catalog
-): NodePoolResize[] {
-  const measure = (groups: readonly ExistingNodeGroup[], role: BomComponentRole) => {
-    const {design, demand} = placeFleetOnExistingNodes(groups, scenario, catalog);
-    return evaluate(design, demand).pools.filter((pool) => pool.role === role);
-  };
-  const {design, demand} = placeFleetOnExistingNodes(nodes, scenario, catalog);
-  const {pools: violations} = evaluate(design, demand).violations;
-  if (!violations.length) return [];
-
-  const rule = (id: string) => getModelParameterRow(catalog, id).value;
-  const defaultWorker = {vcpu: rule("worker-vcpu"), memoryGiB: rule("worker-memory")};
-  const controlPlanes = nodes.filter(({role}) => role === "control-plane");
-  const workers = nodes.find(({role}) => role === "worker") ?? {
-    ...defaultWorker,
-    role: "worker",
-    nodes: 0,
-    storageGB: 0
-  };
-  const neededWorkers = resizeWorkers(workers, defaultWorker, (pool) => measure([...controlPlanes, pool], "platform"));
-
-  // New workers take pods off the control plane, so it is measured with them.
-  const usages = measure(neededWorkers.nodes ? [...controlPlanes, neededWorkers] : controlPlanes, "control-plane");
-  const minimum = {vcpu: rule("node-vcpu-floor"), memoryGiB: rule("node-memory-floor")};
-  const changes = [
-    ...controlPlanes.map((current) => ({current, needed: enlargeNodes(current, usages, minimum), causes: usages})),
-    {
-      current: workers,
-      needed: neededWorkers,
-      causes: violations.filter(({role}) => role === "platform" || !workers.nodes)
-    }
-  ];
-
-  return changes
-    .filter(({current, needed}) => needed !== current)
-    .map(({current, needed, causes}) => ({
-      current,
-      needed,
-      resource: greatest(causes, ({utilization}) => utilization)?.resource === "vcpu" ? "vcpu" : "memoryGiB",
-      what: describeNodePoolResize(current, needed, catalog),
-      why: formatMessage(catalog, "nodes/needed", {clusters: scenario.clusters})
-    }));
+  return (["control-plane", "worker"] as const).flatMap((role) => {
+    const needed = findLargest(after, role);
+    if (!needed) return [];
+    const current = findLargest(before, role) ?? {...needed, nodes: 0};
+    const isSame = (["nodes", "vcpu", "memoryGiB"] as const).every((key) => current[key] === needed[key]);
+    return isSame ? [] : {current, needed, what: describeNodePoolResize(current, needed, catalog)};
+  });
 }
 
-/** Adds workers until they carry their load. They are enlarged only if no number of them could hold the largest pod. */
-function resizeWorkers(
-  workers: ExistingNodeGroup,
-  minimum: CpuAndMemory<number>,
-  measure: (pool: ExistingNodeGroup) => readonly PoolUsage[]
-): ExistingNodeGroup {
-  const atMaxCount = measure({...workers, nodes: MAX_WORKERS});
-  const hasLoad = atMaxCount.some(({required}) => required > 0);
-  if (!hasLoad || (workers.nodes && !measure(workers).some(isPoolOverloaded))) return workers;
-
-  const sized = enlargeNodes(workers, atMaxCount, minimum);
-  const counts = range(Math.max(2, workers.nodes), MAX_WORKERS);
-  const index = bisector((nodes: number) => Number(!measure({...sized, nodes}).some(isPoolOverloaded))).left(counts, 1);
-  return {...sized, nodes: counts[index] ?? MAX_WORKERS};
-}
-
-/** Enlarges the nodes of an overloaded pool to their required size, and at least to `minimum`. */
-function enlargeNodes(
-  pool: ExistingNodeGroup,
-  usages: readonly PoolUsage[],
-  minimum: CpuAndMemory<number>
-): ExistingNodeGroup {
-  if (!usages.some(isPoolOverloaded)) return pool;
-
-  const getRequired = (key: CpuOrMemoryKey) =>
-    max(usages, ({resource, required}) => (resource === key ? required : 0)) ?? 0;
-  return {...pool, ...mapCpuAndMemory((key) => growInHalfSteps(pool[key], Math.max(minimum[key], getRequired(key))))};
+/** Returns the resizes that a plan's existing nodes need to carry a fleet. By default, that is the plan's own. */
+export function findRequiredNodePoolResizes(planned: Plan, clusters = planned.scenario.clusters): NodePoolResize[] {
+  const installed = planInstalledNodes(planned);
+  if (!installed) return [];
+  const {catalog} = getPlanOrigin(planned);
+  const {design: deployed, scenario} = installed;
+  const fleet = clusters === scenario.clusters ? scenario : scaleScenarioToClusterCount(scenario, clusters);
+  return listNodePoolResizes(deployed, plan(fleet, catalog, {deployed, placement: deployed.subfleets}).design, catalog);
 }
 
 /**
@@ -155,9 +103,4 @@ export function describeNodePoolResize(
     more: needed.nodes - current.nodes,
     isMore: current.nodes > 0
   });
-}
-
-/** Rounds a node size up to 1×, 1.5×, 2× and so on of the current size, because nobody resizes a node by 1 GiB. */
-function growInHalfSteps(current: number, needed: number): number {
-  return Math.ceil((current * Math.max(2, Math.ceil((2 * needed) / current))) / 2);
 }

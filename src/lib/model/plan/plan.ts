@@ -2,7 +2,13 @@
 
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import type {Evaluator} from "../../common/engine/value.js";
-import {defineLazyProperties, evaluateAsNumbers, getActiveEvaluator, lazy} from "../../common/engine/value.js";
+import {
+  defineLazyProperties,
+  evaluateAsNumbers,
+  getActiveEvaluator,
+  lazy,
+  toNumbersFromOneSample
+} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
@@ -13,11 +19,12 @@ import {isReplaceableByManagedControlPlane, type TraceableBomLine} from "../base
 import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import {interpolatePublishedControlPlaneSizes, mapNodeGroupSizeFields, type NodeGroupSizeField} from "../base/guide.js";
 import {findLargestManagementCluster} from "../cluster/size-cluster.js";
+import {findRequiredHosts, listHostedLoads} from "../cost/design-hosts.js";
 import {price} from "../cost/price.js";
 import {createPricingContext} from "../cost/pricing.js";
 import {provisionDesign} from "../cost/provision.js";
 import type {ManagementClusterDemand} from "../demand/demand.js";
-import type {DesignConstraints} from "../design/design.js";
+import type {DesignConstraints, ManagementClusterDesign, SubfleetPlacement, TraceableDesign} from "../design/design.js";
 import {evaluate} from "../evaluation/evaluate.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
@@ -50,12 +57,28 @@ export function buildTraceablePlan(
   const scenario = completeScenario(input, catalog);
 
   const resolved = resolveDesign(scenario, catalog, constraints);
-  const evaluation = evaluate(resolved.design, resolved.demand);
-  const {bill, ...priced} = price(
-    resolved.design,
-    resolved.demand,
-    createPricingContext(scenario, catalog, constraints)
+  const pricing = createPricingContext(scenario, catalog, constraints);
+  const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
+
+  const hosted = lazy(() => {
+    if (!pricing || scenario.priceBook !== "onprem") return [];
+    const serverModel =
+      scenario.hosts === "new" ? (constraints.serverModel ?? priced.cost?.().hosts[0]?.server ?? "") : undefined;
+    return listHostedLoads(toNumbersFromOneSample(bill()), pricing, serverModel);
+  });
+  const design: TraceableDesign = defineLazyProperties(
+    {},
+    {
+      subfleets: () => resolved.design.subfleets,
+      ...("canary" in resolved.design && {canary: () => resolved.design.canary as ManagementClusterDesign}),
+      globalTier: () => resolved.design.globalTier,
+      hosted,
+      hosts: () =>
+        constraints.hosts ??
+        (pricing ? findRequiredHosts(hosted(), pricing, (scenario.hosts === "new" && priced.cost?.().hosts) || []) : [])
+    }
   );
+  const evaluation = evaluate(design, resolved.demand);
 
   const sizing = summarizeDesign(resolved, evaluation, bill);
   const {figures} = sizing;
@@ -67,7 +90,7 @@ export function buildTraceablePlan(
   );
   const planned: TraceablePlan = defineLazyProperties(Object.assign(figures, {constraints, evaluation}), {
     ...priced,
-    design: () => provisionDesign(resolved.design, planned.provisioned, planned.cost?.hosts),
+    design: () => provisionDesign(design, planned.provisioned),
     scaleOutLimitId: () => findLimitForcingMoreManagementClusters(sizing)?.id,
     selectedClusterId: () => findLargestManagementCluster(sizing.sized)?.fleetShare.id ?? "",
     publishedSizes: () => findPublishedSizes(findLargestManagementCluster(sizing.sized)?.fleetShare, sizing.context),
@@ -104,6 +127,16 @@ function findPublishedSizes(
     fleet,
     largest: largest ? interpolatePublishedControlPlaneSizes(largest.clusters, largest.machines, catalog) : fleet
   };
+}
+
+/** Returns the layout of each subfleet and the regions of its management clusters. It needs no hardware. */
+export function getPlacement(planned: Pick<TraceablePlan, "evaluation">): SubfleetPlacement[] {
+  const {subfleets} = getPlanOrigin(planned).sizing;
+  return subfleets.map(({name, management, parts}) => ({
+    name,
+    layout: management.layout,
+    clusters: parts.map(({region}) => ({region}))
+  }));
 }
 
 /** The total nodes, vCPU, memory and disk of a plan. */

@@ -15,9 +15,9 @@ import {
   type PlanBomLine
 } from "../base/bill.js";
 import type {CpuAndMemory} from "../base/resources.js";
+import {findLineCost, findMachines} from "../cost/bom-costs.js";
 import {isObjectStorageColocatedWithVms} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
-import {type HardwareItem, selectItems} from "../cost/line-items.js";
 import {
   type ProvisionedHardware,
   sumProvisionedHardware,
@@ -49,23 +49,21 @@ export interface BomSubtotal {
 
 /** Sums the lines of one BOM tier. The totals are zero if that tier is disabled. */
 export function sumBomForTier(plan: Plan, tier: BomTier): BomSubtotal {
-  const items = selectItems(plan.lineItems, "hardware").filter(
-    ({required}) => getBomTierContainingRole(required.role) === tier
-  );
+  const items = plan.bill.filter(({role}) => getBomTierContainingRole(role) === tier);
   return sumItems(tier.name, formatBomLineFilterQuery({role: listBomTierRoles(tier)}), items, plan);
 }
 
 /** Sums the BOM lines of one role. Returns `undefined` if the plan has none. */
 export function sumBomForComponentRole(plan: Plan, role: BomComponentRole): BomSubtotal | undefined {
-  const items = selectItems(plan.lineItems, "hardware").filter(({required}) => required.role === role);
+  const items = plan.bill.filter((line) => line.role === role);
   return items.length
     ? sumItems(getBomRoleDisplayName(role), formatBomLineFilterQuery({role}), items, plan)
     : undefined;
 }
 
-function sumItems(name: string, selector: string, items: readonly HardwareItem[], {cost}: Plan): BomSubtotal {
+function sumItems(name: string, selector: string, items: readonly PlanBomLine[], plan: Plan): BomSubtotal {
   const sum = (getRange: (line: PlanBomLine) => LowPlanHigh | undefined) =>
-    buildLowPlanHigh((bound) => items.reduce((total, {required}) => total + (getRange(required)?.[bound] ?? 0), 0));
+    buildLowPlanHigh((bound) => items.reduce((total, line) => total + (getRange(line)?.[bound] ?? 0), 0));
   return {
     name,
     condition: selector,
@@ -75,16 +73,16 @@ function sumItems(name: string, selector: string, items: readonly HardwareItem[]
     memoryGiB: sum(({total}) => total.memoryGiB),
     storageGB: sum(({total}) => total.storageGB),
     objectTB: sum(({objectTB}) => objectTB),
-    provisioned: cost && evaluateAsNumbers(() => sumProvisionedHardware(listMachines(items))),
-    ...sumCosts(items)
+    provisioned: plan.cost && evaluateAsNumbers(() => sumProvisionedHardware(listMachines(items, plan))),
+    ...sumCosts(items, plan)
   };
 }
 
 /**
  * Sums the cost of BOM lines to the cent. The sums are `undefined` if no line is billed, as with cloud-managed etcd.
  */
-function sumCosts(items: readonly HardwareItem[]) {
-  const paid = items.flatMap(({cost}) => cost ?? []);
+function sumCosts(items: readonly PlanBomLine[], plan: Plan) {
+  const paid = items.flatMap(({id}) => findLineCost(plan, id) ?? []);
   const usd = (key: "month" | "atStart" | "eachMonth") =>
     paid.length
       ? buildLowPlanHigh((bound) => exactCostSumFormula.apply(...paid.map((cost) => cost[key]?.[bound] ?? 0)))
@@ -138,30 +136,29 @@ export function splitBomUsageIntoCapiAndPlatform({
 export interface IdenticalBomLineGroup {
   /** The first of the identical BOM lines, which is displayed for all of them. */
   readonly line: PlanBomLine;
-  readonly items: readonly HardwareItem[];
+  readonly items: readonly PlanBomLine[];
   readonly count: number;
   readonly regions: string[];
   readonly sum: BomSubtotal;
 }
 
-function mergeItems(items: readonly HardwareItem[], plan: Plan): IdenticalBomLineGroup {
-  const {required: line} = items[0] as HardwareItem;
+function mergeItems(items: readonly PlanBomLine[], plan: Plan): IdenticalBomLineGroup {
+  const line = items[0] as PlanBomLine;
   const selector = formatBomLineFilterQuery(items.length === 1 ? {id: line.id} : {like: line.id});
-  const regions = [...new Set(items.map(({required}) => required.region))];
+  const regions = [...new Set(items.map(({region}) => region))];
   return {line, items, count: items.length, regions, sum: sumItems(line.component, selector, items, plan)};
 }
 
 /** Converts each BOM line to its own table row, without merging identical lines. */
 export const listUnmergedBomRows = (plan: Plan): IdenticalBomLineGroup[] =>
-  selectItems(plan.lineItems, "hardware").map((item) => mergeItems([item], plan));
+  plan.bill.map((item) => mergeItems([item], plan));
 
 /** Groups the BOM lines that have the same role and size, such as the control planes of several management clusters. */
 export const groupIdenticalBomLines = (plan: Plan): IdenticalBomLineGroup[] =>
-  groups(selectItems(plan.lineItems, "hardware"), ({required}) => getBomLineHardwareSpecKey(required)).map(
-    ([, items]) => mergeItems(items, plan)
-  );
+  groups(plan.bill, getBomLineHardwareSpecKey).map(([, items]) => mergeItems(items, plan));
 
-const listMachines = (items: readonly HardwareItem[]) => items.flatMap(({machines}) => machines ?? []);
+const listMachines = (items: readonly PlanBomLine[], plan: Plan) =>
+  items.flatMap(({id}) => findMachines(plan, id) ?? []);
 
 /** The machines and disks purchased for some BOM lines, formatted as text. */
 export interface PurchasedMachineAndDiskLabels {
@@ -173,9 +170,10 @@ export interface PurchasedMachineAndDiskLabels {
 
 /** Describes the machines and disks purchased for some BOM lines. */
 export function describePurchasedMachinesAndDisks(
-  {cost, scenario}: Pick<Plan, "cost" | "scenario">,
-  items: readonly HardwareItem[]
+  plan: Plan,
+  items: readonly PlanBomLine[]
 ): PurchasedMachineAndDiskLabels {
+  const {cost, scenario} = plan;
   // On premises, machines are listed by site, and the global tier runs in the first region.
   const getSiteIndex = ({hosts, region}: VmsProvisionedForBomLine) =>
     hosts
@@ -184,10 +182,9 @@ export function describePurchasedMachinesAndDisks(
           scenario.regions.findIndex(({name}) => name === region)
         )
       : 0;
-  const purchases = sort(listMachines(items), getSiteIndex);
+  const purchases = sort(listMachines(items, plan), getSiteIndex);
 
-  const isOnHosts =
-    cost !== undefined && isObjectStorageColocatedWithVms(cost) && items.some(({required}) => required.objectTB);
+  const isOnHosts = cost !== undefined && isObjectStorageColocatedWithVms(cost) && items.some(({objectTB}) => objectTB);
   const disks = [formatDisks(purchases), isOnHosts ? "on host disks" : ""].filter(Boolean).join("; ");
   return {machines: formatMachines(purchases), disks};
 }

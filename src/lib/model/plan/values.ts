@@ -3,7 +3,6 @@
 import type {ModelValuesAsNumbers} from "../../common/engine/value.js";
 import type {PublishedControlPlaneSizes} from "../base/guide.js";
 import type {TraceablePlanCost} from "../cost/cost.js";
-import type {TraceableLineItem} from "../cost/line-items.js";
 import type {TraceableProvisionedHardware} from "../cost/purchase-summary.js";
 import type {Design, DesignConstraints} from "../design/design.js";
 import type {TraceableEvaluation} from "../evaluation/evaluate.js";
@@ -38,8 +37,6 @@ export interface PlanInternals {
   /** The constraints that the plan was made with. Together with `scenario`, they reproduce it. */
   readonly constraints: DesignConstraints;
   readonly design: Design;
-  /** What the design requires, buys and costs. Tables and exports group this list. */
-  readonly lineItems: readonly TraceableLineItem[];
   /** The ID of the management cluster that configuration and health checks are for. By default, it is the largest. */
   readonly selectedClusterId: string;
   /** The evaluation of the design at its specified node sizes, which needs no prices. */

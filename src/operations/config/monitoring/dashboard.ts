@@ -3,6 +3,7 @@
 import {addLabelMatcher, excludeForwardedSeries} from "../../../lib/common/text/promql.js";
 import {getBundledScriptOrManifest} from "../../../lib/inputs/catalog/flags.js";
 import {widenPromqlRangeWindows} from "../../../lib/model/demand/targets.js";
+import {countManageableClusters} from "../../../lib/model/plan/capacity.js";
 import {arePromqlMetricsAvailable} from "../../../lib/model/plan/plan.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {
@@ -67,8 +68,9 @@ export function buildPanelQuery(
  * and machine counts that the plan supports.
  */
 function buildThresholdParams(context: ConfigAndAlertGenerationInputs): ManifestTemplateParams {
-  const {scenario, capacity, targets} = context.plan;
-  const atCapacity = (count: number) => Math.max(count, Math.floor((capacity.clusters * count) / scenario.clusters));
+  const {scenario, targets} = context.plan;
+  const capacity = countManageableClusters(context.plan);
+  const atCapacity = (count: number) => Math.max(count, Math.floor((capacity * count) / scenario.clusters));
   const clusters = atCapacity(scenario.clusters);
   const machines = atCapacity(scenario.machines);
 

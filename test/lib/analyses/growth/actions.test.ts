@@ -1,10 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {buildActionPlan, buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/actions.js";
+import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
+import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {hasCapacity} from "../../../../src/lib/model/evaluation/violations.js";
-import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, onprem} from "../../../support/priced.js";
 
@@ -90,15 +89,10 @@ describe("the schedule of actions that fleet growth requires", () => {
       summarize({clusters, to: 468, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
         what.startsWith("Add platform workers and move pods")
       );
-    // Three nodes are enlarged for up to 59 clusters. After that, they get workers in the month in which they are full.
-    const {months, catalog: tables} = forecastGrowth(
-      {clusters: 8, to: 468, by: "2028-12-01", provider: "vsphere"},
-      onprem,
-      TODAY
-    );
-    const {design} = months.findLast(({fleet}) => fleet.clusters <= 59)?.plan ?? expect.fail("No month");
-    const full = months.find(({plan}) => !hasCapacity(evaluateFleet(design, plan.scenario, tables).violations));
-    expect(findMoves(8)).toMatchObject([{neededBy: full?.fleet.date, late: false}]);
+    // Three nodes are enlarged for up to 59 clusters. The step whose quarter passes that count adds the workers.
+    const {months} = forecastGrowth({clusters: 8, to: 468, by: "2028-12-01", provider: "vsphere"}, onprem, TODAY);
+    const step = months.find(({change}, month) => change && Number(months[month + 2]?.fleet.clusters) > 59);
+    expect(findMoves(8)).toMatchObject([{neededBy: step?.fleet.date, late: false}]);
     expect(findMoves(70)).toEqual([]);
   });
 

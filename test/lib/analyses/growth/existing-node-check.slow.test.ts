@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {
+  computeCurrentRemainingCapacity,
+  forecastRemainingCapacity
+} from "../../../../src/lib/analyses/growth/capacity-table.js";
+import {
   checkExistingNodeCapacity,
   recommendNodeUpgrades
 } from "../../../../src/lib/analyses/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {
-  computeCurrentRemainingCapacity,
-  forecastRemainingCapacity
-} from "../../../../src/lib/analyses/growth/headroom/table.js";
 import {buildOverviewPageGrowthForecast} from "../../../../src/lib/analyses/queries/overview.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../../src/lib/model/nodes/existing-nodes.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
@@ -71,12 +71,12 @@ describe("capacity check of a running cluster's nodes", () => {
   test.each([0, 3])("recommends sufficient nodes for an undersized cluster with %i worker nodes", (workers) => {
     const planned = fleet(400);
     const existing = buildNodes(workers, 16);
-    const needed = findRequiredNodePoolResizes(existing, planned, catalog);
+    const needed = findRequiredNodePoolResizes(planOnNodes(existing, planned));
     expect(needed.map(({needed: {role}}) => role)).toEqual(["control-plane", "worker"]);
     const changed = needed.map((change) => change.needed);
     expect(verdictOn(existing, planned).enough).toBe(false);
     expect(verdictOn(changed, planned).enough).toBe(true);
-    expect(findRequiredNodePoolResizes(changed, planned, catalog)).toEqual([]);
+    expect(findRequiredNodePoolResizes(planOnNodes(changed, planned))).toEqual([]);
   });
 
   const planFromSnapshot = (line: string, by: string) =>

@@ -3,7 +3,7 @@ import {subtractLeadTime} from "../../../../src/lib/analyses/growth/fleet.js";
 import {explainForecastValue, forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
-import {listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
+import {addPurchaseNumber, listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
 import {catalog} from "../../../support/library.js";
 import {aws, onprem} from "../../../support/priced.js";
 
@@ -120,14 +120,14 @@ describe("growth forecast", () => {
     const {tiers} = forecast;
     const coveringPurchase = listReleasedPurchases(forecast).find(({month, lastsTo}) => month <= 21 && lastsTo >= 21);
     expect(coveringPurchase?.added.nodes).toBeGreaterThan(0);
-    expect(tiers).toMatchObject([
+    expect(tiers.map((tier) => addPurchaseNumber(tier, forecast))).toMatchObject([
       {date: "2028-09-01", orderBy: coveringPurchase?.orderBy, purchase: coveringPurchase?.number}
     ]);
     const clouds = forecastGrowth({clusters: 500, priceBook: "aws", provider: "aws"}, aws, TODAY);
     expect(clouds.scaleOuts.length).toBeGreaterThan(0);
-    for (const {date, orderBy, purchase} of clouds.scaleOuts) {
-      expect(orderBy).toBe(date);
-      expect(clouds.purchases.find(({number}) => number === purchase)?.date).toBe(date);
+    for (const scaleOut of clouds.scaleOuts) {
+      const purchase = listReleasedPurchases(clouds).find(({date}) => date === scaleOut.date)?.number;
+      expect(addPurchaseNumber(scaleOut, clouds)).toMatchObject({orderBy: scaleOut.date, purchase});
     }
   });
 
@@ -144,8 +144,8 @@ describe("growth forecast", () => {
       TODAY
     );
     // Two are full at 1,200 clusters (month 2), a third is needed at 1,300 (month 3), and three are full at 1,800
-    // (month 8).
-    expect(scaleOuts).toMatchObject([{month: 3, date: "2027-03-01", region: "a", from: 1, to: 2, clusters: 3}]);
+    // (month 8). The guide's next tier starts in month 1, and that step must last through month 3.
+    expect(scaleOuts).toMatchObject([{month: 1, date: "2027-01-01", region: "a", from: 1, to: 2, clusters: 3}]);
   });
 
   test("accumulates spending to the cent for the low, planned and high estimates", () => {

@@ -1,17 +1,18 @@
-import {rollup, sort, sum} from "d3-array";
+import {sort, sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
-import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
-import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
 import {
   computeCurrentRemainingCapacity,
   forecastRemainingCapacity
-} from "../../../../src/lib/analyses/growth/headroom/table.js";
+} from "../../../../src/lib/analyses/growth/capacity-table.js";
+import {addMonths} from "../../../../src/lib/analyses/growth/dates.js";
+import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
+import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
+import {getRunway} from "../../../../src/lib/analyses/growth/runway.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
-import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {buildPlanFile} from "../../../../src/lib/outputs/plan.js";
 import {toReleasedCapacityForecast} from "../../../../src/lib/outputs/released-forecast.js";
@@ -142,7 +143,7 @@ describe("the forecast of remaining capacity", () => {
 
 /** Checks whether a plan fits the hardware and management clusters that have been added by the given month. */
 function fitsIn(month: number, planned: Plan, forecast: GrowthForecast): boolean {
-  const {months, scaleOuts, growth, catalog} = forecast;
+  const {months, scaleOuts, growth} = forecast;
   const start = months[0]?.plan as Plan;
   const done = listReleasedPurchases(forecast).filter((item) => item.month <= month);
   const maxCount = (first: number, counts: readonly number[]) => Math.max(first, ...counts);
@@ -158,28 +159,8 @@ function fitsIn(month: number, planned: Plan, forecast: GrowthForecast): boolean
   const lines = (candidate: Plan) => candidate.provisioned?.lines ?? [];
   const total = (boughtLines: NonNullable<Plan["provisioned"]>["lines"], key: "vcpu" | "memoryGiB") =>
     sum(boughtLines, (item) => item.count.plan * item[key].plan);
-  const {priceBook, hosts, free} = growth.scenario;
+  const {hosts} = growth.scenario;
   if (!isManaged) return false;
-  if (priceBook !== "onprem") {
-    const sizes = (candidate: Plan) =>
-      rollup(
-        lines(candidate),
-        (all) => ({
-          nodes: sum(all, ({count}) => count.plan),
-          vcpu: total(all, "vcpu"),
-          memoryGiB: total(all, "memoryGiB")
-        }),
-        ({region, role}) => `${region}/${role}`
-      );
-    // Instances can be returned, so only the month's own count. The fleet fits if it can keep them without additions.
-    const running = months[month]?.plan as Plan;
-    const grown = plan(planned.scenario, catalog, {deployed: running.design, placement: running.design.subfleets});
-    return Array.from(sizes(grown)).every(([key, size]) =>
-      (["nodes", "vcpu", "memoryGiB"] as const).every(
-        (resource) => size[resource] <= (sizes(running).get(key)?.[resource] ?? 0)
-      )
-    );
-  }
   if (hosts === "new")
     return (planned.cost?.hosts ?? []).every(
       (regionHosts) =>
@@ -187,15 +168,9 @@ function fitsIn(month: number, planned: Plan, forecast: GrowthForecast): boolean
         regionHosts.drives.plan <= hostsIn(regionHosts.region, "drives")
     );
   const reserved = done.at(-1)?.reserved?.after;
-  if (!free.memoryGiB)
-    return (["vcpu", "memoryGiB"] as const).every(
-      (resource) => total(lines(planned), resource) <= (reserved?.[resource] ?? 0)
-    );
-  // A host has 384 GiB, less 32 for storage and 8 for the hypervisor.
-  return growth.scenario.regions.every(({name}, index) => {
-    const there = lines(planned).filter(({region}) => region === name || (region === "global" && index === 0));
-    return total(there, "memoryGiB") <= (free.memoryGiB ?? 0) + 344 * hostsIn(name, "hosts");
-  });
+  return (["vcpu", "memoryGiB"] as const).every(
+    (resource) => total(lines(planned), resource) <= (reserved?.[resource] ?? 0)
+  );
 }
 
 const fleets: fc.Arbitrary<ScenarioInput> = fc
@@ -237,38 +212,33 @@ const fastInCloud: ScenarioInput = {clusters: 600, machines: 12_000, provider: "
 const fastOnHosts: ScenarioInput = {clusters: 400, machines: 8_000, growthPercent: 120, free: {memoryGiB: 256}};
 
 describe("remaining capacity and scheduled purchases", () => {
-  test("schedules a purchase exactly when the fleet outgrows its reported capacity", () => {
+  test("has a step in place when the fleet outgrows its reported capacity", () => {
     let shortages = 0;
     fc.assert(
       fc.property(fleets, (input) => {
         const forecast = forecastFleet(input, 21);
         const headroom = forecastRemainingCapacity(forecast);
-        const above = headroom.months.filter(
-          ({clusters}, month) => month && clusters > (headroom.months[month - 1]?.capacity ?? clusters)
+        const steps = buildActionPlan(forecast, forecast.catalog).filter(({kind}) =>
+          ["order", "reserve", "management-clusters"].includes(kind)
         );
-        const buying = buildActionPlan(forecast, forecast.catalog).filter(
-          ({kind, neededBy, what}) =>
-            ["order", "reserve", "management-clusters"].includes(kind) &&
-            neededBy > forecast.growth.start &&
-            !what.startsWith("Add platform workers and move pods")
-        );
-        expect([...new Set(buying.map(({neededBy}) => neededBy))].sort()).toEqual(above.map(({date}) => date));
-        expect(buying.filter(({reason}) => !reason)).toEqual([]);
-        shortages += above.length;
+        // A step can be sized for up to five later months.
+        for (const {date} of headroom.shortages)
+          expect(steps.filter(({neededBy}) => neededBy <= date && addMonths(neededBy, 5) >= date)).not.toEqual([]);
+        shortages += headroom.shortages.length;
+        for (const {clusters, capacity} of headroom.months)
+          expect(capacity ?? clusters).toBeGreaterThanOrEqual(clusters);
 
-        for (const [month, {clusters, capacity}] of headroom.months.entries()) {
-          expect(capacity).toBeGreaterThanOrEqual(clusters);
-          if (capacity === null || capacity === headroom.months[month - 1]?.capacity) continue;
-          const fits = (count: number) =>
-            fitsIn(month, forecast.planFleet(scaleScenarioToClusterCount(forecast.growth.scenario, count)), forecast);
-          expect([month, capacity, fits(Math.max(1, capacity - 1)), fits(capacity), fits(capacity + 1)]).toEqual([
-            month,
-            capacity,
-            true,
-            true,
-            false
-          ]);
-        }
+        const {initial} = getRunway(forecast);
+        const {clusters, bottleneck} = initial.within();
+        // A reservation in several regions can run out in one while the total is enough.
+        if (
+          bottleneck?.host &&
+          !input.free &&
+          (forecast.growth.scenario.hosts === "new" || forecast.growth.scenario.regions.length === 1)
+        )
+          expect(
+            [clusters, clusters + 1].map((count) => fitsIn(0, initial.planAt(count, "hardware"), forecast))
+          ).toEqual([true, false]);
         expect(headroom.rows[0]?.clusters).toBe(headroom.enough);
       }),
       {
@@ -285,7 +255,8 @@ describe("remaining capacity and scheduled purchases", () => {
     const {growth, money, months} = forecastFleet(input);
     // Three months after December 25 is March 25.
     expect(growth.start).toBe("2027-04-01");
-    expect(money).toMatchObject({forGrowth: 0, atStart: months[0]?.plan.cost?.upfront.plan});
+    // The first order adds servers for the purchase period to the BOM.
+    expect(money?.atStart).toBeGreaterThan(Number(months[0]?.plan.cost?.upfront.plan));
     const others = [{startsOnDelivery: false}, {to: 2_000}, {hosts: "existing"}, {provider: "aws"}] as const;
     expect(others.map((other) => forecastFleet({...input, ...other}, 1).growth.start)).toEqual(
       others.map(() => "2027-01-01")

@@ -1,6 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
 import {pricedCatalog} from "../../../support/library.js";
 
 const catalog = await pricedCatalog("onprem");
@@ -14,25 +15,24 @@ const nearlyFull = {...rancher, clusters: 240, machines: 4_800};
 describe("capacity during a scale-out", () => {
   const forecast = forecastGrowth(nearlyFull, catalog, TODAY);
   const month = forecast.scaleOuts[0]?.month ?? Number.NaN;
-  const [before, during, after] = forecast.months.slice(month - 1);
+  const [before, during, ...later] = forecast.months.slice(month - 1);
 
-  test("keeps the original nodes for one month, next to the new management cluster", () => {
-    expect([before, during, after].map((entry) => entry?.plan.totals.vcpu.plan)).toEqual([
-      3 * 16,
-      3 * 16 + 3 * 8,
-      2 * 3 * 8
-    ]);
+  test("keeps the original nodes next to the new management cluster, for at least a quarter", () => {
+    const totals = [before, during, ...later.slice(0, 2)].map((entry) => entry?.plan.totals.vcpu.plan);
+    expect(totals).toEqual([3 * 16, 3 * 16 + 3 * 8, 3 * 16 + 3 * 8, 3 * 16 + 3 * 8]);
   });
 
   test("reserves the peak", () => {
-    expect(forecast.purchases.findLast((purchase) => purchase.month <= month)?.reserved?.after.vcpu).toBe(72);
+    expect(listReleasedPurchases(forecast).findLast((purchase) => purchase.month <= month)?.reserved?.after.vcpu).toBe(
+      72
+    );
   });
 
   test("pays for the peak", () => {
-    // CPU and memory are 1.5× those of the next month, and disks are the same.
-    const ratio = Number(during?.cost?.plan) / Number(after?.cost?.plan);
-    expect(ratio).toBeGreaterThan(1.3);
-    expect(ratio).toBeLessThanOrEqual(1.5);
+    // CPU and memory are 1.5× those of the previous month, and there are twice as many disks.
+    const ratio = Number(during?.cost?.plan) / Number(before?.cost?.plan);
+    expect(ratio).toBeGreaterThanOrEqual(1.5);
+    expect(ratio).toBeLessThan(2);
   });
 
   test("gives the peak in the step that adds the management cluster", () => {

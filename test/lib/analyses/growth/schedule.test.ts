@@ -7,7 +7,8 @@ import {forecastAnnualCosts} from "../../../../src/lib/analyses/growth/annual-co
 import {formatForecastDate} from "../../../../src/lib/analyses/growth/dates.js";
 import {getFiscalPeriod} from "../../../../src/lib/analyses/growth/fiscal-year.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
-import {buildOrderSchedule, type ScheduleRow} from "../../../../src/lib/analyses/growth/schedule/schedule.js";
+import type {OrderItem} from "../../../../src/lib/analyses/growth/orders/item.js";
+import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/schedule.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -35,7 +36,7 @@ const growingFleet = fc
 /** Calls `check` with each region's BOM lines in each month, and with the sum of what the schedule has delivered. */
 function forEachMonthAndRegion(
   forecast: GrowthForecast,
-  check: (need: Need, delivered: (matches: (row: ScheduleRow) => boolean) => number) => void
+  check: (need: Need, delivered: (matches: (row: OrderItem) => boolean) => number) => void
 ): void {
   const schedule = buildOrderSchedule(forecast);
   for (const {fleet, plan} of forecast.months) {
@@ -180,14 +181,17 @@ describe("a chosen pool that the fleet outgrows", () => {
     // The pool is full in the first month for which a plan without a forecast reports a shortfall.
     const isShort = ({plan: {scenario}}: GrowthForecast["months"][number]) =>
       buildBom(plan(scenario, forecast.catalog)).lines.some(({shortfall}) => shortfall);
-    const {date} = forecast.months.find(isShort)?.fleet ?? expect.fail("The pool never fills up.");
+    const {month} = forecast.months.find(isShort)?.fleet ?? expect.fail("The pool never fills up.");
+    // A step lasts a quarter, so it enlarges the pool up to two months early.
+    const dates = forecast.months.slice(month - 2, month + 1).map(({fleet}) => fleet.date);
 
     const steps = buildActionPlan(forecast, forecast.catalog).filter(({what}) => what.includes("Platform workers"));
-    expect(steps).toMatchObject([{neededBy: date, what: expect.stringMatching(/to [6-9] × 8 vCPU, 32 GiB$/)}]);
-    expect(steps[0]?.why).toContain(formatForecastDate(date));
+    expect(steps).toMatchObject([{what: expect.stringMatching(/to [6-9] × 8 vCPU, 32 GiB$/)}]);
+    expect(dates).toContain(steps[0]?.neededBy);
+    expect(steps[0]?.why).toContain(formatForecastDate(String(dates.at(-1))));
 
     forEachMonthAndRegion(forecast, ({lines}, delivered) => {
-      const isPriced = (row: ScheduleRow) => row.monthly !== 0;
+      const isPriced = (row: OrderItem) => row.monthly !== 0;
       const platform = lines.find(({role}) => role === "platform");
       if (priceBook === "aws")
         expect(delivered((row) => isPriced(row) && row.name === platform?.item)).toBeGreaterThanOrEqual(

@@ -3,6 +3,7 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {checkExistingNodeCapacity} from "../../../../src/lib/analyses/growth/existing-node-check.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {
   editPools,
   fixUndersizedPools,
@@ -13,11 +14,11 @@ import {
   describeExistingNodesOutlook,
   planOnExistingNodes
 } from "../../../../src/lib/analyses/hardware/existing-cluster.js";
-import {findPoolCapacities} from "../../../../src/lib/analyses/hardware/outlook.js";
 import type {PoolRow} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
+import {computePoolOutlook} from "../../../../src/lib/analyses/queries/pool-outlook.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {isFeasible} from "../../../../src/lib/model/evaluation/violations.js";
+import {getCapacity} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import type {Plan} from "../../../../src/lib/model/plan/values.js";
 import {listWarnings} from "../../../../src/lib/notices/plan-notices.js";
@@ -71,7 +72,7 @@ describe("a chosen pool", () => {
     const input = {...fleet, centraliseMetrics: true, pools: [pool]};
     const planned = plan(input, onprem);
     expect(listWarningCodes(planned)).toContain("pool-too-small");
-    expect(isFeasible(planned.evaluation.violations)).toBe(false);
+    expect(planned.evaluation.verdict).toBe("infeasible");
     expect(buildBom(planned).lines.some(({shortfall}) => shortfall)).toBe(true);
 
     const fixed = plan({...input, ...fixUndersizedPools(planned, onprem)}, onprem);
@@ -86,7 +87,7 @@ describe("a chosen pool", () => {
       pools: ["platform=4:8x32", "control-plane=3:16x64"],
       lockHardware: true
     };
-    const fullAt = findPoolCapacities(plan(input, onprem), onprem)["platform@region-1"] ?? 0;
+    const fullAt = getCapacity(plan(input, onprem)).ofPool(["mc1-platform"]).clusters ?? 0;
     const isTooSmall = (clusters: number) =>
       listWarningCodes(plan({...input, clusters, machines: 20 * clusters}, onprem)).includes("pool-too-small");
     expect([fullAt, fullAt + 1].map(isTooSmall)).toEqual([false, true]);
@@ -170,7 +171,9 @@ test("existing nodes are drawn as they are, under a headline with their capacity
 
   const {clusters} = checkExistingNodeCapacity(planned, onprem);
   expect(describeExistingNodesOutlook(planned, onprem)).toBe(`Full at ${clusters} clusters; add 1 worker first`);
-  expect(findPoolCapacities(existing, onprem)["platform@region-1"]).toBe(clusters);
+  expect(
+    computePoolOutlook(forecastGrowth(planned.scenario, onprem, "2026-12-28")).capacities["platform@region-1"]
+  ).toEqual({clusters, isFixed: true});
 });
 
 describe("--pool", () => {

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/actions.js";
+import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/actions.js";
+import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/protocol.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
 import {simulateScenario} from "../../../../src/lib/analyses/queries/simulation.js";

@@ -27,6 +27,7 @@ import {
 import {findOverrideReplacement} from "../../../../src/lib/inputs/scenario/overrides/withdrawn.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {widenPromqlRangeWindows} from "../../../../src/lib/model/demand/targets.js";
+import {countManageableClusters} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout/rollout.js";
 import {scheduleUpgradeStages} from "../../../../src/lib/model/rollout/upgrade-order.js";
@@ -66,8 +67,8 @@ const scenarios: ScenarioInput[] = [
   {clusters: 300, environments: [{name: "production"}, {name: "staging"}]}
 ].map((input) => validateScenario(input));
 
-/** These are read only when a forecast adds a management cluster, or by the health check of a running cluster. */
-const readElsewhere = ["rule/nearly-full", "rule/memory-kept"];
+/** These are read only by the health check of a running cluster. */
+const readElsewhere = ["rule/memory-kept"];
 
 /** Returns a catalog that adds the ID of each parameter to `read` when its cell is read. */
 function trackReads(read: Set<string>): Catalog {
@@ -104,6 +105,7 @@ function computeAllResults(tracked: Catalog): void {
     JSON.stringify([
       planned,
       listNotices(planned),
+      countManageableClusters(planned),
       analyzeZoneClusterAndRegionOutages(planned, priced),
       estimateCreationAndUpgradeTimes(planned, priced),
       listStorageRows(planned, priced),

@@ -13,6 +13,7 @@ import {indexOverridableParameters} from "../../../../src/lib/inputs/scenario/ov
 import {findOverridableScenarioEntry} from "../../../../src/lib/inputs/scenario/overrides/targets.js";
 import {findOverrideProblem} from "../../../../src/lib/inputs/scenario/overrides/validate.js";
 import type {Explanation} from "../../../../src/lib/model/base/explanation.js";
+import {countManageableClusters} from "../../../../src/lib/model/plan/capacity.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {commandLine, commandOutput} from "../../../support/cli-files.js";
@@ -44,8 +45,8 @@ describe("an override", () => {
     ["component/nkp-kommander/cores", 30, "components", {cores: 30}]
   ] as const)("of %s gives the same plan as editing the data table", (id, value, table, cells) => {
     const rows = onprem[table].map((row) => (row.id === id.split("/")[1] ? {...row, ...cells} : row));
-    const summarize = ({totals, cost, capacity, limits}: Plan) =>
-      JSON.stringify([totals, cost?.month, capacity, limits]);
+    const summarize = (planned: Plan) =>
+      JSON.stringify([planned.totals, planned.cost?.month, countManageableClusters(planned), planned.limits]);
     const overridden = summarize(plan({...fleet, overrides: {[id]: value}}, onprem));
 
     expect(overridden).toBe(summarize(plan(fleet, {...onprem, [table]: rows})));

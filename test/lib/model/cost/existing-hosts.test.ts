@@ -10,11 +10,11 @@ import {
   parseScenarioQuery
 } from "../../../../src/lib/inputs/scenario/link.js";
 import {parseFieldText} from "../../../../src/lib/inputs/scenario/parse.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {
   checkExistingHostCapacity,
   describeExistingHostCapacityCheck
-} from "../../../../src/lib/model/cost/existing-hosts.js";
-import {plan} from "../../../../src/lib/model/plan/plan.js";
+} from "../../../../src/lib/notices/existing-host-fit.js";
 import {onprem} from "../../../support/priced.js";
 
 const checkFit = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>) =>

@@ -1,24 +1,33 @@
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {toPlanV2} from "../../../../src/lib/analyses/explain/released-plan.js";
 import {createExactLowPlanHigh} from "../../../../src/lib/common/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {findHardwareItem, type LineItem, listCharges, selectItems} from "../../../../src/lib/model/cost/line-items.js";
+import {findLineCost, findMachines, listExpenses} from "../../../../src/lib/model/cost/bom-costs.js";
 import {price} from "../../../../src/lib/model/cost/price.js";
 import {createPricingContext} from "../../../../src/lib/model/cost/pricing.js";
 import type {Design} from "../../../../src/lib/model/design/design.js";
 import {estimateDemand} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildCostTableRows} from "../../../../src/lib/outputs/cost.js";
 import {aws, catalogs, onprem} from "../../../support/priced.js";
 
 type Clusters = Design["subfleets"][number]["clusters"];
 
-function priceDesign(design: Design, {scenario}: Plan, placement = design): readonly LineItem[] {
+function priceDesign(
+  design: Design,
+  {scenario}: Plan,
+  placement = design
+): Pick<Plan, "bill" | "cost" | "provisioned"> {
   const catalog = catalogs[scenario.priceBook];
-  return evaluateAsNumbers(() =>
-    price(design, estimateDemand(scenario, placement, catalog), createPricingContext(scenario, catalog)).lineItems()
-  );
+  return evaluateAsNumbers(() => {
+    const {bill, cost, provisioned} = price(
+      design,
+      estimateDemand(scenario, placement, catalog),
+      createPricingContext(scenario, catalog)
+    );
+    return {bill: bill(), ...(cost && provisioned && {cost: cost(), provisioned: provisioned()})};
+  });
 }
 
 function editClusters({design}: Plan, edit: (clusters: Clusters) => Clusters): Design {
@@ -47,26 +56,30 @@ const onAws = {...fleet, provider: "aws", priceBook: "aws", commitment: "on-dema
 describe("price() of an edited design", () => {
   test.each([1, 7])("charges AWS list prices for %i workers", (nodes) => {
     const planned = plan(onAws, aws);
-    const workers = findHardwareItem(priceDesign(replaceWorkers(planned, nodes), planned), "mc1-platform");
+    const priced = priceDesign(replaceWorkers(planned, nodes), planned);
 
     // In us-east-1, an m6a.4xlarge costs $0.6912/hour and gp3 costs $0.08/GiB-month. 500 GB is 466 GiB.
-    expect(workers?.machines).toMatchObject({item: "m6a.4xlarge", count: {plan: nodes}});
-    expect(workers?.cost?.month.plan).toBeCloseTo(nodes * (730 * 0.6912 + 466 * 0.08), 2);
+    expect(findMachines(priced, "mc1-platform")).toMatchObject({item: "m6a.4xlarge", count: {plan: nodes}});
+    expect(findLineCost(priced, "mc1-platform")?.month.plan).toBeCloseTo(nodes * (730 * 0.6912 + 466 * 0.08), 2);
   });
 
   test("does not reuse the VMs of the pool before the edit", () => {
     const planned = plan({...fleet, priceBook: "onprem", hosts: "existing"}, onprem);
-    const workers = findHardwareItem(priceDesign(replaceWorkers(planned, 7), planned), "mc1-platform");
+    const priced = priceDesign(replaceWorkers(planned, 7), planned);
 
-    expect(workers?.required.total.vcpu.plan).toBe(7 * 16);
-    expect(workers?.machines).toMatchObject({count: {plan: 7}, vcpu: {plan: 16}, memoryGiB: {plan: 64}});
+    expect(priced.bill.find(({id}) => id === "mc1-platform")?.total.vcpu.plan).toBe(7 * 16);
+    expect(findMachines(priced, "mc1-platform")).toMatchObject({
+      count: {plan: 7},
+      vcpu: {plan: 16},
+      memoryGiB: {plan: 64}
+    });
   });
 
   test("charges the same traffic whichever of three identical management clusters is removed", () => {
     const planned = plan({...onAws, managementClusters: 3}, aws);
     const priceTrafficWithout = (removed: string) => {
       const design = editClusters(planned, (clusters) => clusters.filter(({id}) => id !== removed));
-      return selectItems(priceDesign(design, planned), "expense").find(({id}) => id === "transfer")?.cost.month.plan;
+      return listExpenses(priceDesign(design, planned).cost).find(({id}) => id === "transfer")?.month.plan;
     };
 
     expect(priceTrafficWithout("mc3")).toBeGreaterThan(0);
@@ -86,34 +99,29 @@ describe.each([
   {priceBook: "onprem", hosts: "new"},
   {priceBook: "onprem", hosts: "existing"},
   {priceBook: "aws", provider: "aws", commitment: "3yr", managedControlPlane: true}
-] as const satisfies ScenarioInput[])("line items for %j", (terms) => {
+] as const satisfies ScenarioInput[])("the BOM lines and expenses for %j", (terms) => {
   const catalog = catalogs[terms.priceBook];
   const extras = {centraliseMetrics: true, upgradeFirst: "canary", oneTimeCosts: {network: 999.99}} as const;
   const planned = plan({...fleet, ...terms, ...extras}, catalog);
 
   test("have costs that add up to the plan's totals", () => {
-    const costs = planned.lineItems.flatMap((item) => (item.kind !== "servers" && item.cost) || []);
+    const costs = [...planned.bill.flatMap(({id}) => findLineCost(planned, id) ?? []), ...listExpenses(planned.cost)];
 
     expect(sum(costs, ({atStart}) => atStart?.plan)).toBeCloseTo(planned.cost?.upfront.plan ?? NaN, 2);
     expect(sum(costs, ({eachMonth}) => eachMonth.plan)).toBeCloseTo(planned.cost?.eachMonth.plan ?? NaN, 2);
     expect(sum(costs, ({month}) => month.plan)).toBeCloseTo(planned.cost?.month.plan ?? NaN, 2);
   });
 
-  test("contain every charge once, also after the design is stored as JSON", () => {
+  test("have the same cost lines after the design is stored as JSON", () => {
     const stored = priceDesign(JSON.parse(JSON.stringify(planned.design)), planned);
 
-    for (const items of [planned.lineItems, stored])
-      expect(listCharges(items).map(({line}) => line)).toEqual(planned.cost?.lines);
-  });
-
-  test("stay out of the released JSON", () => {
-    expect(toPlanV2(planned, catalog)).not.toHaveProperty("lineItems");
+    expect(stored.cost?.lines).toEqual(planned.cost?.lines);
   });
 });
 
 test("a one-time cost has no monthly payment, even if a monthly cost has the same name", () => {
-  const {lineItems} = plan({...onAws, ownCosts: {racks: 40}, oneTimeCosts: {racks: 500}}, aws);
-  const entered = listCharges(lineItems).filter(({line}) => line.kind === "own");
+  const planned = plan({...onAws, ownCosts: {racks: 40}, oneTimeCosts: {racks: 500}}, aws);
+  const entered = buildCostTableRows(planned, aws).filter(({line}) => line?.kind === "own");
 
-  expect(entered.map(({eachMonth}) => eachMonth?.plan)).toEqual([40, undefined]);
+  expect(entered.map(({eachMonth}) => eachMonth)).toEqual([40, 0]);
 });

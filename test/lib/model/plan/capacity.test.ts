@@ -1,13 +1,14 @@
 import {describe, expect, test} from "vitest";
-import {findSmallestFleetOverCapacity} from "../../../../src/lib/model/plan/capacity.js";
+import {countNextManagementClusters, getCapacity} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 
 describe("the capacity search", () => {
   test("finds the fleet size at which Machine objects force a second management cluster", () => {
     const fleet = {clusters: 300, machines: 6_000, provider: "aws", platform: "cluster-api"} as const;
-    const reached = findSmallestFleetOverCapacity(plan(fleet, catalog));
+    const planned = plan(fleet, catalog);
     // With headroom, 16,000 of the 20,000 Machine objects are usable.
-    expect(reached).toEqual({clusters: 801, machines: 16_020, managementClusters: 2});
+    expect(getCapacity(planned).within()).toMatchObject({clusters: 800, bottleneck: {id: "objects-per-type"}});
+    expect(countNextManagementClusters(planned)).toBe(2);
   });
 });

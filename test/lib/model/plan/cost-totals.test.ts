@@ -5,7 +5,7 @@ import {type PriceBookId, priceBookIds} from "../../../../src/lib/inputs/catalog
 import type {Catalog} from "../../../../src/lib/inputs/catalog/tables.js";
 import {commitmentTerms} from "../../../../src/lib/inputs/catalog/vocabulary.js";
 import {managementLayoutIds, type ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
-import {selectItems} from "../../../../src/lib/model/cost/line-items.js";
+import {listExpenses} from "../../../../src/lib/model/cost/bom-costs.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {buildCostTableRows} from "../../../../src/lib/outputs/cost.js";
 import {billRecords} from "../../../support/bill-records.js";
@@ -46,7 +46,7 @@ describe("BOM cost totals", () => {
       const {priceBook} = input;
       const planned = plan(input, catalogs[priceBook]);
       const {cost} = planned;
-      const extras = selectItems(planned.lineItems, "expense").map((item) => item.cost);
+      const extras = listExpenses(cost);
       for (const bound of lowPlanHighKeys) {
         const total = inCents(cost?.month[bound]);
         expect(total).toBeGreaterThan(0);

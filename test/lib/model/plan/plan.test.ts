@@ -5,8 +5,7 @@ import {type LowPlanHigh, lowPlanHighKeys} from "../../../../src/lib/common/engi
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import type {PlanBomLine} from "../../../../src/lib/model/base/bill.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
-import {listInfeasibilityReasons} from "../../../../src/lib/notices/violation-notices.js";
+import {listInfeasibilityReasons, listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {logUniform} from "../../../support/distributions.js";
 import {catalog} from "../../../support/library.js";
 import {scenario} from "../../../support/scenarios.js";

@@ -7,6 +7,7 @@ import {type ScenarioInput, scenarioFields} from "../../../../src/lib/inputs/sce
 import {formatScenarioQuery, parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {parseFieldText} from "../../../../src/lib/inputs/scenario/parse.js";
 import {scaleScenarioToClusterCount} from "../../../../src/lib/model/placement/placement.js";
+import {countManageableClusters, countNextManagementClusters} from "../../../../src/lib/model/plan/capacity.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
@@ -92,7 +93,11 @@ describe("planning with environments", () => {
   test("matches a plan without environments when all environments share management clusters", () => {
     const shared = planLink("clusters=900&environments=a:70%,b:30%=a");
     const plain = planLink("clusters=900");
-    expect([shared.bill, shared.limits, shared.capacity]).toEqual([plain.bill, plain.limits, plain.capacity]);
+    expect([shared.bill, shared.limits, countManageableClusters(shared)]).toEqual([
+      plain.bill,
+      plain.limits,
+      countManageableClusters(plain)
+    ]);
   });
 
   test("distributes a fixed management cluster count by load, with at least one per environment", () => {
@@ -108,10 +113,15 @@ describe("planning with environments", () => {
   });
 
   test("reports capacity as the largest fleet in which no environment needs another management cluster", () => {
-    const {scenario, capacity} = planLink("clusters=100&environments=a:70%,b:30%");
+    const split = planLink("clusters=100&environments=a:70%,b:30%");
+    const {scenario} = split;
     const at = (clusters: number) => plan(scaleScenarioToClusterCount(scenario, clusters), catalog).management.clusters;
-    expect([at(capacity.clusters), at(capacity.clusters + 1), capacity.next?.managementClusters]).toEqual([2, 3, 3]);
-    expect(capacity.clusters).toBeCloseTo(planLink("clusters=100").capacity.clusters / 0.7, -1);
+    expect([
+      at(countManageableClusters(split)),
+      at(countManageableClusters(split) + 1),
+      countNextManagementClusters(split)
+    ]).toEqual([2, 3, 3]);
+    expect(countManageableClusters(split)).toBeCloseTo(countManageableClusters(planLink("clusters=100")) / 0.7, -1);
   });
 
   test("fails over only to a management cluster in the same environment", () => {

@@ -6,7 +6,7 @@ import {listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {createExactLowPlanHigh} from "../../../../src/lib/common/engine/estimates.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import type {Design} from "../../../../src/lib/model/design/design.js";
-import {isFeasible} from "../../../../src/lib/model/evaluation/violations.js";
+import {judge} from "../../../../src/lib/model/evaluation/violations.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, onprem} from "../../../support/priced.js";
@@ -73,7 +73,7 @@ describe("evaluate", () => {
       aws
     );
     expect(violations.placement).toEqual([{code: "residency", regions: ["region-2"], managers: ["region-1"]}]);
-    expect(isFeasible(violations)).toBe(false);
+    expect(judge(violations)).toBe("infeasible");
   });
 
   test("accepts the NKP scaling guide's design for a calculated load", () => {

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {computeCurrentRemainingCapacity} from "../../../../src/lib/analyses/growth/headroom/table.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {convertVcpuToCores} from "../../../../src/lib/model/cost/host-packing.js";
+import {getCapacity} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {estimateCreationAndUpgradeTimes} from "../../../../src/lib/model/rollout/rollout.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
@@ -110,16 +110,11 @@ describe("the volume attachment check for hosted control planes", () => {
     );
   });
 
-  test("caps the supported cluster count by the volumes that can be attached with one node down", async () => {
-    const {rows, enough} = computeCurrentRemainingCapacity(
-      plan({...kubermatic, clusters: 95, provider: "aws"}, catalog).scenario,
-      await pricedCatalog("aws")
-    );
-    expect(enough).toBe((12 * 25) / 3);
-    expect(rows[0]).toMatchObject({
-      name: "Hosted control plane node volume capacity",
-      used: 285,
-      capacity: 300
+  test("grows the pool beyond the volumes that can be attached with one node down", async () => {
+    const planned = plan({...kubermatic, clusters: 95, provider: "aws"}, await pricedCatalog("aws"));
+    expect(getCapacity(planned).ofPool(["mc1-hosted-control-planes"])).toEqual({
+      clusters: (12 * 25) / 3,
+      isFixed: false
     });
   });
 });

@@ -3,7 +3,6 @@ import {describe, expect, test} from "vitest";
 import {capacityLimitSeverities} from "../../../../src/lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import type {Design} from "../../../../src/lib/model/design/design.js";
-import {hasCapacity} from "../../../../src/lib/model/evaluation/violations.js";
 import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
@@ -128,8 +127,13 @@ describe("the capacity limit check", () => {
         return row.role === role ? {...row, [size]: {low: scaled, plan: scaled, high: scaled}} : row;
       });
       const clusters = [{id: "mc1", region: "region-1", pools: rows}];
-      const design: Design = {subfleets: [{name: "", layout: "single", clusters}], globalTier: [], servers: []};
-      return hasCapacity(evaluateFleet(design, base, catalog).violations);
+      const design: Design = {
+        subfleets: [{name: "", layout: "single", clusters}],
+        globalTier: [],
+        hosted: [],
+        hosts: []
+      };
+      return evaluateFleet(design, base, catalog).verdict === "passes";
     };
     expect(isWithinLimits("memoryGiB", "control-plane", 1)).toBe(true);
     expect(isWithinLimits("memoryGiB", "control-plane", 0.5)).toBe(false);

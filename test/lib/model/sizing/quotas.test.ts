@@ -2,11 +2,11 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
-import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {
   computeCurrentRemainingCapacity,
   forecastRemainingCapacity
-} from "../../../../src/lib/analyses/growth/headroom/table.js";
+} from "../../../../src/lib/analyses/growth/capacity-table.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {distributeFleetAcrossRegions} from "../../../../src/lib/model/base/region-loads.js";

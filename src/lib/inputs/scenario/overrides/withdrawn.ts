@@ -18,7 +18,8 @@ const removals: readonly Withdrawal[] = [
   // Regional Thanos hubs are no longer sized, and one limit applies to every Thanos stream.
   ["rule/thanos-(memory|memory-per-million-series|series-per-vcpu)"],
   ["rule/thanos-max-stream-series", "rule/thanos-stream-series"],
-  ["rule/standard-server-(from|premium)", "the serverSize setting"]
+  ["rule/standard-server-(from|premium)", "the serverSize setting"],
+  ["rule/nearly-full"]
 ];
 
 /** The first matching entry applies. */

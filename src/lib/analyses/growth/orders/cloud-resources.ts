@@ -9,9 +9,10 @@ import type {CostLineItem} from "../../../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../../../model/cost/disk-size.js";
 import {getCostItemLabel} from "../../../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../../../model/cost/purchase-summary.js";
+import {isOwnedPool} from "../../../model/design/design.js";
 import type {Plan} from "../../../model/plan/plan.js";
 import {endpointItemNames} from "../../bom/endpoints.js";
-import {getProductKey, type Holding, type Product} from "./item.js";
+import {type Holding, mergeHoldings, type Product} from "./item.js";
 
 /** The quantity of a product that one BOM line uses, and its monthly payment in USD. */
 interface Usage {
@@ -24,7 +25,8 @@ interface Usage {
 export function listCloudHoldings(plan: Plan): Holding[] {
   const lines = plan.cost?.lines ?? [];
   const linesByBomLine = new Map(groups(lines, ({lineId}) => lineId));
-  const pools = plan.provisioned?.lines.filter(({hosts}) => hosts === null) ?? [];
+  const owned = plan.bill.filter(isOwnedPool).map(({id}) => id);
+  const pools = plan.provisioned?.lines.filter(({hosts, lineId}) => hosts === null && !owned.includes(lineId)) ?? [];
 
   const usages = [
     ...pools.map((pool) => getInstanceUsage(pool, linesByBomLine.get(pool.lineId) ?? [], plan)),
@@ -32,11 +34,9 @@ export function listCloudHoldings(plan: Plan): Holding[] {
     ...lines.filter(({kind, unit}) => unit === "h" && kind !== "compute").map((line) => getServiceUsage(line, plan))
   ];
 
-  return groups(usages, ({product}) => getProductKey(product)).flatMap(([, identical]) => {
-    const quantity = sum(identical, (usage) => usage.quantity);
-    const {product} = identical[0] as Usage;
-    return quantity ? {product, quantity, unitMonthly: sum(identical, ({monthly}) => monthly) / quantity} : [];
-  });
+  return mergeHoldings(
+    usages.map(({product, quantity, monthly}) => ({product, quantity, unitMonthly: quantity && monthly / quantity}))
+  );
 }
 
 /** A prepaid line has no monthly payment. Its prepayment is listed as a commitment. */
@@ -86,4 +86,14 @@ function getServiceUsage(line: CostLineItem, plan: Plan): Usage {
     quantity: Math.round(line.quantity.plan / HOURS_PER_MONTH),
     monthly: sumMonthly([line])
   };
+}
+
+/** Returns whether a plan runs on cloud instances, which can be added and returned in any month. */
+export const rentsInstances = ({cost}: Plan): boolean => cost !== undefined && cost.priceBook !== "onprem";
+
+/** Returns the vCPU and memory that a hybrid plan rents in clouds next to its hosts. Both are 0 for any other plan. */
+export function sumRentedAlongside({cost, provisioned}: Plan): {vcpu: number; memoryGiB: number} {
+  const rented = cost?.priceBook === "onprem" ? (provisioned?.lines.filter(({hosts}) => !hosts) ?? []) : [];
+  const total = (key: "vcpu" | "memoryGiB") => sum(rented, (line) => line.count.plan * line[key].plan);
+  return {vcpu: total("vcpu"), memoryGiB: total("memoryGiB")};
 }

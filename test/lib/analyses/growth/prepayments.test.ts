@@ -1,9 +1,10 @@
+import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {
   computeServerAndCommitmentCosts,
   type MonthlyServerAndCommitmentNeeds,
   type ServerOrCloudCommitment
-} from "../../../../src/lib/analyses/growth/inventory.js";
+} from "../../../../src/lib/analyses/growth/prepayments.js";
 
 /** Builds units with a three-month term that is prepaid at $30 per unit, or $10/month. */
 const prepaid = (
@@ -23,19 +24,25 @@ const prepaid = (
 const month = (clusters: number, ...all: ServerOrCloudCommitment[]): MonthlyServerAndCommitmentNeeds => ({
   fleet: {clusters, machines: 10 * clusters},
   assets: all,
-  monthsCovered: 1
+  held: new Map(all.map(({kind, units}) => [kind, units]))
 });
+
+/** Adds the prepayments for new and for renewed units to each month's costs. */
+function computeCosts(months: readonly MonthlyServerAndCommitmentNeeds[]) {
+  const pay = (assets: readonly ServerOrCloudCommitment[]) =>
+    sum(assets, ({units, upfrontPerUnit}) => units * upfrontPerUnit);
+  return computeServerAndCommitmentCosts(months).map((cost) => ({
+    ...cost,
+    purchased: pay(cost.newAssets),
+    renewed: pay(cost.renewedAssets)
+  }));
+}
 
 describe("cost of prepaid capacity", () => {
   test("includes unused instances until their commitment ends, and renews only those still needed", () => {
     // Eight units cost $240 for three months. The fleet then needs five and four, and four are renewed for $120.
     expect(
-      computeServerAndCommitmentCosts([
-        month(8, prepaid(8)),
-        month(5, prepaid(5)),
-        month(4, prepaid(4)),
-        month(4, prepaid(4))
-      ])
+      computeCosts([month(8, prepaid(8)), month(5, prepaid(5)), month(4, prepaid(4)), month(4, prepaid(4))])
     ).toMatchObject([
       {idle: 0, share: 80, purchased: 240, renewed: 0},
       {idle: 30, share: 80, purchased: 0, renewed: 0},
@@ -46,20 +53,20 @@ describe("cost of prepaid capacity", () => {
 
   test("charges only for added servers, including those bought ahead of need", () => {
     const growing = [2, 3, 5, 5].map((units, index) => month(index + 1, prepaid(units, "hosts")));
-    const bought = (monthsAhead: number) =>
-      computeServerAndCommitmentCosts(
-        growing.map((entry, index) => (index === 1 ? {...entry, monthsCovered: monthsAhead} : entry))
+    const bought = (servers: number) =>
+      computeCosts(
+        growing.map((entry, index) => (index === 1 ? {...entry, held: new Map([["hosts", servers]])} : entry))
       ).map((cost) => cost.purchased);
-    expect(bought(1)).toEqual([60, 30, 60, 0]);
-    expect(bought(2)).toEqual([60, 90, 0, 0]);
+    expect(bought(3)).toEqual([60, 30, 60, 0]);
+    expect(bought(5)).toEqual([60, 90, 0, 0]);
     // The two initial units expire in month 3 and are renewed for $60.
-    expect(computeServerAndCommitmentCosts(growing)[3]).toMatchObject({idle: 0, share: 50, purchased: 0, renewed: 60});
+    expect(computeCosts(growing)[3]).toMatchObject({idle: 0, share: 50, purchased: 0, renewed: 60});
   });
 
   test("amortizes to exactly the prepayment, with the rounding difference in the last month", () => {
     // Over three months, $100 is $33.33 twice and then $33.34.
     const third = prepaid(1, "m6a", {monthlyPerUnit: 100 / 3, upfrontPerUnit: 100});
-    const costs = computeServerAndCommitmentCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
+    const costs = computeCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
     expect(costs.map(({share, rounding}) => [share, rounding])).toEqual([
       [33.33, 0],
       [33.33, 0],

@@ -2,7 +2,7 @@
 
 import {groups, sum} from "d3-array";
 import {roundToCents} from "../../../common/engine/formula-compiler.js";
-import type {ScheduleRow} from "./schedule.js";
+import type {OrderItem} from "./item.js";
 
 /** The upfront payments and the added monthly payment of one fiscal year's orders, in USD. */
 export interface FiscalYearOrders {
@@ -11,7 +11,7 @@ export interface FiscalYearOrders {
   readonly monthly: number;
 }
 
-export function sumScheduleByYear(rows: readonly ScheduleRow[]): FiscalYearOrders[] {
+export function sumScheduleByYear(rows: readonly OrderItem[]): FiscalYearOrders[] {
   return groups(rows, ({year}) => year).map(([year, inYear]) => ({
     year,
     upfront: roundToCents(sum(inYear, ({upfront}) => upfront)),

@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {toPlanV2} from "../../../../src/lib/analyses/explain/released-plan.js";
 import {scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
+import {countManageableClusters} from "../../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {extremeScenario} from "../../../formula/extreme-scenario.js";
 import {catalog, priceBook} from "../../../support/library.js";
@@ -11,7 +13,7 @@ describe("management cluster capacity", () => {
     const anyFleet = extremeScenario(await priceBook("onprem"));
     fc.assert(
       fc.property(anyFleet, (input) => {
-        const {clusters, next} = plan(input, catalog).capacity;
+        const {clusters, next} = toPlanV2(plan(input, catalog), catalog).room;
         expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= scenarioFields.clusters.max).toBe(true);
         expect(next === null || next.managementClusters >= 1).toBe(true);
       }),
@@ -20,7 +22,10 @@ describe("management cluster capacity", () => {
   });
 
   test("equals the current cluster count when policy allows one cluster per management cluster", () => {
-    const {capacity, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
+    const {room: capacity, management} = toPlanV2(
+      plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog),
+      catalog
+    );
     expect([management.clusters, capacity.clusters, capacity.next?.limit]).toEqual([
       60,
       60,
@@ -29,6 +34,6 @@ describe("management cluster capacity", () => {
   });
 
   test("is zero when there are too few IP addresses for one cluster", () => {
-    expect(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog).capacity.clusters).toBe(0);
+    expect(countManageableClusters(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog))).toBe(0);
   });
 });

@@ -1,19 +1,20 @@
 // Lists the VMs that a plan pays chargeback prices for. Like cloud instances, they are billed from the month they run.
 
-import {groups, sum} from "d3-array";
 import {formatNumber} from "../../../common/text/format.js";
 import {listCustomVmSizes} from "../../../inputs/scenario/vm-sizes.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
+import {findMachines} from "../../../model/cost/bom-costs.js";
 import {isChargebackLine} from "../../../model/cost/hosts.js";
-import {findHardwareItem} from "../../../model/cost/line-items.js";
+import {isOwnedPool} from "../../../model/design/design.js";
 import type {Plan} from "../../../model/plan/plan.js";
-import {getProductKey, type Holding} from "./item.js";
+import {type Holding, mergeHoldings} from "./item.js";
 
 /** Lists the VMs of each size in each region. The list is empty unless the user's VM sizes have prices. */
-export function listChargebackHoldings({cost, lineItems, scenario}: Plan): Holding[] {
+export function listChargebackHoldings(plan: Plan): Holding[] {
+  const {cost, bill, scenario} = plan;
   const pools = (cost?.lines ?? []).filter(isChargebackLine).flatMap((line): Holding | [] => {
-    const machines = findHardwareItem(lineItems, line.lineId)?.machines;
-    if (!machines) return [];
+    const machines = findMachines(plan, line.lineId);
+    if (!machines || bill.some((pool) => pool.id === line.lineId && isOwnedPool(pool))) return [];
 
     const size = {vcpu: machines.vcpu.plan, memoryGiB: machines.memoryGiB.plan};
     const listed = listCustomVmSizes(scenario.vmSizes).find(
@@ -28,8 +29,5 @@ export function listChargebackHoldings({cost, lineItems, scenario}: Plan): Holdi
     };
   });
 
-  return groups(pools, ({product}) => getProductKey(product)).map(([, identical]) => ({
-    ...(identical[0] as Holding),
-    quantity: sum(identical, ({quantity}) => quantity)
-  }));
+  return mergeHoldings(pools);
 }

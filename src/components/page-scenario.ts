@@ -1,9 +1,9 @@
 // Holds the page's scenario store, so that cells and components can read and change what the user has set.
 
 import {Generators} from "observablehq:stdlib";
-import type {FieldKey, ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {createButton} from "../dom.js";
-import type {ScenarioChanges, ScenarioStore} from "./store.js";
+import type {FieldKey, ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {createButton} from "./dom.js";
+import type {ScenarioChanges, ScenarioStore} from "./state/store.js";
 
 interface Page {
   readonly store: ScenarioStore;

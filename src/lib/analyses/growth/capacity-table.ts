@@ -1,0 +1,188 @@
+// Builds the headroom table: each resource that can run out, how much of it is used, and how many workload clusters it
+// supports if nothing is added after the start.
+
+import {greatest, sort} from "d3-array";
+import {defineLazyProperties} from "../../common/engine/value.js";
+import {formatCount, formatQuantity} from "../../common/text/format.js";
+import {toSentenceCase} from "../../common/text/sentence-case.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
+import type {Ceiling} from "../../model/plan/capacity.js";
+import type {ResourceUse} from "../../model/plan/resource-uses.js";
+import {limitKinds, listResourceUses, resourceKinds, SIZE_RESOURCE_ID} from "../../model/plan/resource-uses.js";
+import type {ResourceReading} from "../../notices/resources.js";
+import {formatUsageOrCapacityNumber, nameResource, readResource} from "../../notices/resources.js";
+import {formatForecastDate} from "./dates.js";
+import {forecastGrowth, type GrowthForecast} from "./forecast.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
+import {type CapacityShortage, getRunway} from "./runway.js";
+
+/** A placeholder for today's date in a forecast without growth, whose capacity does not depend on the date. */
+const ARBITRARY_DATE = "2000-01-01";
+
+/** One row of the headroom table: a resource or limit, its usage, and when it runs out if no capacity is added. */
+export interface ResourceHeadroomRow {
+  /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
+  readonly id: string;
+  readonly name: string;
+  /** The condition under which the capacity applies, such as "with one host down". */
+  readonly note: string;
+  readonly unit: string;
+  readonly used: number;
+  readonly capacity: number;
+  /** The usage at the planning horizon, or `null` if there is no forecast. */
+  readonly later: number | null;
+  /**
+   * The number of workload clusters that the resource supports, or `null` if it supports even `MAX_WORKLOAD_CLUSTERS`.
+   */
+  readonly clusters: number | null;
+  /** The date of the first month in which the resource runs out, or `null` if it lasts through the forecast. */
+  readonly runsOut: string | null;
+}
+
+/**
+ * How many workload clusters a management plane supports at the start of a forecast and in each month, and which
+ * resources run out first.
+ */
+export interface RemainingCapacityForecast {
+  /**
+   * The number of workload clusters that fit if no capacity is added, or `null` if even `MAX_WORKLOAD_CLUSTERS` fits.
+   */
+  readonly enough: number | null;
+  /** The resources and limits, in the order in which they run out. */
+  readonly rows: readonly ResourceHeadroomRow[];
+  /** The fleet size and capacity in each month, assuming that every action is completed on time. */
+  readonly months: readonly {readonly date: string; readonly clusters: number; readonly capacity: number | null}[];
+  /** The first shortage of each month that has one. */
+  readonly shortages: readonly CapacityShortage[];
+}
+
+/**
+ * Returns how many workload clusters fit in each month of a forecast, and which resources run out when. Each property
+ * is computed on first use.
+ */
+export function forecastRemainingCapacity(forecast: GrowthForecast): RemainingCapacityForecast {
+  const runway = getRunway(forecast);
+  const toNullable = ({clusters}: Ceiling) => (clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null);
+  return defineLazyProperties(
+    {},
+    {
+      enough: () => toNullable(runway.initial.within()),
+      rows: () => buildRows(forecast),
+      months: () =>
+        forecast.months.map(({fleet: {month, date, clusters}}) => ({
+          date,
+          clusters,
+          capacity: runway.capacityIn(month)
+        })),
+      shortages: () => runway.shortages.filter(({month}, index, all) => month !== all[index - 1]?.month)
+    }
+  );
+}
+
+/** Returns the usage and remaining capacity of each resource for a scenario's current fleet, ignoring growth. */
+export function computeCurrentRemainingCapacity(scenario: Scenario, catalog: Catalog): RemainingCapacityForecast {
+  const withoutGrowth: Scenario = {...scenario, to: "none", by: "none", mode: "compound", horizon: 0};
+  return forecastRemainingCapacity(forecastGrowth(withoutGrowth, catalog, ARBITRARY_DATE));
+}
+
+/** Lists everything that is fixed. An automatic pool has a row only if it is the bottleneck. */
+function buildRows(forecast: GrowthForecast): ResourceHeadroomRow[] {
+  const {initial} = getRunway(forecast);
+  const {clusters} = (forecast.months[0] as GrowthForecastMonth).fleet;
+  const {bottleneck} = initial.within();
+  const ofManagement = initial.within(limitKinds).bottleneck;
+
+  const isListed = ({id, pool}: ResourceUse) =>
+    pool ? pool.isChosen : id !== SIZE_RESOURCE_ID || id === ofManagement?.id;
+  const uses = resourceKinds.flatMap((kind) => listResourceUses(initial.planAt(clusters, kind), kind)).filter(isListed);
+  const resources = new Map([...uses, ofManagement ?? [], bottleneck ?? []].flat().map((use) => [use.id, use]));
+  // The running cluster's etcd quota replaces the limit that has the same ID.
+  const quota = uses.find(({kind}) => kind === "quota");
+  if (quota) resources.set(quota.id, quota);
+
+  const rows = Array.from(resources.values(), (use) =>
+    buildRow(use, use === bottleneck ? initial.within() : initial.ofResource(use), forecast)
+  );
+  return sort(
+    rows,
+    (row) => row.clusters ?? MAX_WORKLOAD_CLUSTERS,
+    (row) => row.id !== bottleneck?.id
+  );
+}
+
+/** For a resource that is measured per region or per pool, the row shows the part that runs out first. */
+function buildRow(
+  {id, kind}: ResourceUse,
+  {clusters: maxClusters, bottleneck}: Ceiling,
+  forecast: GrowthForecast
+): ResourceHeadroomRow {
+  const {months, catalog} = forecast;
+  const {initial, shortages} = getRunway(forecast);
+  const hasForecast = months.length > 1;
+  const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
+
+  const readAt = (clusters: number) => {
+    const plan = initial.planAt(clusters, kind);
+    const uses = listResourceUses(plan, kind).filter((use) => use.id === id);
+    const use = uses.find(({scope}) => scope === bottleneck?.scope) ?? greatest(uses, ({utilization}) => utilization);
+    return use && readResource(use, plan, catalog);
+  };
+  // A resource that the current fleet does not use yet is described at its ceiling.
+  const current = readAt(months[0]?.fleet.clusters ?? 1) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: 0};
+  const {wording, params, unit, used, capacity} = current;
+  const isExceededIn = ({fleet}: GrowthForecastMonth) =>
+    fleet.clusters > maxClusters || shortages.some(({reason, month}) => reason === id && month === fleet.month);
+
+  return {
+    id,
+    name: toSentenceCase(nameResource(current, catalog)),
+    note: formatMessage(catalog, `room-note/${wording}`, params),
+    unit,
+    used,
+    capacity: capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used,
+    later: hasForecast ? (readAt(months.at(-1)?.fleet.clusters ?? 1)?.used ?? 0) : null,
+    clusters: hasCeiling ? maxClusters : null,
+    runsOut: hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null
+  };
+}
+
+/** The display text of each column in a table row that shows a resource's usage and when it runs out. */
+export interface FormattedResourceHeadroomRow {
+  /** The current usage and the capacity, such as "12 of 64 GiB". */
+  readonly now: string;
+  /** The usage at the planning horizon. It is empty if there is no forecast. */
+  readonly later: string;
+  /** The number of workload clusters that the resource supports. */
+  readonly enough: string;
+  /** The month in which the resource runs out. It is empty if the resource lasts through the forecast. */
+  readonly until: string;
+}
+
+/** Formats a resource's usage, its capacity in workload clusters and the month in which it runs out as table cells. */
+export function formatResourceHeadroomRow({
+  id,
+  used,
+  capacity,
+  later,
+  unit,
+  clusters,
+  runsOut
+}: ResourceHeadroomRow): FormattedResourceHeadroomRow {
+  const formatWithUnit = (value: number) => formatQuantity(value, unit, formatUsageOrCapacityNumber);
+  const isHardware = /^(?:hosts|machines)\//.test(id);
+  const runsOutText = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${formatForecastDate(runsOut)}`;
+
+  return {
+    now:
+      used > capacity
+        ? `${formatWithUnit(used)} needed, ${formatWithUnit(capacity)} usable`
+        : `${formatUsageOrCapacityNumber(used)} of ${formatWithUnit(capacity)}`,
+    later: later === null ? "" : formatWithUnit(later),
+    enough:
+      clusters === null ? `over ${formatCount(MAX_WORKLOAD_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
+    until: used > capacity ? "over capacity now" : runsOutText
+  };
+}

@@ -1,0 +1,40 @@
+// Selects the parts of a forecast that an exported plan includes.
+
+import {defineLazyProperties} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import type {ActionPlanStep} from "./actions.js";
+import {buildActionPlan} from "./actions.js";
+import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./capacity-table.js";
+import {specifiesGrowth} from "./fleet.js";
+import {forecastGrowth} from "./forecast.js";
+import type {HardwareAndCostForecast} from "./hardware-outlook.js";
+import {buildHardwareAndCostForecast} from "./hardware-outlook.js";
+
+/** The parts of a growth forecast that are included in an exported plan. */
+export interface ExportedGrowthForecast {
+  readonly outlook: HardwareAndCostForecast;
+  readonly actions: readonly ActionPlanStep[];
+  readonly capacity: RemainingCapacityForecast;
+}
+
+/**
+ * Returns a scenario's monthly hardware and cost, action plan and remaining capacity, or `undefined` if it specifies no
+ * growth.
+ */
+export function buildExportedGrowthForecast(
+  scenario: Scenario,
+  catalog: Catalog,
+  today: string
+): ExportedGrowthForecast | undefined {
+  if (!specifiesGrowth(scenario)) return undefined;
+  const forecast = forecastGrowth(scenario, catalog, today);
+  return defineLazyProperties(
+    {},
+    {
+      outlook: () => buildHardwareAndCostForecast(forecast, catalog),
+      actions: () => buildActionPlan(forecast, catalog),
+      capacity: () => forecastRemainingCapacity(forecast)
+    }
+  );
+}

@@ -1,0 +1,109 @@
+// Defines an order item, which is a difference between the hardware of two designs.
+
+import {groups, sum} from "d3-array";
+import type {FiscalPeriod} from "../fiscal-year.js";
+import {roundToNearestCent} from "../prepayments.js";
+
+/** The resources that are reserved on existing hosts. */
+export const capacityKinds = ["vcpu", "memoryGiB", "diskGiB", "objectTB"] as const;
+export type CapacityKind = (typeof capacityKinds)[number];
+
+/**
+ * `node` is a node of a running management cluster, `vm` has a chargeback price, and `service` is billed by the hour,
+ * like a load balancer.
+ */
+export type OrderItemKind =
+  | CapacityKind
+  | "server"
+  | "drives"
+  | "instance"
+  | "vm"
+  | "volume"
+  | "service"
+  | "commitment"
+  | "renewal"
+  | "node"
+  | "management-cluster"
+  | "one-time";
+
+/** Something that can be ordered in one region. */
+export interface Product {
+  readonly kind: OrderItemKind;
+  /** The display name, such as "CPU" or "m6a.xlarge". */
+  readonly name: string;
+  readonly specification: string;
+  /** The fleet region that receives the product, or "" for a cost without a location. */
+  readonly region: string;
+  /** The provider's name for the region. It is set only in a cloud. */
+  readonly cloudRegion?: string;
+  readonly unit: string;
+  /** The size of one instance or node. */
+  readonly size?: {readonly vcpu: number; readonly memoryGiB: number};
+  /** The instance family that a commitment covers. */
+  readonly family?: string;
+}
+
+/**
+ * A change in the quantity of a product. Amounts are in USD, and are 0 if the product has no price. The fiscal period is
+ * the one in which the item is paid.
+ */
+export interface OrderItem extends Product, FiscalPeriod {
+  /** The forecast month from which the change applies. The items of one month are one order. */
+  readonly month: number;
+  /** The added quantity. It is negative if the product is released. */
+  readonly quantity: number;
+  /** The quantity held afterward, or `undefined` for products that expire or are used up. */
+  readonly total: number | undefined;
+  readonly upfront: number;
+  /** The change in the monthly payment once the whole quantity is in use. */
+  readonly monthly: number;
+  /** The last day to order, as an ISO date. An overdue item has today's date. */
+  readonly orderBy: string;
+  readonly neededBy: string;
+  /** Whether the lead time no longer allows delivery by `neededBy`. */
+  readonly late: boolean;
+  /** The ISO date of the upfront payment, or `undefined` if that is after the planning horizon. */
+  readonly paidOn: string | undefined;
+}
+
+export type UndatedItem = Product & Pick<OrderItem, "quantity" | "total" | "upfront" | "monthly">;
+
+/** The quantity of a product that the fleet holds in one month. */
+export interface Holding {
+  readonly product: Product;
+  readonly quantity: number;
+  /** The monthly payment for one unit in USD. */
+  readonly unitMonthly: number;
+}
+
+export const getProductKey = ({kind, name, specification, region}: Product): string =>
+  [kind, name, specification, region].join("\n");
+
+/** Removes the floating-point noise from a difference or sum of quantities, which have at most one decimal. */
+export const roundQuantity = (quantity: number): number => Math.round(10 * quantity) / 10;
+
+/** Returns the items that turn one design's holdings into another's. */
+export function subtractHoldings(next: readonly Holding[], previous: readonly Holding[]): UndatedItem[] {
+  const byKey = (holdings: readonly Holding[]) =>
+    new Map(holdings.map((holding) => [getProductKey(holding.product), holding]));
+  const before = byKey(previous);
+  const after = byKey(next);
+
+  return [...new Set([...after.keys(), ...before.keys()])].flatMap((key): UndatedItem | [] => {
+    const {product, unitMonthly} = (after.get(key) ?? before.get(key)) as Holding;
+    const total = after.get(key)?.quantity ?? 0;
+    const quantity = roundQuantity(total - (before.get(key)?.quantity ?? 0));
+    return quantity
+      ? {...product, quantity, total, upfront: 0, monthly: roundToNearestCent(quantity * unitMonthly)}
+      : [];
+  });
+}
+
+/** Adds up the holdings of each product. */
+export function mergeHoldings(holdings: readonly Holding[]): Holding[] {
+  return groups(holdings, ({product}) => getProductKey(product)).flatMap(([, identical]) => {
+    const quantity = sum(identical, (holding) => holding.quantity);
+    const monthly = sum(identical, (holding) => holding.quantity * holding.unitMonthly);
+    return quantity ? {product: (identical[0] as Holding).product, quantity, unitMonthly: monthly / quantity} : [];
+  });
+}

@@ -1,0 +1,77 @@
+// Reads the order ledger: what to show in the schedule, which months buy something, and how long each purchase lasts.
+
+import type {GrowthForecastInputs, OrderDeadline} from "../fleet.js";
+import {computeOrderDeadline} from "../fleet.js";
+import type {GrowthForecastMonth} from "../forecast-month.js";
+import {countMonthsCoveredByOrder} from "../monthly-hosts.js";
+import type {OrderItem, OrderItemKind} from "./item.js";
+
+export interface Ledger {
+  readonly growth: GrowthForecastInputs;
+  /** The months from the start up to and including the planning horizon. */
+  readonly months: readonly GrowthForecastMonth[];
+  /** Everything that is ordered or released, earliest first. */
+  readonly orders: readonly OrderItem[];
+}
+
+/** Returns the order schedule, which is the ledger without the prepayments that fall after the planning horizon. */
+export function buildOrderSchedule({orders}: Ledger): OrderItem[] {
+  return orders.filter(({upfront, paidOn}) => !upfront || paidOn);
+}
+
+/** Returns the items of one month's order. */
+export const getOrder = ({orders}: Ledger, month: number): OrderItem[] => orders.filter((item) => item.month === month);
+
+/** These follow from another item or from usage, so nobody has to decide on them. */
+const incidentalKinds: readonly OrderItemKind[] = [
+  "renewal",
+  "volume",
+  "service",
+  "vm",
+  "management-cluster",
+  "one-time"
+];
+
+/**
+ * Returns whether an item adds hardware or prepays for it. Nodes and instances do not count if they start a new plan.
+ * Nor do instances that replace larger ones for a shrinking fleet, or that are rented next to hardware on premises.
+ */
+export function isPurchase(
+  {kind, quantity, month, cloudRegion, upfront}: OrderItem,
+  {months, growth}: Ledger
+): boolean {
+  if (quantity <= 0 || incidentalKinds.includes(kind)) return false;
+  if (kind === "node") return month > 0;
+  if (cloudRegion === undefined) return true;
+  return (
+    month > 0 && (upfront > 0 || (growth.scenario.priceBook !== "onprem" && months[month]?.change?.cause !== "release"))
+  );
+}
+
+export const listPurchaseMonths = (forecast: Ledger): number[] => [
+  ...new Set(forecast.orders.filter((item) => isPurchase(item, forecast)).map(({month}) => month))
+];
+
+/** Returns the last month that the servers, hosts or reservation of a month last for. */
+export function findLastCoveredMonth({months}: Ledger, month: number): GrowthForecastMonth {
+  const {hosts} = (months[month] as GrowthForecastMonth).design;
+  return months.findLast(({design}) => design.hosts === hosts) as GrowthForecastMonth;
+}
+
+/** Returns the month of the later purchase that was made to cover `month`, or `undefined` if it needs none. */
+export function findCoveringPurchase(forecast: Ledger, month: number): number | undefined {
+  const purchase = listPurchaseMonths(forecast).findLast((earlier) => earlier > 0 && earlier <= month);
+  if (purchase === undefined) return undefined;
+  const isReserved = forecast.months[purchase]?.design.hosts[0]?.kind === "reserved";
+  return month < purchase + countMonthsCoveredByOrder(purchase, forecast.growth, isReserved) ? purchase : undefined;
+}
+
+/** Returns the deadline to order the hardware that a month needs. It is that of the purchase that covers the month. */
+export function findHardwareDeadline(forecast: Ledger, month: number): OrderDeadline {
+  const getDeadline = (index: number) =>
+    computeOrderDeadline((forecast.months[index] as GrowthForecastMonth).fleet, forecast.growth);
+  const purchase = findCoveringPurchase(forecast, month);
+  if (purchase === undefined) return {...getDeadline(month), late: false};
+  const {orderBy, late} = getDeadline(purchase);
+  return {...getDeadline(month), orderBy, late};
+}

@@ -1,0 +1,116 @@
+// Lists the VMs that a design runs on premises, and finds the fewest servers, hosts or reserved capacity that carry them.
+
+import {bisector, range, sum} from "d3-array";
+import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import type {PlanBomLine} from "../base/bill.js";
+import {getHostRegion} from "../base/host-region.js";
+import {isOwnedPool} from "../design/design.js";
+import type {HostedLoad, HostedVms, ListedHosts, RegionHosts} from "../design/hosts.js";
+import {measureHosts, sumReservedCapacity} from "../evaluation/host-usage.js";
+import {computeDiskPerVmGiB, roundUpQuantity} from "./disk-size.js";
+import {getListedHosts, hasExistingHostInventory} from "./existing-hosts.js";
+import {
+  convertBomLineToVmGroup,
+  convertVcpuToCores,
+  getHostCapacityAndOvercommit,
+  isControlPlaneOrEtcdBomRole,
+  isObjectStorageBomLine,
+  isObjectStorageExternal,
+  roundUpToVmSizes
+} from "./host-packing.js";
+import type {ServersToBuyInRegion} from "./hosts.js";
+import {toAnonymousMachines} from "./price-cache.js";
+import type {PricingContext} from "./pricing.js";
+import {getRegionPricing, pickBomLineHardwareNeeds} from "./pricing.js";
+import {describeVmsOnServer} from "./purchase-summary.js";
+import {computeHostCapacityAndWatts} from "./servers.js";
+
+/** The most hosts to add to the listed ones. If these are not enough, the hosts are too small for a VM. */
+const MAX_ADDED_HOSTS = 5_000;
+
+/** @param serverModel The model of new servers, which decides how VMs are split. It is `undefined` on existing hosts. */
+export function listHostedLoads(
+  bill: readonly PlanBomLine[],
+  pricing: PricingContext,
+  serverModel: string | undefined
+): HostedLoad[] {
+  return pricing.scenario.regions.flatMap(({name: region}): HostedLoad | [] => {
+    const rates = getRegionPricing(region, pricing);
+    const lines = bill.filter((line) => getHostRegion(line.region, pricing.scenario) === region);
+    if (rates.book.id !== "onprem" || !lines.length) return [];
+
+    return evaluateAsNumbers(() => ({
+      region,
+      vms: lines.filter((line) => !isObjectStorageBomLine(line)).map((line) => describeVms(line, rates, serverModel)),
+      objectTB: sum(lines, ({objectTB}) => objectTB?.plan),
+      isObjectStorageExternal: isObjectStorageExternal(rates)
+    }));
+  });
+}
+
+function describeVms(line: PlanBomLine, pricing: PricingContext, serverModel: string | undefined): HostedVms {
+  const {machines, setting, rounded} = evaluateAsNumbers(() => ({
+    machines: describeVmsOnServer(pricing, toAnonymousMachines(line), serverModel),
+    setting: getHostCapacityAndOvercommit(pricing, computeHostCapacityAndWatts(pricing, serverModel)),
+    rounded: serverModel === undefined ? undefined : pickBomLineHardwareNeeds(roundUpToVmSizes(line, pricing))
+  }));
+  const {count, vcpu, memoryGiB, disk, systemDisk} = machines;
+  const ordered = {vcpu: vcpu.plan, diskGiB: computeDiskPerVmGiB(machines), isOwned: isOwnedPool(line)};
+  // New servers are packed exactly as they are when they are priced.
+  if (rounded) return {...convertBomLineToVmGroup(rounded, "plan", setting), ...ordered};
+
+  return {
+    id: line.id,
+    group: isControlPlaneOrEtcdBomRole(line.role) ? line.id : null,
+    count: count.plan,
+    cores: convertVcpuToCores(line, vcpu.plan, setting.overcommit),
+    memoryGiB: memoryGiB.plan,
+    diskGB: GB_PER_GIB * ((disk?.sizeGiB.plan ?? 0) + (systemDisk?.sizeGiB ?? 0)),
+    drivesGB: 0,
+    iops: 0,
+    ...ordered
+  };
+}
+
+/** @param priced The new servers that pricing chose. */
+export function findRequiredHosts(
+  hosted: readonly HostedLoad[],
+  pricing: PricingContext,
+  priced: readonly ServersToBuyInRegion[]
+): RegionHosts[] {
+  return hosted.flatMap((load): RegionHosts | [] => {
+    const {region} = load;
+    const rates = getRegionPricing(region, pricing);
+    if (hasExistingHostInventory(rates.scenario)) return addMissingHosts(load, getListedHosts(region, rates));
+    if (rates.scenario.hosts === "existing")
+      return {kind: "reserved", region, ...sumReservedCapacity(load), objectTB: roundUpQuantity(load.objectTB)};
+
+    const servers = priced.find((other) => other.region === region);
+    if (!servers) return [];
+    return {
+      kind: "servers",
+      region,
+      model: servers.server,
+      count: servers.hosts.plan,
+      spares: servers.reserve,
+      withDrives: servers.drives.plan,
+      size: evaluateAsNumbers(() => computeHostCapacityAndWatts(rates, servers.server, true)),
+      isBareMetal: usesBareMetalNodes(rates.scenario),
+      objectTB: load.isObjectStorageExternal ? roundUpQuantity(load.objectTB) : 0
+    };
+  });
+}
+
+/** Adds the fewest hosts that give N+1, and separate object storage if the listed disks have no space for it. */
+function addMissingHosts(load: HostedLoad, listed: ListedHosts): ListedHosts {
+  const listShortages = (added: number) =>
+    measureHosts({hosted: [load], hosts: [{...listed, added}]}).filter(({isExceeded}) => isExceeded);
+  const isEnough = (added: number) => listShortages(added).every(({resource}) => resource === "objectTB");
+
+  const counts = isEnough(0) ? [] : range(1, MAX_ADDED_HOSTS);
+  const added = counts[bisector((count: number) => Number(isEnough(count))).left(counts, 1)] ?? 0;
+  const lacksSpace = listShortages(added).some(({resource}) => resource === "objectTB");
+  return {...listed, added, objectTB: lacksSpace ? roundUpQuantity(load.objectTB) : 0};
+}

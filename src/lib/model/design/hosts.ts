@@ -1,0 +1,100 @@
+// Declares the on-premises part of a design: the VMs that run in each region, and the hosts that it has for them.
+
+import {groups, max} from "d3-array";
+import type {HostResourceAmounts, IdenticalVmGroup} from "../nodes/bin-packing.js";
+
+/** The VMs of one node pool. Sizes are per VM. */
+export interface HostedVms extends IdenticalVmGroup {
+  readonly vcpu: number;
+  /** The disk space to order, which is rounded up as in the BOM. */
+  readonly diskGiB: number;
+  /** Whether these are nodes of a running management cluster, which need no reservation. */
+  readonly isOwned: boolean;
+}
+
+/** What a design runs in one region. The global tier counts toward the first region. */
+export interface HostedLoad {
+  readonly region: string;
+  readonly vms: readonly HostedVms[];
+  readonly objectTB: number;
+  /** Whether object storage is bought by the TB. Otherwise it is on the hosts' disks. */
+  readonly isObjectStorageExternal: boolean;
+}
+
+interface RegionHardware {
+  readonly region: string;
+  /** The object storage that is bought or reserved by the TB. */
+  readonly objectTB: number;
+}
+
+export interface PurchasedServers extends RegionHardware {
+  readonly kind: "servers";
+  /** The ID of the server model in the price book. The default model is "". */
+  readonly model: string;
+  /** The number of servers, including `spares`. */
+  readonly count: number;
+  readonly spares: number;
+  /** The number of these servers that have hard drives for object storage. */
+  readonly withDrives: number;
+  /** What one server with hard drives offers to VMs. */
+  readonly size: HostResourceAmounts;
+  readonly isBareMetal: boolean;
+}
+
+export type HostDimension = "cores" | "memoryGiB" | "diskGB";
+
+/** Existing hosts of one size. */
+export interface HostGroup {
+  readonly hosts: number;
+  /** The percentage of each resource that other workloads already use. */
+  readonly usedPercent: Readonly<Record<HostDimension, number>>;
+  /** Whether the scenario gives the size of the disks. */
+  readonly hasDisk: boolean;
+  /** The size of one host, including the cores and memory that the hypervisor and storage controller reserve. */
+  readonly installed: Readonly<Record<HostDimension, number>>;
+  /** What one host offers to VMs. */
+  readonly allocatable: HostResourceAmounts;
+  /** The price of one additional host in USD. */
+  readonly usd: number;
+}
+
+/** The hosts that the user listed, by their sizes or by their free capacity. */
+export interface ListedHosts extends RegionHardware {
+  readonly kind: "listed";
+  /** The host sizes, largest first. */
+  readonly sizes: readonly [HostGroup, ...HostGroup[]];
+  /** The free capacity that the user entered. If it is empty, the capacity follows from `sizes`. */
+  readonly free: Readonly<Record<string, number>>;
+  /** The number of hosts of the largest size that are bought in addition. */
+  readonly added: number;
+}
+
+/** Capacity that is reserved on existing hosts of unknown size. */
+export interface Reservation extends RegionHardware {
+  readonly kind: "reserved";
+  readonly vcpu: number;
+  readonly memoryGiB: number;
+  readonly diskGiB: number;
+}
+
+export type RegionHosts = PurchasedServers | ListedHosts | Reservation;
+
+/** Returns the ID of the server model that is bought, or `undefined` if no servers are. */
+export function findServerModel(hosts: readonly RegionHosts[] = []): string | undefined {
+  const [first] = hosts;
+  return first?.kind === "servers" ? first.model : undefined;
+}
+
+const quantityKeys = ["count", "withDrives", "added", "vcpu", "memoryGiB", "diskGiB", "objectTB"] as const;
+type Quantities = Partial<Record<(typeof quantityKeys)[number], number>>;
+
+/** Returns the largest quantities that each region has in any of several designs with the same kind of hosts. */
+export function takeLargestHosts(designs: readonly (readonly RegionHosts[])[]): RegionHosts[] {
+  return groups(designs.flat(), ({region}) => region).map(([, inRegion]) => {
+    const first = inRegion[0] as RegionHosts;
+    const largest = quantityKeys.flatMap((key) =>
+      key in first ? [[key, max(inRegion, (hosts: Quantities) => hosts[key])]] : []
+    );
+    return {...first, ...Object.fromEntries(largest)};
+  });
+}

@@ -1,0 +1,226 @@
+// Compares the VMs of a design with its servers, listed hosts or reservations, with one host down (N+1).
+
+import {greatest, least, max, rollup, sum} from "d3-array";
+import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
+import {isWithinUsableCapacity} from "../base/limits.js";
+import type {Design} from "../design/design.js";
+import type {
+  HostDimension,
+  HostedLoad,
+  HostGroup,
+  ListedHosts,
+  PurchasedServers,
+  RegionHosts,
+  Reservation
+} from "../design/hosts.js";
+import type {IdenticalHostGroup} from "../nodes/bin-packing.js";
+import {
+  canFitVmsOnHosts,
+  countHostsForLoad,
+  findOversizedVmResource,
+  packVmsCached,
+  sumVmResource
+} from "../nodes/bin-packing.js";
+
+/** The use of one resource of a region's hosts. */
+export interface HostUtilization {
+  readonly region: string;
+  /** "hosts" are those that anti-affinity requires, and "servers" those that bare-metal nodes occupy. */
+  readonly resource: "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts" | "servers";
+  readonly used: number;
+  readonly capacity: number;
+  /** If the totals are enough but the VMs cannot be packed, this is true for the fullest resource. */
+  readonly isExceeded: boolean;
+}
+
+type Amounts = Pick<HostUtilization, "resource" | "used" | "capacity">;
+type Usage = Omit<HostUtilization, "region">;
+
+export const computeHostUtilization = ({used, capacity}: Amounts): number => used / (capacity || 1e-9);
+
+export function measureHosts({hosted, hosts}: Pick<Design, "hosted" | "hosts">): HostUtilization[] {
+  if (!hosts.length) return [];
+  return hosted.flatMap((load) => {
+    const {region} = load;
+    const usages = measureRegion(
+      load,
+      hosts.find((other) => other.region === region)
+    );
+    return usages.map((usage) => ({region, ...usage}));
+  });
+}
+
+function measureRegion(load: HostedLoad, hosts: RegionHosts | undefined): Usage[] {
+  if (!hosts) return [compare("hosts", Math.max(1, countAntiAffinityHosts(load)), 0)];
+  if (hosts.kind === "servers") return measureServers(load, hosts);
+  if (hosts.kind === "listed") return measureListedHosts(load, hosts);
+
+  const required = sumReservedCapacity(load);
+  return [
+    compare("vcpu", required.vcpu, hosts.vcpu),
+    compare("memoryGiB", required.memoryGiB, hosts.memoryGiB),
+    compare("storageGB", GB_PER_GIB * required.diskGiB, GB_PER_GIB * hosts.diskGiB),
+    compare("objectTB", required.objectTB, hosts.objectTB)
+  ];
+}
+
+/** Returns the capacity to reserve for a region's VMs and object storage. */
+export function sumReservedCapacity({vms, objectTB}: HostedLoad): Omit<Reservation, "kind" | "region"> {
+  const total = (key: "vcpu" | "memoryGiB" | "diskGiB") => sum(vms, (vm) => (vm.isOwned ? 0 : vm.count * vm[key]));
+  return {vcpu: total("vcpu"), memoryGiB: total("memoryGiB"), diskGiB: total("diskGiB"), objectTB};
+}
+
+function compare(resource: Usage["resource"], used: number, capacity: number): Usage {
+  return {
+    resource,
+    used,
+    capacity,
+    isExceeded: !isWithinUsableCapacity(computeHostUtilization({resource, used, capacity}))
+  };
+}
+
+/** Marks the resources that keep VMs from being placed. Disk space is pooled, so it does not fragment. */
+function markShortage(amounts: readonly Amounts[], fits: boolean): Usage[] {
+  const fullest = greatest(
+    amounts.filter(({resource, used, capacity}) => resource !== "storageGB" || used >= capacity),
+    computeHostUtilization
+  );
+  return amounts.map((use) => ({...use, isExceeded: !fits && (use === fullest || use.used > use.capacity)}));
+}
+
+const countAntiAffinityHosts = ({vms}: HostedLoad): number =>
+  max(vms, ({group, count}) => (group === null ? 0 : count)) ?? 0;
+
+const sumVcpu = ({vms}: HostedLoad): number => sum(vms, ({count, vcpu}) => count * vcpu);
+
+/** Converts physical cores to vCPU at the average overcommit ratio of a region's VMs. */
+const toVcpu = (cores: number, load: HostedLoad): number =>
+  Math.floor((cores * sumVcpu(load)) / sumVmResource(load.vms, "cores") + 1e-9) || 0;
+
+function compareTotals(load: HostedLoad, sizes: readonly IdenticalHostGroup[], extraDiskGB = 0): Amounts[] {
+  const total = (dimension: HostDimension) => sum(sizes, (size) => size.hosts * size[dimension]);
+  const diskGB = Math.round(sumVmResource(load.vms, "diskGB") + extraDiskGB);
+  return [
+    {resource: "vcpu", used: sumVcpu(load), capacity: toVcpu(total("cores"), load)},
+    {resource: "memoryGiB", used: sumVmResource(load.vms, "memoryGiB"), capacity: Math.floor(total("memoryGiB"))},
+    {resource: "storageGB", used: diskGB, capacity: Math.floor(total("diskGB"))}
+  ];
+}
+
+/** Object storage counts against the servers' hard drives if they have any, and otherwise against the VMs' disks. */
+function measureServers(load: HostedLoad, servers: PurchasedServers): Usage[] {
+  const {count, spares, withDrives, size} = servers;
+  const {vms, objectTB, isObjectStorageExternal} = load;
+  const available = count - spares;
+  const objectGB = isObjectStorageExternal || withDrives ? 0 : 1000 * objectTB;
+  const required = vms.some((vm) => findOversizedVmResource(vm, size))
+    ? Number.POSITIVE_INFINITY
+    : Math.max(packVmsCached(vms, size).hosts, countHostsForLoad(sumVmResource(vms, "diskGB") + objectGB, size.diskGB));
+
+  const totals = compareTotals(load, [{...size, hosts: available}], objectGB);
+  const members = countAntiAffinityHosts(load);
+  const amounts: Amounts[] = servers.isBareMetal
+    ? [
+        {
+          resource: "servers",
+          used: Math.min(
+            required,
+            sum(vms, (vm) => vm.count)
+          ),
+          capacity: available
+        },
+        ...totals.filter(({resource}) => resource === "storageGB")
+      ]
+    : [...totals, ...(members > available ? [{resource: "hosts", used: members, capacity: available} as const] : [])];
+
+  const objectCapacity = isObjectStorageExternal ? servers.objectTB : ((withDrives - spares) * size.drivesGB) / 1000;
+  const objects = objectTB && !objectGB ? [compare("objectTB", objectTB, objectCapacity)] : [];
+  return [...markShortage(amounts, required <= available), ...objects];
+}
+
+/** Resources whose capacity the user did not enter are left out. Object storage uses the disk space that remains. */
+function measureListedHosts(load: HostedLoad, hosts: ListedHosts): Usage[] {
+  const usages = Object.keys(hosts.free).length ? measureFreeCapacity(load, hosts) : measurePacking(load, hosts);
+  const disk = usages.find(({resource}) => resource === "storageGB");
+  if (!disk || !load.objectTB || load.isObjectStorageExternal) return usages;
+  return [...usages, compare("objectTB", load.objectTB, Math.max(hosts.objectTB, (disk.capacity - disk.used) / 1000))];
+}
+
+function measureFreeCapacity(load: HostedLoad, {free, added, sizes: [{allocatable}]}: ListedHosts): Usage[] {
+  const given = {
+    vcpu: free.vcpu,
+    memoryGiB: free.memoryGiB,
+    storageGB: free.diskTB && 1000 * free.diskTB,
+    hosts: free.hosts
+  };
+  const perHost: Amounts[] = [
+    ...compareTotals(load, [{...allocatable, hosts: 1}]),
+    {resource: "hosts", used: countAntiAffinityHosts(load), capacity: 1}
+  ];
+  return perHost.flatMap(({resource, used, capacity}) => {
+    const amount = given[resource as keyof typeof given];
+    return amount === undefined ? [] : compare(resource, used, amount + added * capacity);
+  });
+}
+
+/** Returns whether a region's VMs can be bin-packed onto listed hosts while all run, or with a host of `lost` down. */
+export function canPlaceVms({vms}: HostedLoad, hosts: ListedHosts, lost?: HostGroup): boolean {
+  // etcd members may share a host until the failed host is back.
+  const placed = vms.map((vm) => ({
+    ...vm,
+    diskGB: hosts.sizes[0].hasDisk ? vm.diskGB : 0,
+    group: lost ? null : vm.group
+  }));
+  return canFitVmsOnHosts(placed, computeAvailableCapacity(hosts, lost));
+}
+
+function measurePacking(load: HostedLoad, hosts: ListedHosts): Usage[] {
+  // The failure of each host size is tested, because the host with the most memory may not have the most cores.
+  const {sizes} = hosts;
+  const fits = canPlaceVms(load, hosts) && sizes.every((lost) => canPlaceVms(load, hosts, lost));
+
+  // Report each resource after the host failure that reduces it the most.
+  const worst = rollup(
+    sizes.flatMap((lost) => compareTotals(load, computeAvailableCapacity(hosts, lost))),
+    (amounts) => least(amounts, ({capacity}) => capacity) as Amounts,
+    ({resource}) => resource
+  );
+  if (!sizes[0].hasDisk) worst.delete("storageGB");
+
+  const available = computeAvailableCapacity(hosts);
+  const antiAffinityShortages = load.vms.flatMap((vm): Amounts | [] => {
+    // If no host is large enough for the VM, the shortage is in host size, not in the number of hosts.
+    const capacity =
+      sum(available, (size) => (findOversizedVmResource({...vm, diskGB: 0}, size) ? 0 : size.hosts)) ||
+      sum(available, (size) => size.hosts);
+    return vm.group !== null && vm.count > capacity ? {resource: "hosts", used: vm.count, capacity} : [];
+  });
+  return markShortage([...worst.values(), greatest(antiAffinityShortages, computeHostUtilization) ?? []].flat(), fits);
+}
+
+/**
+ * Returns the capacity that each host has for the plan's VMs, assuming that other workloads spread evenly over all
+ * hosts.
+ *
+ * @param lost the host group in which one host is down
+ */
+function computeAvailableCapacity({sizes, added}: ListedHosts, lost?: HostGroup): IdenticalHostGroup[] {
+  const countRunning = (size: HostGroup) => size.hosts + (size === sizes[0] ? added : 0) - Number(size === lost);
+  const freeFraction = (dimension: HostDimension) => {
+    const weight = ({installed}: HostGroup) => installed[dimension] / (sizes[0].installed[dimension] || 1);
+    const used = sum(sizes, (size) => size.hosts * size.usedPercent[dimension] * weight(size)) / 100;
+    return Math.max(0, 1 - used / (sum(sizes, (size) => countRunning(size) * weight(size)) || 1));
+  };
+
+  return sizes.map((size) => {
+    const available = (dimension: HostDimension) =>
+      Math.min(size.allocatable[dimension], size.installed[dimension] * freeFraction(dimension));
+    return {
+      ...size.allocatable,
+      hosts: countRunning(size),
+      cores: available("cores"),
+      memoryGiB: available("memoryGiB"),
+      diskGB: available("diskGB")
+    };
+  });
+}

@@ -1,0 +1,107 @@
+// Lists what an evaluated plan uses of each resource that can run out, in one form for limits, hardware and quotas.
+
+import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
+import {getCapacityLimitRow} from "../base/context.js";
+import {isWithinUsableCapacity} from "../base/limits.js";
+import {CLUSTER_SIZE_LIMIT_ID} from "../evaluation/evaluate.js";
+import type {HostUtilization} from "../evaluation/host-usage.js";
+import {computeHostUtilization} from "../evaluation/host-usage.js";
+import type {PoolUtilization} from "../evaluation/violations.js";
+import {canAddManagementClusters} from "../placement/placement.js";
+import {getPlanOrigin} from "./plan.js";
+import type {Plan} from "./values.js";
+
+/**
+ * The kinds of capacity that can run out, by their remedy: more management clusters, none, a larger etcd quota, more
+ * hardware, separate object storage and a provider quota increase. In a tie, the first one is reported.
+ */
+export const resourceKinds = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
+export type ResourceKind = (typeof resourceKinds)[number];
+
+/** The kinds that limit the management clusters, whatever hardware they run on. */
+export const limitKinds: readonly ResourceKind[] = ["management", "limits"];
+
+/** The ID of the number of workload clusters per management cluster, as a resource. */
+export const SIZE_RESOURCE_ID = "size";
+
+export interface ResourceUse {
+  /** The ID of a limit or quota, or one such as "hosts/memoryGiB" or "machines/platform". */
+  readonly id: string;
+  /** What tells uses with the same `id` apart, such as the region. */
+  readonly scope: string;
+  readonly kind: ResourceKind;
+  /** The share of the usable capacity. It is above 1 exactly if the resource has run out. */
+  readonly utilization: number;
+  readonly pool?: PoolUtilization;
+  readonly host?: HostUtilization;
+}
+
+export const isExhausted = ({utilization}: ResourceUse): boolean => !isWithinUsableCapacity(utilization);
+
+/** Lists a plan's use of the resources of one kind. Nothing is computed for the other kinds. */
+export function listResourceUses(plan: Plan, kind: ResourceKind): ResourceUse[] {
+  if (kind === "quota") return listEtcdQuotaUse(plan);
+  if (kind === "account") return listProviderQuotaUses(plan);
+  if (limitKinds.includes(kind)) return listLimitUses(plan).filter((use) => use.kind === kind);
+
+  const hosts = listHostUses(plan).filter((use) => use.kind === kind);
+  return kind === "hardware" ? [...plan.evaluation.pools.map(toPoolUse), ...hosts] : hosts;
+}
+
+function listLimitUses(plan: Plan): ResourceUse[] {
+  const {usableShares, violations} = plan.evaluation;
+  const {context} = getPlanOrigin(plan).sizing;
+  const canScaleOut = canAddManagementClusters("limits", context);
+
+  const lacksCluster = violations.limits.some(({code}) => code === "missing-cluster");
+  const shares = lacksCluster ? {...usableShares, [CLUSTER_SIZE_LIMIT_ID]: Number.POSITIVE_INFINITY} : usableShares;
+  return Object.entries(shares).map(([id, utilization]) => {
+    if (id === CLUSTER_SIZE_LIMIT_ID) return {id: SIZE_RESOURCE_ID, scope: "", kind: "management", utilization};
+    const addsClusters = canScaleOut && getCapacityLimitRow(id, context.catalog).remedy === "clusters";
+    return {id, scope: "", kind: addsClusters ? "management" : "limits", utilization};
+  });
+}
+
+/** Returns the alert threshold of the running cluster's etcd quota, if it is below the quota that the plan recommends. */
+export function findEtcdQuotaThreshold({scenario, evaluation}: Plan): {demand: number; threshold: number} | undefined {
+  if (scenario.ownNodes.etcdQuotaGiB === undefined) return undefined;
+  const limit = evaluation.untunableLimits.find(({id}) => id === "etcd-db");
+  const threshold = limit?.withoutFlags?.capacity;
+  return limit && threshold && threshold < limit.usable ? {demand: limit.demand, threshold} : undefined;
+}
+
+function listEtcdQuotaUse(plan: Plan): ResourceUse[] {
+  const quota = findEtcdQuotaThreshold(plan);
+  return quota ? [{id: "etcd-db", scope: "", kind: "quota", utilization: quota.demand / quota.threshold}] : [];
+}
+
+/** Only the quotas that the user entered count. Default quotas are too uncertain. */
+function listProviderQuotaUses(plan: Plan): ResourceUse[] {
+  if (!Object.keys(plan.scenario.quota).length) return [];
+  return plan.quotas.flatMap(({id, places}) =>
+    places.flatMap(({id: scope, demand, capacity, isEntered}): ResourceUse | [] =>
+      isEntered ? {id, scope, kind: "account", utilization: demand && demand / capacity} : []
+    )
+  );
+}
+
+export function toPoolUse(pool: PoolUtilization): ResourceUse {
+  const {role, lineId, resource, utilization} = pool;
+  const id = `machines/${getBomTierContainingRole(role).id}`;
+  return {id, scope: `${lineId}/${resource}`, kind: "hardware", utilization, pool};
+}
+
+function listHostUses({evaluation, constraints}: Plan): ResourceUse[] {
+  const kind = constraints.hosts?.[0]?.kind;
+  return evaluation.hosts.flatMap((host): ResourceUse | [] => {
+    const {resource, region: scope, isExceeded} = host;
+    const isStorage = resource === "storageGB" || resource === "objectTB";
+    // A reservation's storage is ordered for as long as its CPU and memory last.
+    if (kind === "reserved" && isStorage) return [];
+
+    const share = computeHostUtilization(host);
+    const utilization = isExceeded ? Math.max(1.001, share) : Math.min(1, share);
+    if (kind === "listed" && resource === "objectTB") return {id: "objects", scope, kind: "objects", utilization, host};
+    return {id: resource === "servers" ? resource : `hosts/${resource}`, scope, kind: "hardware", utilization, host};
+  });
+}

@@ -1,0 +1,113 @@
+// Reports whether a plan's VMs fit on the hosts that the user listed, and how many more they need.
+
+import {greatest, sum} from "d3-array";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {Design} from "../model/design/design.js";
+import type {HostedLoad, ListedHosts} from "../model/design/hosts.js";
+import type {HostUtilization} from "../model/evaluation/host-usage.js";
+import {canPlaceVms, computeHostUtilization, measureHosts} from "../model/evaluation/host-usage.js";
+import {listInstalledHosts} from "../model/plan/existing-design.js";
+import type {Plan} from "../model/plan/values.js";
+
+/** How much of one host resource the VMs use, and how much is available to them with one host down. */
+interface HostResourceUsage extends Pick<HostUtilization, "used" | "capacity"> {
+  readonly of: Exclude<HostUtilization["resource"], "servers">;
+}
+
+/**
+ * The result of checking whether VMs fit on the user's existing hosts. In a result for several regions, fields such as
+ * `hosts` describe the region that needs the most additional hosts.
+ */
+export interface ExistingHostCapacityCheck {
+  readonly region: string;
+  /** The number of hosts in the region, or 0 if the scenario gives only their free capacity. */
+  readonly hosts: number;
+  /** The number of hosts in all regions that run VMs. */
+  readonly hostsInAll: number;
+  /**
+   * The capacity for VMs in all regions, with one host down in each. `storageGB` is `null` if no disk size is given.
+   */
+  readonly free: {readonly vcpu: number; readonly memoryGiB: number; readonly storageGB: number | null};
+  /** The use and capacity of each host resource. Resources whose capacity the user did not enter are omitted. */
+  readonly uses: readonly HostResourceUsage[];
+  readonly fits: boolean;
+  /** Whether all VMs still fit with one host down. */
+  readonly fitsWithOneLost: boolean;
+  /** The number of hosts required for N+1: the existing hosts plus additional hosts of the largest existing size. */
+  readonly needed: number;
+  /** The number of hosts to add, summed over all regions. */
+  readonly more: number;
+  /** The name of the resource that falls short, such as "memory", or "" if the VMs fit with one host down. */
+  readonly lack: string;
+  /**
+   * Whether the hosts in every region also have disk space for object storage. If the scenario gives no disk size, the
+   * hosts are assumed to have no space for it.
+   */
+  readonly objectsFit: boolean;
+  /** The price of one additional host in USD. */
+  readonly usd: number;
+}
+
+/** Summarizes the evaluation of a plan on the listed hosts. Returns `undefined` if the user listed none. */
+export function checkExistingHostCapacity(plan: Plan, catalog: Catalog): ExistingHostCapacityCheck | undefined {
+  const regions = listInstalledHosts(plan).map((hosts) => summarizeRegion(hosts, plan.design, catalog));
+  const worst = greatest(regions, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
+  if (!worst) return undefined;
+  return {
+    ...worst,
+    hostsInAll: sum(regions, ({hosts}) => hosts),
+    free: {
+      vcpu: sum(regions, ({free}) => free.vcpu),
+      memoryGiB: sum(regions, ({free}) => free.memoryGiB),
+      storageGB: worst.free.storageGB === null ? null : sum(regions, ({free}) => free.storageGB ?? 0)
+    },
+    more: sum(regions, ({more}) => more),
+    objectsFit: regions.every(({objectsFit}) => objectsFit)
+  };
+}
+
+function summarizeRegion(listed: ListedHosts, design: Design, catalog: Catalog): ExistingHostCapacityCheck {
+  const {region, free, sizes} = listed;
+  const load = design.hosted.find((other) => other.region === region) as HostedLoad;
+  const usages = measureHosts({hosted: [load], hosts: [listed]});
+  const objects = usages.find(({resource}) => resource === "objectTB");
+  const others = usages.filter((usage) => usage !== objects);
+  const find = (name: HostUtilization["resource"]) => others.find(({resource}) => resource === name);
+
+  const exceeded = others.filter(({isExceeded}) => isExceeded);
+  const shortage = exceeded.find(({resource}) => resource === "hosts") ?? greatest(exceeded, computeHostUtilization);
+  const hasOnlyTotals = Object.keys(free).length > 0;
+  const count = hasOnlyTotals ? (free.hosts ?? 0) : sum(sizes, ({hosts}) => hosts);
+  const more = sum(design.hosts, (hosts) => (hosts.region === region && hosts.kind === "listed" ? hosts.added : 0));
+  const getCapacity = (key: "vcpu" | "memoryGiB") => find(key)?.capacity ?? sum(load.vms, (vm) => vm.count * vm[key]);
+
+  return {
+    region,
+    hosts: count,
+    hostsInAll: count,
+    uses: others.map(({resource, used, capacity}) => ({of: resource as HostResourceUsage["of"], used, capacity})),
+    fits: !shortage || (!hasOnlyTotals && canPlaceVms(load, listed)),
+    fitsWithOneLost: !shortage,
+    needed: count + more,
+    free: {
+      vcpu: getCapacity("vcpu"),
+      memoryGiB: getCapacity("memoryGiB"),
+      storageGB: find("storageGB")?.capacity ?? null
+    },
+    more,
+    lack: shortage ? formatMessage(catalog, `own-hosts/${shortage.resource}`, {members: shortage.used}) : "",
+    objectsFit: !load.objectTB || load.isObjectStorageExternal || objects?.isExceeded === false,
+    usd: sizes[0].usd
+  };
+}
+
+/** Describes in a sentence or two whether the plan fits on the existing hosts, and what is missing if it does not. */
+export function describeExistingHostCapacityCheck(fit: ExistingHostCapacityCheck, catalog: Catalog): string {
+  const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = fit;
+  const verdict = fitsWithOneLost ? "safe" : fits ? "full" : "short";
+  const inAll = hostsInAll > hosts && hostsInAll;
+  const sentence = formatMessage(catalog, `own-hosts/${verdict}`, {hosts, inAll, lack, more, usd: more * usd});
+  const isKnown = free.storageGB !== null;
+  return objectsFit ? sentence : `${sentence} ${formatMessage(catalog, "own-hosts/objects", {isKnown})}`;
+}

@@ -1,0 +1,165 @@
+// Names a resource that can run out, and states its usage and capacity in its own unit.
+
+import {sum} from "d3-array";
+import {
+  formatNumber,
+  formatQuantity,
+  formatToAboutThreeDigits,
+  lowerFirst,
+  roundToThreeDigits
+} from "../common/text/format.js";
+import type {MessageParams} from "../common/text/message-template.js";
+import {getRowById} from "../inputs/catalog/lookup.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {getBomTierContainingRole} from "../inputs/tiers/registry.js";
+import type {HostUtilization} from "../model/evaluation/host-usage.js";
+import type {PoolUtilization} from "../model/evaluation/violations.js";
+import type {Capacity, Ceiling} from "../model/plan/capacity.js";
+import {findLargestManagementClusterDemand} from "../model/plan/plan.js";
+import type {ResourceUse} from "../model/plan/resource-uses.js";
+import {findEtcdQuotaThreshold, SIZE_RESOURCE_ID} from "../model/plan/resource-uses.js";
+import type {Plan} from "../model/plan/values.js";
+
+export interface ResourceReading {
+  /** It selects the messages, such as `room/limit`. "apart" is the hosts that anti-affinity requires. */
+  readonly wording:
+    | "hosts"
+    | "reserved"
+    | "apart"
+    | "servers"
+    | "objects"
+    | "machines"
+    | "limit"
+    | "quota"
+    | "account"
+    | "size";
+  /** The values for the placeholders in those messages. */
+  readonly params: MessageParams;
+  readonly unit: string;
+  readonly used: number;
+  /** It is `undefined` if only a search can tell, as for the requests that a node pool carries. */
+  readonly capacity: number | undefined;
+}
+
+const units: Readonly<Record<string, string>> = {
+  nodes: "nodes",
+  vcpu: "vCPU",
+  memoryGiB: "GiB",
+  storageGB: "GB",
+  objectTB: "TB"
+};
+
+/** @param plan The plan that `use` was measured in. */
+export function readResource(use: ResourceUse, plan: Plan, catalog: Catalog): ResourceReading {
+  if (use.pool) return readPool(use.pool, plan, catalog);
+  if (use.host) return readHosts(use.host, plan, catalog);
+  if (use.kind === "account") return readProviderQuota(use, plan);
+  if (use.id !== SIZE_RESOURCE_ID) return readLimit(use, plan, catalog);
+
+  const used = findLargestManagementClusterDemand(plan)?.clusters ?? 0;
+  return {
+    wording: "size",
+    params: {several: plan.management.clusters > 1},
+    unit: "clusters",
+    used,
+    capacity: undefined
+  };
+}
+
+/** Returns a noun phrase, such as "platform worker CPU". */
+export const nameResource = ({wording, params}: ResourceReading, catalog: Catalog): string =>
+  formatMessage(catalog, `room/${wording}`, params);
+
+/** Returns the values that name a pool's resource in messages, such as "platform worker" and "CPU". */
+export function namePoolResource({role, resource}: PoolUtilization, catalog: Catalog): MessageParams {
+  return {
+    machines: formatMessage(catalog, `machines/${getBomTierContainingRole(role).id}`),
+    resource: formatMessage(catalog, `own-hosts/${resource}`)
+  };
+}
+
+function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): ResourceReading {
+  const {role, resource, required, available} = pool;
+  const params = {...namePoolResource(pool, catalog), percent: role === "platform" && plan.scenario.headroomPercent};
+  const reading = {wording: "machines", params, unit: units[resource] ?? ""} as const;
+  if (resource === "nodes" || resource === "storageGB") return {...reading, used: required, capacity: available};
+
+  const requests = sum(plan.platform?.parts ?? [], (part) => (part.role === role ? part[resource].plan : 0));
+  const sumPods = () =>
+    sum(plan.poolLoads, (load) =>
+      load.role === role ? load.lineIds.length * sum(load.pods, (pod) => pod[resource]) : 0
+    );
+  return {...reading, used: requests || sumPods(), capacity: undefined};
+}
+
+function readHosts(
+  {resource, region, used, capacity}: HostUtilization,
+  {constraints}: Plan,
+  catalog: Catalog
+): ResourceReading {
+  const all = constraints.hosts ?? [];
+  const hosts = all.find((other) => other.region === region);
+  const params = {
+    region: (all.length > 1 || !hosts) && region,
+    resource: resource !== "servers" && formatMessage(catalog, `own-hosts/${resource}`, {members: used}),
+    ...(hosts?.kind === "servers" && {
+      isBought: true,
+      servers: resource === "objectTB" ? hosts.withDrives : hosts.count
+    })
+  };
+  const ofCapacity =
+    hosts?.kind === "reserved" ? "reserved" : hosts?.kind === "listed" && resource === "objectTB" ? "objects" : "hosts";
+  const wording = resource === "servers" ? resource : resource === "hosts" ? "apart" : ofCapacity;
+  return {wording, params, unit: units[resource] ?? (resource === "hosts" ? resource : ""), used, capacity};
+}
+
+function readProviderQuota({id, scope}: ResourceUse, {quotas}: Plan): ResourceReading {
+  const {noun, places} = getRowById(quotas, id, "quotas");
+  const {demand: used, capacity} = getRowById(places, scope, "quotas");
+  return {wording: "account", params: {noun, region: places.length > 1 && scope}, unit: "", used, capacity};
+}
+
+function readLimit({id, kind}: ResourceUse, plan: Plan, catalog: Catalog): ResourceReading {
+  const {
+    label,
+    of: subject,
+    noun,
+    by,
+    unit,
+    demand: used,
+    usable,
+    capacity,
+    source
+  } = getRowById(plan.evaluation.untunableLimits, id, "limits");
+  const threshold = kind === "quota" ? findEtcdQuotaThreshold(plan)?.threshold : undefined;
+  const isNamed = subject !== "" && noun.includes(subject); // such as "Machine objects"
+  const shownUnit = isNamed || !/^[MG]i?B$|^cores$|\/s$/.test(unit) ? "" : unit;
+  const params = {
+    thing: isNamed ? noun : lowerFirst(label),
+    by,
+    capacity: formatQuantity(roundToThreeDigits(capacity), shownUnit),
+    percent: usable < capacity && Math.round((100 * usable) / capacity),
+    quota: plan.scenario.ownNodes.etcdQuotaGiB,
+    several: plan.management.clusters > 1,
+    isUntested: isNamed && catalog.largestRuns.some((run) => run.source === source && run.kind === "measured")
+  };
+  return {wording: threshold ? "quota" : "limit", params, unit: shownUnit, used, capacity: threshold ?? usable};
+}
+
+/** Names what runs out beyond a ceiling, or returns `undefined` if nothing does. */
+export function nameBottleneck(
+  {clusters, bottleneck}: Ceiling,
+  capacity: Capacity,
+  catalog: Catalog
+): string | undefined {
+  return (
+    bottleneck &&
+    nameResource(readResource(bottleneck, capacity.planAt(clusters + 1, bottleneck.kind), catalog), catalog)
+  );
+}
+
+/** Formats a resource's usage or capacity, with decimals only for values below 100. */
+export function formatUsageOrCapacityNumber(value: number): string {
+  return value < 100 ? formatToAboutThreeDigits(value) : formatNumber(Math.round(value));
+}

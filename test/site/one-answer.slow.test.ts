@@ -1,0 +1,94 @@
+/** Reads the capacity, the runway, the next order and the TCO on every page that shows them. */
+
+import {expect, test} from "vitest";
+import {visit} from "./browser.js";
+import {waitForCurrentResults} from "./rendering.js";
+
+const fleet = "clusters=300&machines=6000&provider=vsphere&clustersPercent=60";
+const plans = {
+  new: `${fleet}&centraliseMetrics=true`,
+  locked: `${fleet}&pools=control-plane%3D3:8x32,platform%3D6:8x32&lockHardware=true`,
+  existing: `${fleet}&ownNodes=controlPlanes:3,controlPlaneVcpu:8,controlPlaneGiB:32,workers:6,workerVcpu:8,workerGiB:32`,
+  server: `${fleet}&centraliseMetrics=true&hosts=new`
+};
+
+const CURRENT_LAYOUT = 'table:has-text("If a region fails") tr.chosen';
+
+/** Returns the first group of a pattern, with month names shortened to three letters. */
+function read(text: string, pattern: RegExp): string {
+  const [, value] = pattern.exec(text) ?? [];
+  if (!value) throw new Error(`${pattern} does not match: ${text}`);
+  return value.replace(/^([A-Z][a-z]{2})[a-z]*(?=\s\d{4})/, "$1").replace(/\s/g, " ");
+}
+
+function expectOneValue(valuesByPlace: Readonly<Record<string, string>>): void {
+  const [first] = Object.values(valuesByPlace);
+  expect(valuesByPlace).toEqual(Object.fromEntries(Object.keys(valuesByPlace).map((place) => [place, first])));
+}
+
+test.each(Object.entries(plans))("the %s plan has one capacity, runway, next order and TCO", async (kind, query) => {
+  const readPage = async (path: string, ...selectors: string[]) => {
+    const {page, problems} = await visit(`${path}?${query}&basis=demand`);
+    await waitForCurrentResults(page);
+    const texts = await Promise.all(selectors.map((selector) => page.locator(selector).first().allInnerTexts()));
+    expect(problems).toEqual([]);
+    await page.context().close();
+    return texts.map(([text]) => text);
+  };
+  const [figures = "", utilization = "", actions = "", layout = "", heading = ""] = await readPage(
+    "",
+    ".key-figures",
+    ".utilization tbody tr",
+    "ol.do",
+    CURRENT_LAYOUT,
+    "h1"
+  );
+  const [bomHeading = "", pools = ""] = await readPage("pages/bill", "h1", ".pool-table");
+  const [firstToRunOut = "", schedule = ""] = await readPage(
+    "pages/limits",
+    "#room .runs-out tbody tr",
+    "#purchases tbody"
+  );
+  const [cost = ""] = await readPage("pages/cost", ".key-figures");
+  const [layouts = ""] = await readPage("pages/layouts", CURRENT_LAYOUT);
+  const [memo = ""] = await readPage("pages/memo", "main");
+
+  const capacity = read(figures, /Capacity: ([\d,]+) clusters/);
+  const fullPools = [...pools.matchAll(/Full at ([\d,]+)/g)].map(([, clusters = ""]) =>
+    Number(clusters.replace(",", ""))
+  );
+  expectOneValue({
+    capacity,
+    overviewTable: read(utilization, /([\d,]+) clusters\s+[A-Z]/),
+    limits: read(firstToRunOut, /([\d,]+) clusters\s+(?:full|reached)/),
+    ...(kind === "existing" && {
+      overviewHeading: read(heading, /^Full at ([\d,]+)/),
+      bomHeading: read(bomHeading, /^Full at ([\d,]+)/)
+    }),
+    // In these two plans, a pool is the bottleneck.
+    ...(["existing", "locked"].includes(kind) && {pools: Math.min(...fullPools).toLocaleString("en-US")})
+  });
+  expect(fullPools.length > 0).toBe(["existing", "locked"].includes(kind));
+
+  expectOneValue({
+    runway: read(figures, /Full in (\w+\s\d{4})/),
+    overviewTable: read(utilization, /clusters\s+(\w+\s\d{4})/),
+    limits: read(firstToRunOut, /(?:full|reached) in (\w+\s\d{4})/)
+  });
+
+  const nextOrder = /By (\w+ \d{4}): (?:Order|Reserve|Add \d+ workers?) /;
+  expectOneValue({
+    overview: read(actions, nextOrder),
+    memo: read(memo, nextOrder),
+    schedule: read(schedule, /(?:CPU|RAM|Server|Worker node)\n.*\n\s*\+.*\t(\w{3}\s\d{4})\t\w{3}\s\d{4}/)
+  });
+
+  const tco = /3-year TCO\s+\$([\d,]+)/;
+  expectOneValue({
+    overview: read(figures, tco),
+    overviewLayouts: read(layout, /\$([\d,]+)/),
+    cost: read(cost, tco),
+    layouts: read(layouts, /\$([\d,]+)/),
+    memo: read(memo, tco)
+  });
+});
