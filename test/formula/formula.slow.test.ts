@@ -134,7 +134,7 @@ describe("explanation formulas", () => {
     const sums = ["bill.role=platform.total.vcpu.plan", "cost.byLine.role=platform.month.plan", `${alike}.month.plan`];
     for (const path of [...sums, `${alike}.quantity.plan`, "with:basis=demand.totals.vcpu.plan"])
       check(explain(priced, books.aws ?? catalog, path));
-    check(explain(planned, catalog, "room.clusters.plan"));
+    check(explain(planned, catalog, "room.clusters"));
     const {months} = forecastGrowth({clusters: 300, horizon: 12, clustersPercent: 50}, catalog, "2026-11-22");
     check(explainForecastValue(months, planned, catalog, "growth.12.totals.nodes.plan"));
     expect(findings.mismatches).toEqual([]);

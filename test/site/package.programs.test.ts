@@ -252,7 +252,10 @@ describe("the npm package", () => {
     const merge = {GITLAB_CI: "true", CI_API_V4_URL: address, CI_PROJECT_ID: "5", CI_MERGE_REQUEST_IID: "9"};
     const step = templateStep({...merge, BASE, HEADROOM_PACKAGE: tarball, HEADROOM_TOKEN: "secret"});
     const run = step.run.replaceAll("/tmp/headroom", join(folder, "headroom"));
-    expect(await runStep({...step, run}, repository)).toEqual({status: 0, said: ""});
+    expect(await runStep({...step, run}, repository)).toEqual({
+      status: 0,
+      said: expect.stringMatching(/^(headroom: .* saved by an earlier release.*\s*)+$/)
+    });
     expect(asked.at(-1)).toBe("PUT /projects/5/merge_requests/9/notes/2");
     close();
   });

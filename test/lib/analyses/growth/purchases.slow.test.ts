@@ -296,8 +296,9 @@ describe("purchase schedule", () => {
     const [now, next] = buildActionPlan(forecast, onprem).filter(({what}) => what.includes("more host"));
     // Each region needs its VMs' memory on hosts with 472 usable GiB, and a spare. The smallest server with 512 GiB
     // costs $33,300.
-    // The order covers the 12 months of the purchase period.
-    const lines = forecast.months[11]?.plan.provisioned?.lines ?? [];
+    // The order covers the purchase period, whose peak is the scale-out.
+    const lines =
+      forecast.months.slice(0, 12).find(({change}) => change?.cause === "scale-out")?.plan.provisioned?.lines ?? [];
     const memoryByRegion = rollup(
       lines,
       (inRegion) => sum(inRegion, ({count, memoryGiB}) => count.plan * memoryGiB.plan),
