@@ -5,7 +5,7 @@ import type {FieldKey, ScenarioInput} from "../inputs/scenario/fields.js";
 import {formatFlag} from "../inputs/scenario/flag-names.js";
 import {serializeFieldValue} from "../inputs/scenario/link.js";
 
-/** The width of a line of flags. It leaves room for an indent, parentheses and a backslash. */
+/** The width of a line of flags. It excludes the indent, parentheses and backslash. */
 const MAX_LINE_WIDTH = TERMINAL_WIDTH - 8;
 
 /**
