@@ -42,7 +42,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {controlPlaneMachines: 3, matchRegionCount: true}, // 7, with 3 machines also for hosted control planes
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
-  {} // 10, release 0.4.0: see getVersion10FleetSize()
+  {}, // 10, release 0.4.0: see getVersion10FleetSize()
+  {} // 11
 ];
 
 /**
