@@ -2,7 +2,6 @@
 
 import {books, catalog} from "./data/embedded-tables.js";
 import {explainPlanOrFailureValue} from "./lib/analyses/failure/failure.js";
-import {findFieldThatSpecifiesGrowth} from "./lib/analyses/growth/fleet.js";
 import {forecastGrowth} from "./lib/analyses/growth/forecast.js";
 import {defaultSimulationSettings} from "./lib/analyses/risk/parameters.js";
 import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/analyses/risk/risk.js";
@@ -26,6 +25,7 @@ import {
 } from "./lib/inputs/scenario/scenario.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
 import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
+import {findFieldThatSpecifiesGrowth} from "./lib/model/fleet/projection.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";

@@ -1,6 +1,5 @@
 // Reads the usage snapshots that --cluster names, and derives a scenario from the running cluster.
 
-import {specifiesGrowth} from "../lib/analyses/growth/fleet.js";
 import {formatList} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
@@ -9,6 +8,7 @@ import {fieldKeys, type ScenarioInput, scenarioFields} from "../lib/inputs/scena
 import {isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.js";
 import {serializeFieldValue} from "../lib/inputs/scenario/link.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
+import {specifiesGrowth} from "../lib/model/fleet/projection.js";
 import {describeAssumedScenarioSettings} from "../operations/health-check/assumptions.js";
 import {inferScenarioFromSnapshot} from "../operations/health-check/snapshot.js";
 import {

@@ -2,10 +2,10 @@
 
 import {formatActionWithDeadlineAndReason} from "../lib/analyses/growth/actions.js";
 import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
-import {specifiesGrowth} from "../lib/analyses/growth/fleet.js";
 import {formatCount} from "../lib/common/text/format.js";
 import {withErrorPrefix} from "../lib/common/text/parse.js";
 import {applyOverrides} from "../lib/inputs/scenario/overrides/apply.js";
+import {specifiesGrowth} from "../lib/model/fleet/projection.js";
 import {listManagementClusterDemands, plan, targetConfigFilesAtManagementCluster} from "../lib/model/plan/plan.js";
 import {type VersionsToValidateAgainst, validateFlagsAndServiceAccounts} from "../operations/config/check/check.js";
 import type {ConfigAndAlertGenerationInputs, TargetComponentVersions} from "../operations/config/context.js";

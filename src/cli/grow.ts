@@ -1,7 +1,6 @@
 // Implements `headroom grow`, which forecasts hardware, purchases and cost month by month.
 
 import {forecastRemainingCapacity} from "../lib/analyses/growth/capacity-table.js";
-import {type GrowthForecastInputs, specifiesGrowth} from "../lib/analyses/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {addIdleCostToPercentiles} from "../lib/analyses/growth/limit-timelines.js";
 import {buildOrderSchedule} from "../lib/analyses/growth/orders/schedule.js";
@@ -15,6 +14,7 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {toFlagName} from "../lib/inputs/scenario/fields.js";
 import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.js";
 import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
+import {type GrowthForecastInputs, specifiesGrowth} from "../lib/model/fleet/projection.js";
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
 import {formatMissedRequirements} from "../lib/outputs/designs.js";

@@ -1,14 +1,14 @@
 // Derives the fleet size from growth milestones, so that every command plans the fleet that the forecast starts with.
 
-import {
-  defaultFleetSizeToFirstMilestone,
-  projectFleetAtMonth,
-  resolveForecastInputs
-} from "../lib/analyses/growth/fleet.js";
 import {formatCount} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
+import {
+  defaultFleetSizeToFirstMilestone,
+  projectFleetAtMonth,
+  resolveForecastInputs
+} from "../lib/model/fleet/projection.js";
 
 const projectFirstMonth = (input: ScenarioInput, catalog: Catalog, today: string) =>
   projectFleetAtMonth(0, resolveForecastInputs(completeScenario(input, catalog), today));

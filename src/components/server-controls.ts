@@ -1,7 +1,7 @@
 // Renders the controls above the BOM that choose the on-premises hardware.
 
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
-import {serverModelIdBySizeSetting} from "../lib/model/cost/servers.js";
+import {serverModelIdBySizeSetting} from "../lib/model/cost/server-models.js";
 import {createSegmentedControl, el} from "./dom.js";
 import {changeScenario} from "./page-scenario.js";
 

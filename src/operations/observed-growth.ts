@@ -1,8 +1,8 @@
 // Estimates the growth rate of a running management cluster from its snapshots.
 
 import {median, pairs, sum} from "d3-array";
-import {addMonths} from "../lib/analyses/growth/dates.js";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
+import {addMonths} from "../lib/common/text/date-arithmetic.js";
 import {formatLongDate} from "../lib/common/text/dates.js";
 import {roundToThreeDigits} from "../lib/common/text/format.js";
 import {getRowById} from "../lib/inputs/catalog/lookup.js";

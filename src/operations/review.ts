@@ -9,10 +9,15 @@ import {
   listNodeResizes
 } from "../lib/analyses/growth/actions.js";
 import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../lib/analyses/growth/capacity-table.js";
-import {addMonths, countMonthsUntil, formatForecastDate, getFirstDayOfNextMonth} from "../lib/analyses/growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {getRunway} from "../lib/analyses/growth/runway.js";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
+import {
+  addMonths,
+  countMonthsUntil,
+  formatForecastDate,
+  getFirstDayOfNextMonth
+} from "../lib/common/text/date-arithmetic.js";
 import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";

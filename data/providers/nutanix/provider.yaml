@@ -6,6 +6,7 @@ machinesOn: own-hosts
 vmManager: {name: Prism Central, limit: prism-vms, costItem: prism-central}
 platform: nkp
 measured: objects
+isHyperconverged: true # each host runs a Controller VM
 isInGuide: true
 cannotShard: true # CAPX has neither --namespace nor --watch-filter
 hasFixedSyncPeriod: true # that of controller-runtime

@@ -1,8 +1,8 @@
 // Compares on-demand prices with each commitment, per year and over the planning horizon.
 
 import {roundAnnualCosts} from "../../lib/analyses/growth/annual-cost.js";
-import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";

@@ -10,8 +10,8 @@ import {
   tcoComponentLabels,
   type YearlyCostsByTcoComponent
 } from "../../lib/analyses/growth/annual-cost.js";
-import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
 import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el} from "../dom.js";

@@ -2,8 +2,8 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, range, sort} from "d3-array";
-import {formatForecastDate, formatShortMonth} from "../../lib/analyses/growth/dates.js";
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
+import {formatForecastDate, formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
 import {formatNumber, formatPercent} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";

@@ -1,10 +1,10 @@
 // Renders the order schedule, with a subtotal for each fiscal year.
 
-import {formatShortMonth, isDueWithinOneMonth} from "../../lib/analyses/growth/dates.js";
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
 import type {OrderItem} from "../../lib/analyses/growth/orders/item.js";
 import {sumScheduleByYear} from "../../lib/analyses/growth/orders/totals.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatShortMonth, isDueWithinOneMonth} from "../../lib/common/text/date-arithmetic.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {
   formatScheduleCsv,

@@ -1,8 +1,8 @@
 // Renders the forecast as tables: the fleet by month, and the capacity without expansion.
 
-import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
 import type {LimitUtilizationForecast, MonthlyLimitUtilization} from "../../lib/analyses/growth/limits-forecast.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {renderRemainingCapacityTable} from "../headroom-table.js";
 import {openFieldEditor} from "../page-scenario.js";

@@ -1,7 +1,6 @@
 // Renders the controls that choose which scenarios the decision memo compares with the baseline.
 
 import {MAX_COMPARED_SCENARIOS} from "../../lib/analyses/compare/comparison.js";
-import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
@@ -12,6 +11,7 @@ import {
   formatScenarioQuery,
   parseSavedScenarioQuery
 } from "../../lib/inputs/scenario/link.js";
+import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import {readBrowserStorage, readSavedScenarios, writeBrowserStorage, writeSavedScenarios} from "../state/storage.js";

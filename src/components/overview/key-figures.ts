@@ -1,10 +1,10 @@
 // Renders the Overview's key figures. Most update on every frame, but the runway and the TCO wait for the forecast.
 
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
-import {countMonthsUntil, formatShortMonth} from "../../lib/analyses/growth/dates.js";
 import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {countMonthsUntil, formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";

@@ -1,8 +1,8 @@
 // Renders the Overview's table of the resources that reach their capacity first.
 
 import {formatResourceHeadroomRow} from "../../lib/analyses/growth/capacity-table.js";
-import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
+import {formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
 import {formatPercent} from "../../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderInlineStackedBar} from "../meter.js";

@@ -1,6 +1,5 @@
 // Renders the Scale map page's heading and the list of changes along the growth path.
 
-import {formatShortMonth} from "../../lib/analyses/growth/dates.js";
 import {
   buildGrowthTimeline,
   describeNextRequiredChange,
@@ -8,6 +7,7 @@ import {
   type MonthlyManagementPlaneSize
 } from "../../lib/analyses/growth/growth-path.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
 import {
   describeClusterCountReason,

@@ -1,11 +1,11 @@
 // Builds the strip below the input bar, which names the baseline and lists the settings that differ from it.
 
-import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
 import {omitSettingsInheritedFromExample} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
+import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {createButton, el, setText} from "../dom.js";
 import {saveScenarioInBrowser} from "../state/storage.js";
 import type {ScenarioStore} from "../state/store.js";

@@ -1,6 +1,5 @@
 // Builds the File menu and the Share button in the site header.
 
-import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
 import {getDisplayCurrency} from "../../lib/common/text/currency.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -8,6 +7,7 @@ import {describeEarlierRelease} from "../../lib/inputs/scenario/earlier-release.
 import {formatScenarioFile, parseScenarioFile} from "../../lib/inputs/scenario/file.js";
 import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import {completeScenario, pickNonDefaultFields} from "../../lib/inputs/scenario/scenario.js";
+import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {plan} from "../../lib/model/plan/plan.js";
 import {createButton} from "../dom.js";
 import {

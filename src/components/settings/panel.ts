@@ -44,7 +44,7 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "by"],
   ["centraliseMetrics", "objectRetentionDays", "rawRetentionDays", "fiveMinuteRetentionDays", "tieredRetention"],
   ["regions", "hybridManagement"],
-  ["hosts", "bareMetal", "serverSize", "free"],
+  ["hosts", "bareMetal", "server", "serverCount", "serverSize", "free"],
   ["currency"]
 ];
 

@@ -1,7 +1,6 @@
 // Reads the scenario and its baseline from the page's URL, and writes them back.
 
 import {formatComparisonQuery, parseComparisonQuery} from "../../lib/analyses/compare/link.js";
-import {withExplicitStartDate} from "../../lib/analyses/growth/fleet.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {
@@ -11,6 +10,7 @@ import {
   type ParsedScenarioQuery,
   parseScenarioQuery
 } from "../../lib/inputs/scenario/link.js";
+import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import type {ScenarioStore} from "./store.js";
 import {getTodayIsoDate} from "./today.js";
 

@@ -1,8 +1,8 @@
 // Selects the fleet that the Storage and network page shows: today's, or the one at the end of the forecast.
 
-import {formatForecastDate} from "../../lib/analyses/growth/dates.js";
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
 import {type Plan, plan} from "../../lib/model/plan/plan.js";
 import {createSegmentedControl, el} from "../dom.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";

@@ -26,7 +26,6 @@ import {
   type PlanForPricing,
   type TraceableCostLine
 } from "../model/cost/pricing.js";
-import {listServerModels, serverModelIdBySizeSetting} from "../model/cost/servers.js";
 import {getFlowKind} from "../model/cost/traffic.js";
 import {createNotice} from "./notice.js";
 
@@ -78,7 +77,6 @@ const checks: Readonly<Record<string, (facts: PriceCheckInput) => Notice | false
   "control-plane-fee": checkHigherFees,
   "control-plane-terms": checkMissingFees,
   "remote-write-nat": checkNatProcessing,
-  "server-settings": checkServerSettings,
   "no-managed-control-plane": ({plan: {scenario}, book, catalog}) =>
     scenario.managedControlPlane && book.id === "onprem" && createNotice(catalog, "no-managed-control-plane")
 };
@@ -101,19 +99,6 @@ function checkUnpriced({cost, catalog}: PriceCheckInput) {
   if (!first) return undefined;
   const params = {reason: first.message, others: others.length};
   return createNotice(catalog, `no-price/${others.length ? "several" : "one"}`, params, {field: first.field});
-}
-
-/** Reports that the plan could not honor the scenario's setting for bare-metal nodes or server size. */
-function checkServerSettings({plan: {scenario}, cost, book, catalog}: PriceCheckInput) {
-  const {bareMetal, serverSize, hosts} = scenario;
-  if (book.id !== "onprem" || hosts !== "new")
-    return (bareMetal || serverSize !== "auto") && createNotice(catalog, "server-settings/unused");
-  if (serverSize === "auto" || cost.hosts.every(({server}) => server === serverModelIdBySizeSetting[serverSize]))
-    return undefined;
-
-  const isCustom = listServerModels({book, scenario, catalog}).length === 1;
-  const size = getOptionLabel(scenarioFields.serverSize, serverSize);
-  return createNotice(catalog, `server-settings/${isCustom ? "custom" : "too-small"}`, {size});
 }
 
 const getFeeLines = ({lines}: TraceablePlanCost) => lines.filter(({kind}) => kind === "fee");

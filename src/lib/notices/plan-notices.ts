@@ -12,6 +12,7 @@ import {buildPriceWarningsAndNotes} from "./cost-notices.js";
 import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {createNotice} from "./notice.js";
 import {buildPoolNotices} from "./pool-notices.js";
+import {buildServerNotices} from "./server-notices.js";
 import {buildPlanNotices, sortWarningsFirst} from "./sizing-notices.js";
 
 type AnyPlan = Pick<TraceablePlan, "evaluation">;
@@ -40,6 +41,7 @@ function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, ca
   return sortWarningsFirst([
     ...notices,
     ...buildPoolNotices(planned, catalog),
+    ...buildServerNotices(planned, catalog),
     ...buildOverriddenSettingNotices(planned, catalog),
     ...(cost && catalog.prices ? buildPriceWarningsAndNotes(planned, cost, catalog.prices, catalog) : [])
   ]);

@@ -4,7 +4,6 @@ import {range, sort} from "d3-array";
 import {toPlanV2} from "../analyses/explain/released-plan.js";
 import {buildActionPlan} from "../analyses/growth/actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/capacity-table.js";
-import type {OrderDeadline} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
 import {buildHardwareAndCostForecast} from "../analyses/growth/hardware-outlook.js";
@@ -38,6 +37,7 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
+import type {OrderDeadline} from "../model/fleet/projection.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
 import {listIgnoredInputWarnings} from "../notices/plan-notices.js";
 import {monthlyForecastTableColumns} from "./months.js";

@@ -5,8 +5,6 @@ import {group, range, rollups, sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {getEtcdDiskTargets, listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
-import {addDays, addMonths, formatForecastDate} from "../analyses/growth/dates.js";
-import {type GrowthForecastInputs, subtractLeadTime} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {
   buildCostSummaryRows,
@@ -19,6 +17,7 @@ import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
+import {addDays, addMonths, formatForecastDate} from "../common/text/date-arithmetic.js";
 import {type MessageParams, renderMessage} from "../common/text/message-template.js";
 import {getRowById} from "../inputs/catalog/lookup.js";
 import type {PriceBook} from "../inputs/catalog/price-books.js";
@@ -44,6 +43,7 @@ import {
 } from "../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
 import {findNumericPerformanceTarget} from "../model/demand/targets.js";
+import {type GrowthForecastInputs, subtractLeadTime} from "../model/fleet/projection.js";
 import type {Plan} from "../model/plan/plan.js";
 import {describePurchasedHardware, formatUpfrontAndMonthlyPayments, isOnExistingHosts} from "../notices/headline.js";
 import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";

@@ -1,7 +1,6 @@
 // Groups the order ledger into the purchases of `grow --format json` and `grow --rows purchases`.
 
 import {flatRollup, groups, max, sort, sum} from "d3-array";
-import type {OrderDeadline} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../analyses/growth/forecast-month.js";
 import {sumQuantity} from "../analyses/growth/orders/describe.js";
@@ -16,6 +15,7 @@ import {hardwareResourceNames} from "../model/base/bill.js";
 import {getHostRegion} from "../model/base/host-region.js";
 import {findMachines} from "../model/cost/bom-costs.js";
 import {sumProvisionedHardware} from "../model/cost/purchase-summary.js";
+import type {OrderDeadline} from "../model/fleet/projection.js";
 import {planInstalledNodes} from "../model/plan/existing-design.js";
 import {isProvidedByManagedService} from "../model/plan/plan.js";
 import type {Plan} from "../model/plan/values.js";

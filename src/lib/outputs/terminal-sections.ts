@@ -4,7 +4,6 @@ import {buildBom} from "../analyses/bom/bom.js";
 import {sumBomLines} from "../analyses/bom/groups.js";
 import {buildActionPlan, formatActionWithDeadlineAndReason} from "../analyses/growth/actions.js";
 import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../analyses/growth/capacity-table.js";
-import {formatForecastDate} from "../analyses/growth/dates.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {
   buildCashFlow,
@@ -23,6 +22,7 @@ import {
   getDisplayCurrency,
   USD
 } from "../common/text/currency.js";
+import {formatForecastDate} from "../common/text/date-arithmetic.js";
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import {getLimitSubjectDisplayName, type LimitSeverity} from "../inputs/catalog/vocabulary.js";

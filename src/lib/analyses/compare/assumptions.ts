@@ -1,5 +1,6 @@
 // Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed.
 
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {
   formatCount,
   formatNumber,
@@ -21,8 +22,7 @@ import {describeOverrides} from "../../inputs/scenario/overrides/describe.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {canPriceVmManagers, hasVmManager} from "../../inputs/scenario/vm-managers.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
-import {formatForecastDate} from "../growth/dates.js";
-import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../growth/fleet.js";
+import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../../model/fleet/projection.js";
 
 /** A scenario setting as a label and a formatted value, for the list of assumptions in a printed report. */
 export interface FormattedScenarioSetting {

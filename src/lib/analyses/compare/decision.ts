@@ -1,12 +1,12 @@
 // Writes the parts of a decision memo that call for action: what to approve, and how to add failover capacity.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import {addMonths, formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatUsdDelta, lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import {buildActionPlan} from "../growth/actions.js";
-import {addMonths, formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {assessDesign} from "../search/assess.js";
 import {automaticPlacement} from "../search/space.js";

@@ -4,6 +4,7 @@
 import {least, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {type Currency, formatCurrencyAmount, getDisplayCurrency} from "../../common/text/currency.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatNumber, formatPercent, formatQuantity, lowerFirst, splitSentences} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -33,7 +34,6 @@ import {
   recoversWithoutRestore
 } from "../failure/messages.js";
 import {buildActionPlan, formatActionWithDeadlineAndReason} from "../growth/actions.js";
-import {formatForecastDate} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
 import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";

@@ -1,6 +1,7 @@
 // Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import type {Currency} from "../../common/text/currency.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatPercent, upperFirst} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
@@ -10,7 +11,6 @@ import {getTotalDiskGiBExplanationPath} from "../bom/explain.js";
 import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import {failureScopes} from "../failure/losses.js";
 import {failureScopeLabels} from "../failure/messages.js";
-import {formatForecastDate} from "../growth/dates.js";
 import {computeDepreciationInWholeUsd, findExtraHostPurchase} from "../growth/money.js";
 import {describeHardwareToReserveNow} from "../growth/reserve.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";

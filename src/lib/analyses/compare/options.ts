@@ -14,8 +14,8 @@ import {
 } from "../../inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../../inputs/scenario/link.js";
 import {initialExampleScenario} from "../../inputs/scenario/scale-tiers.js";
+import {withExplicitStartDate} from "../../model/fleet/projection.js";
 import type {Plan} from "../../model/plan/plan.js";
-import {withExplicitStartDate} from "../growth/fleet.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";

@@ -1,6 +1,7 @@
 // Turns a forecast's orders and shortages into the action plan, which says what to order or change and by when.
 
 import {ascending, least, max} from "d3-array";
+import {formatForecastDate, isDueWithinOneMonth} from "../../common/text/date-arithmetic.js";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
@@ -9,6 +10,8 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
+import {computeDeliveryDate, type OrderDeadline} from "../../model/fleet/projection.js";
 import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import type {NodePoolResize} from "../../model/plan/existing-design.js";
@@ -19,9 +22,6 @@ import {limitKinds, toPoolUse} from "../../model/plan/resource-uses.js";
 import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
 import {namePoolResource} from "../../notices/resources.js";
 import {listOutgrownPools, type OutgrownPool} from "./chosen-pools.js";
-import {formatForecastDate, isDueWithinOneMonth} from "./dates.js";
-import type {MonthlyFleetSize} from "./fleet.js";
-import {computeDeliveryDate, type OrderDeadline} from "./fleet.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {isOutgrownBeforeDelivery} from "./headline.js";

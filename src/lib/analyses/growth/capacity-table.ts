@@ -3,6 +3,7 @@
 
 import {greatest, sort} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatCount, formatQuantity} from "../../common/text/format.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -14,7 +15,6 @@ import type {ResourceUse} from "../../model/plan/resource-uses.js";
 import {limitKinds, listResourceUses, resourceKinds, SIZE_RESOURCE_ID} from "../../model/plan/resource-uses.js";
 import type {ResourceReading} from "../../notices/resources.js";
 import {formatUsageOrCapacityNumber, nameResource, readResource} from "../../notices/resources.js";
-import {formatForecastDate} from "./dates.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {type CapacityShortage, getRunway} from "./runway.js";

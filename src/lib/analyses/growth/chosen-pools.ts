@@ -5,7 +5,7 @@ import {formatNumber} from "../../common/text/format.js";
 import {getBomRoleDisplayName} from "../../inputs/catalog/vocabulary.js";
 import {getNodeOrInstanceCount, type PlanBomLine} from "../../model/base/bill.js";
 import {isOwnedPool} from "../../model/design/design.js";
-import type {MonthlyFleetSize} from "./fleet.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 
 /** A chosen pool that the forecast has to enlarge. */

@@ -3,10 +3,10 @@
 import {defineLazyProperties} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {specifiesGrowth} from "../../model/fleet/projection.js";
 import type {ActionPlanStep} from "./actions.js";
 import {buildActionPlan} from "./actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./capacity-table.js";
-import {specifiesGrowth} from "./fleet.js";
 import {forecastGrowth} from "./forecast.js";
 import type {HardwareAndCostForecast} from "./hardware-outlook.js";
 import {buildHardwareAndCostForecast} from "./hardware-outlook.js";

@@ -5,6 +5,7 @@ import {greatest, group, pairs} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
 import {defineLazyProperties, lazy} from "../../common/engine/value.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -16,6 +17,13 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Explanation} from "../../model/base/explanation.js";
+import {
+  computeOrderDeadline,
+  type GrowthForecastInputs,
+  type OrderDeadline,
+  projectFleetAtMonth,
+  resolveForecastInputs
+} from "../../model/fleet/projection.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {buildQuotaActionRequiredNotice} from "../../notices/open-quotas.js";
@@ -23,15 +31,7 @@ import {listNotices, listWarnings} from "../../notices/plan-notices.js";
 import {explain} from "../explain/explain.js";
 import type {BucketFillCurve} from "./bucket-fill.js";
 import {createBucketFillCurve, priceUnbilledStorage} from "./bucket-fill.js";
-import {formatForecastDate} from "./dates.js";
 import {sumHostDepreciation} from "./depreciation.js";
-import {
-  computeOrderDeadline,
-  type GrowthForecastInputs,
-  type OrderDeadline,
-  projectFleetAtMonth,
-  resolveForecastInputs
-} from "./fleet.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {buildLimitTimelines, type LimitUtilizationTimeline} from "./limit-timelines.js";
 import {type ForecastCostTotals, summarizeForecastCosts} from "./money.js";

@@ -2,6 +2,7 @@
 
 import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -11,6 +12,7 @@ import {findProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
+import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
@@ -18,8 +20,6 @@ import type {ResourceKind} from "../../model/plan/resource-uses.js";
 import {isSmallFleet} from "../../notices/demand-notices.js";
 import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
 import {nameBottleneck} from "../../notices/resources.js";
-import {formatForecastDate} from "./dates.js";
-import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "./fleet.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumCapacity, sumQuantity} from "./orders/describe.js";

@@ -6,7 +6,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {capacityLimitSeverities} from "../../inputs/catalog/vocabulary.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {EvaluatedCapacityLimit} from "../../model/base/limits.js";
-import {computeOrderDeadline, type GrowthForecastInputs, type OrderDeadline} from "./fleet.js";
+import {computeOrderDeadline, type GrowthForecastInputs, type OrderDeadline} from "../../model/fleet/projection.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 
 /** The month in which a limit is first approached or exceeded, with the limit's state in that month. */

@@ -3,6 +3,7 @@
 import {sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {roundToCents} from "../../common/engine/formula-compiler.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatCount} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -10,7 +11,6 @@ import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal, sumOneTimeCosts
 import {isChargebackLine} from "../../model/cost/hosts.js";
 import type {Plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import {formatForecastDate} from "./dates.js";
 import {computeExistingHostDepreciation} from "./depreciation.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";

@@ -3,14 +3,15 @@
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
+import {isDueWithinOneMonth} from "../../common/text/date-arithmetic.js";
+import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import type {Design} from "../../model/design/design.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
 import {findServerModel, takeLargestHosts} from "../../model/design/hosts.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
+import type {GrowthForecastInputs} from "../../model/fleet/projection.js";
+import {computeOrderDeadline, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {hasOwnedPools, listInstalledHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
-import {isDueWithinOneMonth} from "./dates.js";
-import type {GrowthForecastInputs} from "./fleet.js";
-import {computeOrderDeadline, projectFleetAtMonth} from "./fleet.js";
 import type {PlannedMonth} from "./monthly-plans.js";
 
 /** A month with all of its hardware. */
@@ -44,7 +45,11 @@ export function addHosts(months: readonly PlannedMonth[], growth: GrowthForecast
           ...covered.filter((later) => findServerModel(later) === model)
         ]);
       };
-      const minimum = cover(month + countMonthsCoveredByOrder(month, growth, isReserved));
+      const minimum = cover(month + countMonthsCoveredByOrder(month, growth, isReserved)).map((covering) =>
+        month === 0 && findChosenServerCount(growth.scenario.serverCount, covering.region)
+          ? (required.find(({region}) => region === covering.region) ?? covering)
+          : covering
+      );
       // Storage is reserved for as long as the CPU and memory last.
       const lacksCompute = (later: PlannedMonth) =>
         later.fleet.month > month &&

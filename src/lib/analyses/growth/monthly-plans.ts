@@ -4,17 +4,17 @@
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getNodeOrInstanceCount} from "../../model/base/bill.js";
-import {plan} from "../../model/plan/plan.js";
-import type {Plan} from "../../model/plan/values.js";
-import {type BucketFillCurve, projectBucketContents} from "./bucket-fill.js";
-import type {MonthlyFleetSize} from "./fleet.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
 import {
   type FleetSize,
   type GrowthForecastInputs,
   isFleetSmallerOrEqual,
   projectFleetAtMonth,
   withFleetSize
-} from "./fleet.js";
+} from "../../model/fleet/projection.js";
+import {plan} from "../../model/plan/plan.js";
+import type {Plan} from "../../model/plan/values.js";
+import {type BucketFillCurve, projectBucketContents} from "./bucket-fill.js";
 import {
   describeChange,
   findGrowth,

@@ -1,11 +1,11 @@
 // Groups a forecast's payments by fiscal year.
 
 import {group, sum} from "d3-array";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatMonthAndYear} from "../../common/text/dates.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {sumOneTimeCosts} from "../../model/cost/cost.js";
-import {formatForecastDate} from "./dates.js";
 import {getFiscalPeriod} from "./fiscal-year.js";
 import type {GrowthForecastMonth, MonthlyPayments} from "./forecast-month.js";
 import type {OrderItem} from "./orders/item.js";

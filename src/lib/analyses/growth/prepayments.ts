@@ -16,8 +16,8 @@ import {
 } from "../../model/cost/cost.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
+import {isFleetSmallerOrEqual, type MonthlyFleetSize} from "../../model/fleet/projection.js";
 import type {Plan} from "../../model/plan/plan.js";
-import {isFleetSmallerOrEqual, type MonthlyFleetSize} from "./fleet.js";
 
 /** The servers and cloud commitments, such as reserved instances, that one month's plan requires. */
 export interface MonthlyServerAndCommitmentNeeds {

@@ -1,13 +1,13 @@
 // Describes the hardware to reserve or order now, for pages and files that also show what is required today.
 
 import {greatest, sum} from "d3-array";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {roundUpQuantity} from "../../model/cost/disk-size.js";
 import {sumReservedCapacity} from "../../model/evaluation/host-usage.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {sumBucketTB} from "./bucket-fill.js";
-import {formatForecastDate} from "./dates.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumRentedAlongside} from "./orders/cloud-resources.js";

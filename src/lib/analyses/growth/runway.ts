@@ -14,6 +14,7 @@ import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import type {Design} from "../../model/design/design.js";
 import {listClusters} from "../../model/design/design.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
+import {withFleetSize} from "../../model/fleet/projection.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import type {Capacity, Ceiling} from "../../model/plan/capacity.js";
 import {findCapacity} from "../../model/plan/capacity.js";
@@ -23,7 +24,6 @@ import {isExhausted, listResourceUses, resourceKinds} from "../../model/plan/res
 import type {Plan} from "../../model/plan/values.js";
 import {formatUsageOrCapacityNumber, readResource} from "../../notices/resources.js";
 import {extrapolateBucketContents} from "./bucket-fill.js";
-import {withFleetSize} from "./fleet.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {MIN_STEP_MONTHS} from "./steps.js";

@@ -7,12 +7,13 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getHostRegion} from "../../model/base/host-region.js";
 import type {DesignConstraints} from "../../model/design/design.js";
 import {matchClusters} from "../../model/design/design.js";
+import {findOversizedVm} from "../../model/evaluation/host-usage.js";
 import type {PoolViolation, Violations} from "../../model/evaluation/violations.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
+import {type FleetSize, isFleetSmallerOrEqual, withFleetSize} from "../../model/fleet/projection.js";
 import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {getPlacement, plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
-import type {MonthlyFleetSize} from "./fleet.js";
-import {type FleetSize, isFleetSmallerOrEqual, withFleetSize} from "./fleet.js";
 
 /** The fewest months that a change of the node pools lasts. */
 export const MIN_STEP_MONTHS = 3;
@@ -166,10 +167,14 @@ function needsHardwareToConsolidate(before: Plan, after: Plan): boolean {
   );
 }
 
+/** Returns whether a plan has a node that is larger than its servers. */
+export const outgrowsServers = ({cost, design}: Plan): boolean =>
+  Boolean(cost?.unpriced.length) || design.hosts.some((hosts) => findOversizedVm(design, hosts));
+
 /** Chooses another server model if a node does not fit the deployed one. */
 export function replaceOutgrownServers(planned: Plan, catalog: Catalog): Plan {
   const {serverModel, ...constraints} = planned.constraints;
-  return serverModel !== undefined && planned.cost?.unpriced.length
-    ? plan(planned.scenario, catalog, constraints)
+  return serverModel !== undefined && outgrowsServers(planned)
+    ? plan(planned.scenario, catalog, {...constraints, ...(!constraints.deployed && {enlargesChosenPools: true})})
     : planned;
 }

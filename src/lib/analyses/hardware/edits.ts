@@ -13,8 +13,9 @@ import {
   listPoolChoices,
   selectEnvironmentChoices
 } from "../../inputs/scenario/pool-choices.js";
+import {formatServerCounts, formatServerSpec, getServerSpec} from "../../inputs/scenario/server-spec.js";
 import {listEnvironmentsOfSubfleet} from "../../model/base/environments.js";
-import {serverModelIdBySizeSetting} from "../../model/cost/servers.js";
+import {findConfiguration, serverModelIdBySizeSetting} from "../../model/cost/server-models.js";
 import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
 import {isProvidedByManagedService, plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
@@ -113,7 +114,7 @@ const planWithEnlargedPools = memoize(({scenario}: Plan, catalog: Catalog) =>
 
 /** Returns the changes that fix a plan's whole design, so that only its utilization follows the fleet. */
 export function lockHardware(planned: Plan, catalog: Catalog): ScenarioInput {
-  const {scenario, management, cost} = planned;
+  const {scenario, management} = planned;
   const rows = listPoolRows(planned, catalog);
   // A choice for a pool that the plan lacks has no effect, but would add that pool to a locked cluster.
   const pools = editPools(
@@ -125,9 +126,6 @@ export function lockHardware(planned: Plan, catalog: Catalog): ScenarioInput {
   const managed = planned.poolLoads.filter(
     (load) => isProvidedByManagedService(load, planned) && clusterPoolRoles.includes(load.role)
   );
-  const serverSize = Object.entries(serverModelIdBySizeSetting).find(
-    ([, model]) => model === cost?.hosts[0]?.server
-  )?.[0];
 
   const locked: ScenarioInput = {
     pools: formatPoolChoices(
@@ -138,19 +136,35 @@ export function lockHardware(planned: Plan, catalog: Catalog): ScenarioInput {
     ),
     lockHardware: true,
     managementClusters: management.clusters,
-    ...(serverSize && {serverSize: serverSize as Scenario["serverSize"]})
+    ...lockServers(planned)
   };
   const {layout} = plan({...scenario, ...locked}, catalog).management;
   return layout === management.layout ? locked : {...locked, layout: management.layout};
 }
 
+function lockServers({scenario, cost}: Plan): ScenarioInput {
+  const [first] = cost?.hosts ?? [];
+  if (!cost || !first) return {};
+
+  const serverCount = formatServerCounts(cost.hosts.map(({region, hosts}) => [region, hosts.plan]));
+  const size = findConfiguration(first.server);
+  if (size) return {serverCount, server: [formatServerSpec({...getServerSpec(scenario.server), ...size})]};
+  const [serverSize] = Object.entries(serverModelIdBySizeSetting).find(([, model]) => model === first.server) ?? [];
+  return {serverCount, ...(serverSize && {serverSize: serverSize as Scenario["serverSize"]})};
+}
+
 const omitAutomatic = (settings: PoolSettings): PoolSettings =>
   Object.fromEntries(Object.entries(settings).filter(([, value]) => value));
 
-/** Returns the changes that make all hardware automatic again. */
-export function resetHardware({lockHardware: isLocked}: Scenario): {readonly [Key in keyof Scenario]?: undefined} {
+/** Returns the changes that make all hardware automatic again. A server that the user named or priced is kept. */
+export function resetHardware({lockHardware: isLocked, server}: Scenario): {
+  readonly [Key in keyof Scenario]?: undefined;
+} {
+  const {name, usd} = getServerSpec(server);
   return {
     pools: undefined,
+    serverCount: undefined,
+    ...(name === undefined && usd === undefined && {server: undefined}),
     ...(isLocked && {lockHardware: undefined, managementClusters: undefined, serverSize: undefined})
   };
 }

@@ -2,6 +2,7 @@
 
 import {group} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatList} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -9,12 +10,11 @@ import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {resolvePlatformId} from "../../inputs/scenario/platform.js";
 import {isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {resolveForecastInputs} from "../../model/fleet/projection.js";
 import {plan} from "../../model/plan/plan.js";
 import {analyzeOutageImpactAndRecovery} from "../failure/failure.js";
 import {computeBlastRadiusPerFailureDomain, type FailureScope} from "../failure/losses.js";
 import {type FailureAnalysisRow, findLargestBlastRadius} from "../failure/messages.js";
-import {formatForecastDate} from "../growth/dates.js";
-import {resolveForecastInputs} from "../growth/fleet.js";
 import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {

@@ -2,8 +2,8 @@
 
 import {memoize} from "../../common/engine/memoize.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {resolveForecastInputs} from "../../model/fleet/projection.js";
 import {plan} from "../../model/plan/plan.js";
-import {resolveForecastInputs} from "../growth/fleet.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
 import {simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";

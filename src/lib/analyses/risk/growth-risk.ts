@@ -4,8 +4,8 @@ import {range, sort} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {fieldsByGrowthMode} from "../../inputs/scenario/growth-fields.js";
+import {type GrowthForecastInputs, projectFleetAtMonth, withFleetSize} from "../../model/fleet/projection.js";
 import {plan} from "../../model/plan/plan.js";
-import {type GrowthForecastInputs, projectFleetAtMonth, withFleetSize} from "../growth/fleet.js";
 import type {ForecastPercentileBands, MonthlyForecastPercentiles} from "../growth/limit-timelines.js";
 import type {DistributionOverridesByParameterId} from "./parameters.js";
 import {

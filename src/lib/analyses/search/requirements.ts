@@ -2,13 +2,13 @@
 
 import {greatest} from "d3-array";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
+import {formatForecastDate} from "../../common/text/date-arithmetic.js";
 import {formatCount, formatNumber, formatUsd} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
-import {formatForecastDate} from "../growth/dates.js";
 import {findSurvivalObstacle, survivedFailureLabels} from "./survival.js";
 
 /** The scenario fields that state a requirement, in display order. */

@@ -5,9 +5,14 @@ import {greatest, max, pairs, range, sort, sum} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {
+  type MonthlyFleetSize,
+  projectFleetAtMonth,
+  resolveForecastInputs,
+  withFleetSize
+} from "../../model/fleet/projection.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
-import {type MonthlyFleetSize, projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../growth/fleet.js";
 import {getServerModel} from "../growth/steps.js";
 import {explainRejection, findDrawback, getKeptReserve} from "./assess.js";
 import {findRequirementMisses, type RequirementMiss} from "./requirements.js";

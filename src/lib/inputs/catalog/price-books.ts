@@ -47,6 +47,8 @@ export const onPremCostInputMinimums: Readonly<Record<string, number>> = {
   "onprem/threads-per-core": 1,
   "onprem/amortisation-months": 1,
   "onprem/hosts-in-cluster": 1,
+  "onprem/vms-per-rule": 1,
+  "onprem/parts/cores-per-socket": 1,
   "onprem/replication-factor": 1,
   "onprem/overcommit": 0.1,
   "onprem/overcommit-etcd": 0.1,

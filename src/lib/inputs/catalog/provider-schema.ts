@@ -24,6 +24,7 @@ export const providerMetadataYamlSchema = z.strictObject({
   syncPeriodRule: nonEmptyTextSchema.optional(),
   measured: z.enum(["objects", "manager"]).optional(),
   isUnknown: optionalTrueSchema,
+  isHyperconverged: optionalTrueSchema,
   isInGuide: optionalTrueSchema,
   cannotShard: optionalTrueSchema,
   hasFixedSyncPeriod: optionalTrueSchema,

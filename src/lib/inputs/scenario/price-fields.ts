@@ -17,6 +17,7 @@ import {
   defineTextConstraints,
   type FieldDefinition
 } from "./field-kinds.js";
+import {validateServerCounts, validateServerSpec} from "./server-spec.js";
 
 /**
  * The recurring costs that users can enter because no price book covers them. data/not-included.csv gives the reasons,
@@ -72,6 +73,15 @@ export const priceFields = {
     Whether the management VMs run on existing hosts or on new servers. The cost of existing hosts is prorated by the capacity that the VMs use. Auto uses existing hosts on Nutanix, vSphere and OpenStack.`,
   bareMetal: defineField("Hosts and prices", "Bare-metal nodes", booleanFieldConstraints, false)`
     Run each management node on its own new server, without a hypervisor. With the compact topology, three servers and a spare can run a small management cluster.`,
+  server: defineField("Hosts and prices", "Server", {type: "names", maxItems: 5, validate: validateServerSpec}, [])`
+    Cores, GiB of RAM and raw SSD of new servers, such as 32x512:7.68TB or only 512GiB. Add your own model name and quote in USD as in R660=32x512:7.68TB@16000. Whatever you omit is chosen for the lowest TCO over the forecast.`,
+  serverCount: defineField(
+    "Hosts and prices",
+    "Server count",
+    {type: "names", maxItems: 11, validate: validateServerCounts},
+    []
+  )`
+    Number of new servers in the first order, including spares, such as 5 for every region or dc1:6,dc2:4. By default, Headroom counts them.`,
   serverSize: defineField(
     "Hosts and prices",
     "Server size",
@@ -85,7 +95,7 @@ export const priceFields = {
     }),
     "auto"
   )`
-    Size of new servers. Auto chooses by TCO, and gives hypervisor hosts at least 64 cores so that VMs can grow.`,
+    One of the five complete servers in the price book. The Server setting takes precedence.`,
   ownHosts: defineField(
     "Hosts and prices",
     "Existing hosts",

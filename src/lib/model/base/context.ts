@@ -70,7 +70,8 @@ const fleetSettingKeys = [
   "ownBook",
   "ownCosts",
   "oneTimeCosts",
-  "serverSize"
+  "serverSize",
+  "serverCount"
 ] as const satisfies readonly FieldKey[];
 
 export type ClusterSettingKey = Exclude<FieldKey, (typeof fleetSettingKeys)[number]>;

@@ -4,6 +4,7 @@ import {bisector, range, sum} from "d3-array";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import type {PlanBomLine} from "../base/bill.js";
 import {getHostRegion} from "../base/host-region.js";
 import {isOwnedPool} from "../design/design.js";
@@ -15,6 +16,7 @@ import {
   convertBomLineToVmGroup,
   convertVcpuToCores,
   getHostCapacityAndOvercommit,
+  getServerPlacementRules,
   isControlPlaneOrEtcdBomRole,
   isObjectStorageBomLine,
   isObjectStorageExternal,
@@ -25,6 +27,7 @@ import {toAnonymousMachines} from "./price-cache.js";
 import type {PricingContext} from "./pricing.js";
 import {getRegionPricing, pickBomLineHardwareNeeds} from "./pricing.js";
 import {describeVmsOnServer} from "./purchase-summary.js";
+import {listChosenServerModels} from "./server-models.js";
 import {computeHostCapacityAndWatts} from "./servers.js";
 
 /** The most hosts to add to the listed ones. If these are not enough, the hosts are too small for a VM. */
@@ -94,7 +97,10 @@ export function findRequiredHosts(
       region,
       model: servers.server,
       count: servers.hosts.plan,
-      spares: servers.reserve,
+      ...evaluateAsNumbers(() => getServerPlacementRules(rates)),
+      isChosen:
+        listChosenServerModels(rates)?.includes(servers.server) ||
+        findChosenServerCount(rates.scenario.serverCount, region) !== undefined,
       withDrives: servers.drives.plan,
       size: evaluateAsNumbers(() => computeHostCapacityAndWatts(rates, servers.server, true)),
       isBareMetal: usesBareMetalNodes(rates.scenario),

@@ -6,7 +6,8 @@ import {type NameToNumberMap, splitHostSpecsByHostType} from "../../inputs/scena
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {ListedHosts} from "../design/hosts.js";
 import {getLikelyCostParameter, type PricingContext} from "./pricing.js";
-import {computeHostCapacityAndWatts, getServerModelCostParameter, listServerModels} from "./servers.js";
+import {getServerModelCostParameter, listPriceBookServers} from "./server-models.js";
+import {computeHostCapacityAndWatts} from "./servers.js";
 
 /** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
 export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
@@ -47,7 +48,7 @@ function buildExistingHostGroup(
     input("cores", size) >= Number(installed.cores) && input("memory-gib", size) >= Number(installed.memoryGiB);
   const size =
     given["onprem/cores"] &&
-    least(listServerModels(pricing).filter(isAsLarge), (serverSize) => input("server-usd", serverSize));
+    least(listPriceBookServers(pricing).filter(isAsLarge), (serverSize) => input("server-usd", serverSize));
 
   return {
     hosts,

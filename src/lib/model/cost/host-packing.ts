@@ -12,6 +12,7 @@ import {
   isNumberEvaluatorActive,
   type ModelValue,
   type ModelValuesAsNumbers,
+  toNumberFromOneSample,
   toNumbersFromOneSample
 } from "../../common/engine/value.js";
 import type {MessageParams} from "../../common/text/message-template.js";
@@ -36,6 +37,8 @@ import {
   type HostResourceAmounts,
   type IdenticalVmGroup
 } from "../nodes/bin-packing.js";
+import type {ServerPlacementRules} from "../nodes/server-packing.js";
+import {getZonesToSurvive} from "../nodes/zone-failure.js";
 import {getBootDiskGB} from "./instances.js";
 import {toAnonymousMachines} from "./price-cache.js";
 import {
@@ -70,6 +73,28 @@ export function needsDedicatedCores(role: BomComponentRole): boolean {
  */
 export function canSplitBomRoleAcrossVms(role: BomComponentRole): boolean {
   return getBomComponentRoleDefinition(role).isDivisible === true;
+}
+
+/** Returns whether a role is a pool of VMs that has no quorum, but should not lose many nodes with one server. */
+export function isSpreadAcrossServers(role: BomComponentRole): boolean {
+  return !isControlPlaneOrEtcdBomRole(role) && !canSplitBomRoleAcrossVms(role) && !isObjectStorageBomLine({role});
+}
+
+/** Returns the rules for placing VMs on new servers, in plain numbers. */
+export function getServerPlacementRules(pricing: PricingContext): ServerPlacementRules {
+  const input = (name: string) => Math.ceil(toNumberFromOneSample(getLikelyCostParameter(`onprem/${name}`, pricing)));
+  return {
+    spares: input("reserve-hosts"),
+    vmsPerRule: input("vms-per-rule"),
+    zones: Math.round(toNumberFromOneSample(getZonesToSurvive(pricing) ?? 1))
+  };
+}
+
+/** Makes a VM that is too large for a host occupy a whole one, so that it can still be counted and priced. */
+export function limitToHostSize(vms: IdenticalVmGroup, host: HostResourceAmounts): IdenticalVmGroup {
+  if (!findOversizedVmResource(vms, host)) return vms;
+  const {cores, memoryGiB, diskGB, iops} = host;
+  return {...vms, cores, memoryGiB, diskGB: diskGB && vms.diskGB, iops: iops && vms.iops};
 }
 
 export function isObjectStorageBomLine({role}: Pick<TraceableBomLine, "role">): boolean {
@@ -138,6 +163,7 @@ export function convertBomLineToVmGroup(
   return {
     id,
     group: isControlPlaneOrEtcdBomRole(role) ? id : null,
+    isSpread: isSpreadAcrossServers(role),
     count: Math.max(nodes, count) * parts,
     cores: Math.max(cores / parts, fillsServer ? host.cores : 0),
     memoryGiB: Math.max(memoryGiB / parts, fillsServer ? host.memoryGiB : 0),
@@ -164,24 +190,26 @@ export interface BomLinesHostedInRegion {
   readonly unpriced: UnpricedItem[];
 }
 
-/** Groups BOM lines by the region whose hosts run them, in the fleet's region order. */
+/**
+ * Groups BOM lines by the region whose hosts run them, in the fleet's region order.
+ *
+ * @param keepsOversized whether VMs that are too large for a host are kept, instead of being left without a price
+ */
 export function groupBomLinesByHostRegion(
   bill: readonly TraceableBomLine[],
   host: HostCapacityAndWatts,
-  pricing: PricingContext
+  pricing: PricingContext,
+  keepsOversized = false
 ): BomLinesHostedInRegion[] {
   const setting = getHostCapacityAndOvercommit(pricing, host);
-  // Servers that are already bought are replaced only if the planned VMs outgrow them.
-  const bound = pricing.serverModel === undefined ? "high" : "plan";
+  const bound = pricing.scenario.hosts === "new" ? "plan" : "high";
   return pricing.scenario.regions.map(({name: region}, index) => {
     const unpriced = (lineId: string, oversize: MessageParams): UnpricedItem => {
       const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...oversize});
       return {lineId, region, message, field: "prices"};
     };
     const regionLines = listBomLinesHostedInRegion(bill, region, index === 0, pricing);
-    // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for
-    // it.
-    if (pricing.packing) return {region, lines: regionLines, unpriced: []};
+    if (keepsOversized) return {region, lines: regionLines, unpriced: []};
 
     const hosted: BomLinesHostedInRegion = {region, lines: [], unpriced: []};
     for (const line of regionLines) {

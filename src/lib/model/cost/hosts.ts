@@ -12,7 +12,7 @@ import {
   type LowPlanHigh,
   type LowPlanHighKey
 } from "../../common/engine/estimates.js";
-import {defineVariadicFormula, type Formula, formatOperandsInChunks} from "../../common/engine/formula.js";
+import {defineVariadicFormula, type Formula, formatOperandsInChunks, formula} from "../../common/engine/formula.js";
 import {
   branchOnModelValues,
   branchOnNestedModelValues,
@@ -26,30 +26,30 @@ import {
   toNumbersFromOneSample
 } from "../../common/engine/value.js";
 import {poolRoles} from "../../inputs/scenario/pool-choices.js";
+import type {ServerSize} from "../../inputs/scenario/server-spec.js";
+import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import {hasChargebackPrices, listCustomVmSizes} from "../../inputs/scenario/vm-sizes.js";
 import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
 import type {DesignConstraints} from "../design/design.js";
-import {
-  computeHostCountLowerBound,
-  findOversizedVmResource,
-  type HostCountLimitingFactor,
-  type HostCountLowerBound,
-  packVmsCached,
-  sumVmResource
-} from "../nodes/bin-packing.js";
+import {type HostCountLimitingFactor, type HostCountLowerBound, sumVmResource} from "../nodes/bin-packing.js";
 import {createVmSizeLookupFormula} from "../nodes/node-catalog.js";
+import type {ServerPlacementRules} from "../nodes/server-packing.js";
+import {computeServerLowerBound, countServers} from "../nodes/server-packing.js";
 import {
   type BomLinesHostedInRegion,
   convertBomLineToVmGroup,
   convertObjectStorageToHostDiskGB,
   getCpuOvercommitRatios,
   getHostCapacityAndOvercommit,
+  getServerPlacementRules,
   groupBomLinesByHostRegion,
   type HostCapacityAndOvercommit,
   isBareMetalNodeLine,
   isControlPlaneOrEtcdBomRole,
   isObjectStorageBomLine,
   isObjectStorageExternal,
+  isSpreadAcrossServers,
+  limitToHostSize,
   listBomLinesHostedInRegion,
   needsDedicatedCores,
   roundUpToVmSizes
@@ -72,6 +72,7 @@ import {
   userSuppliedPriceDefaultProvenance
 } from "./pricing.js";
 import {chooseServerModel, getObjectStorageRedundancy, objectStorageServerCountFormula} from "./server-choice.js";
+import {findQuote, getServerModelCostParameter, listChosenServerModels} from "./server-models.js";
 import {
   buildHardDriveCostLines,
   buildServerCostLines,
@@ -90,7 +91,9 @@ export function priceNewServers(
   const machines = plan.bill.map((line) => roundUpToVmSizes(line, pricing));
   const {size, hasDrives} = chooseServerModel(machines, pricing);
   const host = computeHostCapacityAndWatts(pricing, size, hasDrives);
-  const hosted = groupBomLinesByHostRegion(machines, host, pricing);
+  // A simulated VM counts with its load, whatever its size. The evaluation marks a chosen server that is too small.
+  const isChosen = listChosenServerModels(pricing)?.includes(size) === true;
+  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isChosen || pricing.packing !== undefined);
 
   const regions = hosted.flatMap((regionLines, index) =>
     regionLines.lines.length ? [{place: index + 1, ...countRegionHosts(regionLines, host, pricing)}] : []
@@ -102,8 +105,19 @@ export function priceNewServers(
   return {
     lines: [...hardwareLines, ...priceExternalObjectStorage(plan, pricing)],
     unpriced: hosted.flatMap(({unpriced}) => unpriced),
-    hosts: regions.map(({summary}) => ({...summary, server: size, ...computePowerDraw(summary, host, pricing)}))
+    hosts: regions.map(({summary}) => ({
+      ...summary,
+      server: size,
+      specification: describeServer(size, pricing),
+      ...computePowerDraw(summary, host, pricing)
+    }))
   };
+}
+
+function describeServer(model: string, pricing: PricingContext): ServersToBuyInRegion["specification"] {
+  const input = (name: string) => toNumberFromOneSample(getServerModelCostParameter(name, model, pricing));
+  const {name = ""} = findQuote(model, pricing);
+  return {name, cores: input("cores"), memoryGiB: input("memory-gib"), diskTB: input("disk-tb")};
 }
 
 /** Prices a region's servers and hard drives. The result is cached, because most months of a forecast add no server. */
@@ -136,30 +150,46 @@ function countRegionHosts(hosted: BomLinesHostedInRegion, host: HostCapacityAndW
   const reserve = getLikelyCostParameter("onprem/reserve-hosts", pricing);
   const numbers = {
     lines: hosted.lines.map(pickBomLineHardwareNeeds),
-    setting: getHostCapacityAndOvercommit(pricing, host)
+    setting: getHostCapacityAndOvercommit(pricing, host),
+    rules: getServerPlacementRules(pricing)
   };
   const {packing} = pricing;
   const {plan, gaps} = packRegion(numbers, packing && (packing.gapsByRegion.get(hosted.region) ?? 0));
 
   const bareMetal = new Set(hosted.lines.filter((line) => isBareMetalNodeLine(line, pricing)));
-  const hosts = buildLowPlanHigh((bound) => {
+  const required = buildLowPlanHigh((bound) => {
     const needs = countRequiredHosts(hosted.lines, bareMetal, bound, host, pricing);
     return figure("Hosts", "hosts", createHostCountWithSparesFormula(gaps[bound]), reserve, ...needs);
   });
+  const hosts = applyChosenCount(required, hosted.region, pricing);
   const drives = countDriveServers(hosted.lines, hosts, host, pricing);
 
-  const packed = Math.max(...Object.values(plan.needs)) + gaps.plan;
   const summary = {
     region: hosted.region,
     hosts: toNumbersFromOneSample(hosts),
     drives: toNumbersFromOneSample(drives ?? createExactLowPlanHigh(0)),
-    reserve: Math.ceil(toNumberFromOneSample(reserve)),
+    required: toNumberFromOneSample(required.plan),
+    reserve: numbers.rules.spares,
     reason: plan.reason,
     needs: plan.needs,
     gaps: gaps.plan,
-    used: computeUsedFraction(toNumbersFromOneSample(numbers), packed)
+    used: computeUsedFraction(toNumbersFromOneSample(numbers), toNumberFromOneSample(hosts.plan) - numbers.rules.spares)
   };
   return {hosts, drives, summary};
+}
+
+/** Returns the user's number of servers, if any. A later or simulated fleet that outgrows them gets more. */
+function applyChosenCount(
+  required: LowPlanHigh<ModelValue>,
+  region: string,
+  pricing: PricingContext
+): LowPlanHigh<ModelValue> {
+  const count = findChosenServerCount(pricing.scenario.serverCount, region);
+  if (count === undefined) return required;
+  const chosen = createValueCitingScenarioField("serverCount", "Chosen number of servers", "hosts", count);
+  return pricing.outgrowsChosenServers
+    ? figure("Hosts", "hosts", maxFormula, chosen, required)
+    : createExactLowPlanHigh(chosen);
 }
 
 /**
@@ -170,7 +200,7 @@ function packRegion(region: RegionLoad, fixedGaps?: number): RegionPacking {
   if (fixedGaps !== undefined) {
     const shown = toNumbersFromOneSample(region);
     return {
-      plan: computeHostCountLowerBound(buildVmsAt(shown, "plan"), shown.setting.host),
+      plan: computeServerLowerBound(buildVmsAt(shown, "plan"), shown.setting.host, shown.rules),
       gaps: createExactLowPlanHigh(fixedGaps)
     };
   }
@@ -218,18 +248,13 @@ const hasDrives = ({drivesGB}: HostCapacityAndWatts) => branchOnModelValues((gb)
 interface RegionLoad {
   readonly lines: readonly TraceableBomLineHardwareNeeds[];
   readonly setting: HostCapacityAndOvercommit;
+  readonly rules: ServerPlacementRules;
 }
 
 type Packable = ModelValuesAsNumbers<RegionLoad>;
 
-/** A VM that outgrows the deployed servers only at its high estimate is packed as a whole server. */
 const buildVmsAt = ({lines, setting}: Packable, bound: LowPlanHighKey) =>
-  lines.map((line) => {
-    const vms = convertBomLineToVmGroup(line, bound, setting);
-    if (bound !== "high" || !findOversizedVmResource(vms, setting.host)) return vms;
-    const {cores, memoryGiB, diskGB, iops} = setting.host;
-    return {...vms, cores, memoryGiB, diskGB: Math.min(diskGB, vms.diskGB), iops: Math.min(iops, vms.iops)};
-  });
+  lines.map((line) => limitToHostSize(convertBomLineToVmGroup(line, bound, setting), setting.host));
 
 /** Returns the utilization (0 to 1) of `count` hosts running a region's VMs: the highest of CPU, memory and disk. */
 function computeUsedFraction(region: Packable, count: number): number {
@@ -244,7 +269,9 @@ function computeUsedFraction(region: Packable, count: number): number {
  */
 function packAllEstimates(region: Packable): RegionPacking {
   // First-fit packing can need more hosts for a smaller load, so the range is widened to contain the planned count.
-  const {low, plan, high} = buildLowPlanHigh((bound) => packVmsCached(buildVmsAt(region, bound), region.setting.host));
+  const {low, plan, high} = buildLowPlanHigh((bound) =>
+    countServers(buildVmsAt(region, bound), region.setting.host, region.rules)
+  );
   const gaps = ({needs, reason}: typeof plan, hosts: number) => hosts - needs[reason];
   return {
     plan,
@@ -299,7 +326,7 @@ function countRequiredHosts(
   return [
     ...(bareMetal.size ? [countBareMetalServers([...bareMetal], bound, shared)] : shared),
     need("disk", ...listDiskOperands(lines, bound, host), ...listIopsOperands(lines, bound, host)),
-    ...countAntiAffinityHosts(lines, bound)
+    ...countAntiAffinityHosts(lines, bound, pricing)
   ];
 }
 
@@ -374,10 +401,22 @@ function listIopsOperands(
   return perLine.length ? [sumValues("IOPS required", "IOPS", perLine), host.iops] : [];
 }
 
-function countAntiAffinityHosts(lines: readonly TraceableBomLine[], bound: LowPlanHighKey): ModelValue[] {
-  const groups = lines
-    .filter(({role}) => isControlPlaneOrEtcdBomRole(role))
-    .map(({id, nodes}) => labelValueWithPlanSection(id, nodes[bound]));
+const hostsForSpreadPool = formula("max(0, min(ceil({nodes}), ceil({VMs per rule})) − ceil({spare hosts}))");
+
+/** States `countAntiAffinityServers()` as a formula. */
+function countAntiAffinityHosts(
+  lines: readonly TraceableBomLine[],
+  bound: LowPlanHighKey,
+  pricing: PricingContext
+): ModelValue[] {
+  const settings = [getOnPremCostParameter("vms-per-rule", pricing), getOnPremCostParameter("reserve-hosts", pricing)];
+  const groups = lines.flatMap((line) => {
+    const nodes = labelValueWithPlanSection(line.id, getNodeOrInstanceCount(line)[bound]);
+    if (isControlPlaneOrEtcdBomRole(line.role)) return [nodes];
+    return isSpreadAcrossServers(line.role)
+      ? [figure("Hosts for the pool, besides spares", "hosts", hostsForSpreadPool, nodes, ...settings)]
+      : [];
+  });
   const label = "Hosts required for anti-affinity";
   return groups.length ? [figure(label, "hosts", maxFormula, ...groups)] : [];
 }
@@ -385,8 +424,12 @@ function countAntiAffinityHosts(lines: readonly TraceableBomLine[], bound: LowPl
 /** The servers that a plan buys in one region. */
 export interface ServersToBuyInRegion {
   readonly region: string;
-  /** The server model, such as "one-socket" in the price ID onprem/one-socket/server-usd. The default model is "". */
+  /** The server model: its parts, such as "32x512:7.68TB", or its ID in the price book, such as "one-socket" or "". */
   readonly server: string;
+  /** The parts of one server, and the name that the user gave it, or "". */
+  readonly specification: ServerSize & {readonly name: string};
+  /** The number of servers that the VMs require, including spares. It differs from `hosts` if the user chose those. */
+  readonly required: number;
   /** The low, planned and high estimates of the number of servers, including spares. */
   readonly hosts: LowPlanHigh;
   /** The number of servers that have hard drives for object storage. */
@@ -396,7 +439,7 @@ export interface ServersToBuyInRegion {
   readonly reason: HostCountLimitingFactor;
   /** The number of servers that each constraint, such as CPU or memory, requires by itself, excluding spares. */
   readonly needs: Readonly<Record<HostCountLimitingFactor, number>>;
-  /** The number of extra servers that fragmentation requires, beyond the largest value in `needs`. */
+  /** The number of extra servers that fragmentation and zones require, beyond the largest value in `needs`. */
   readonly gaps: number;
   /** The fraction of the non-spare servers that the VMs use, by cores, memory or disk, whichever is highest. */
   readonly used: number;

@@ -58,7 +58,10 @@ export const rateSettingKeys = [
   "vmSizes",
   "bareMetal",
   "priceBook",
-  "hosts"
+  "hosts",
+  "server",
+  "provider",
+  "regionProviders"
 ] as const;
 
 /** The settings that determine what a given piece of hardware costs. */
@@ -76,6 +79,16 @@ export interface PricingContext extends RateContext, Pick<DesignConstraints, "se
   readonly scenario: Scenario;
   /** The context of each price book if a hybrid fleet has several. Each scenario has only the regions of its book. */
   readonly parts?: readonly PricingContext[];
+  /** Whether the fleet can have outgrown the servers that the user chose, so that more or larger ones are priced. */
+  readonly outgrowsChosenServers?: boolean;
+  /** Samples the forecast that a server is chosen for. Without it, the server is chosen for today's VMs. */
+  readonly forecast?: (() => BillsOverForecast) | undefined;
+}
+
+/** The on-premises BOM lines at evenly spaced times after today, up to a planning horizon of `months`. */
+export interface BillsOverForecast {
+  readonly months: number;
+  readonly bills: readonly (readonly TraceableBomLine[])[];
 }
 
 /**
@@ -86,7 +99,8 @@ export interface PricingContext extends RateContext, Pick<DesignConstraints, "se
 export function createPricingContext(
   scenario: Scenario,
   catalog: Catalog,
-  {serverModel, packing}: DesignConstraints = {}
+  {serverModel, packing, deployed, enlargesChosenPools = false}: DesignConstraints = {},
+  forecast?: () => BillsOverForecast
 ): PricingContext | undefined {
   const {prices: book} = catalog;
   for (const [id, value] of Object.entries(scenario.prices)) {
@@ -94,7 +108,15 @@ export function createPricingContext(
     if (value < minimum) throw new Error(`prices: "${id}" must be at least ${minimum}, got ${value}`);
   }
   if (book?.id !== scenario.priceBook) return undefined;
-  const pricing = {book, scenario, catalog: applyOverrides(catalog, scenario), serverModel, packing};
+  const pricing = {
+    book,
+    scenario,
+    catalog: applyOverrides(catalog, scenario),
+    serverModel,
+    packing,
+    outgrowsChosenServers: enlargesChosenPools || deployed !== undefined || serverModel !== undefined,
+    forecast
+  };
   return isHybridFleet(scenario) ? splitPricingByBook(pricing) : pricing;
 }
 

@@ -63,7 +63,8 @@ import {
   type RateContext,
   selectOnPremisesPart
 } from "./pricing.js";
-import {computeHostCapacityAndWatts, getServerModelCostParameter} from "./servers.js";
+import {getServerModelCostParameter} from "./server-models.js";
+import {computeHostCapacityAndWatts} from "./servers.js";
 
 /** Cost lines together with the cloud instances or on-premises servers that they pay for. */
 export type CostLinesWithHardware = CostLinesAndUnpricedItems & {

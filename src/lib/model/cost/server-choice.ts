@@ -1,36 +1,47 @@
-// Chooses the server model that a plan buys.
+// Chooses the server that a plan buys: the one with the lowest TCO over the forecast.
 
-import {greatest} from "d3-array";
-import type {LowPlanHighKey} from "../../common/engine/estimates.js";
+import {greatest, groups, least, max, mean, sort, sum} from "d3-array";
 import {formula} from "../../common/engine/formula.js";
-import {branchOnNestedModelValues, type ModelValue, type ModelValuesAsNumbers} from "../../common/engine/value.js";
+import {
+  evaluateAsNumbers,
+  type ModelValue,
+  type ModelValuesAsNumbers,
+  toNumberFromOneSample,
+  toNumbersFromOneSample
+} from "../../common/engine/value.js";
+import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import {
-  computeMinHostCount,
+  countHostsForLoad,
   findOversizedVmResource,
-  type HostResourceAmounts,
   type IdenticalVmGroup,
-  packVmsCached
+  sumVmResource
 } from "../nodes/bin-packing.js";
+import {computeServerLowerBound, countServers, type ServerPlacementRules} from "../nodes/server-packing.js";
 import {
   convertBomLineToVmGroup,
   getHostCapacityAndOvercommit,
+  getServerPlacementRules,
   type HostCapacityAndOvercommit,
   isObjectStorageBomLine,
-  listBomLinesHostedInRegion
+  limitToHostSize,
+  listBomLinesHostedInRegion,
+  roundUpToVmSizes
 } from "./host-packing.js";
+import {cacheByRates} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
   getOnPremCostParameter,
   type PricingContext,
-  pickBomLineHardwareNeeds
+  pickBomLineHardwareNeeds,
+  type RateContext
 } from "./pricing.js";
+import {getServerModelCostParameter, listAutomaticServerModels, listChosenServerModels} from "./server-models.js";
 import {
   computeHardDriveMonthlyCost,
   computeHostCapacityAndWatts,
   computeServerMonthlyCost,
-  listServerModels,
-  serverModelIdBySizeSetting
+  getHardDrivePriceAndPower
 } from "./servers.js";
 
 /**
@@ -47,123 +58,227 @@ export interface SelectedServerModel {
   readonly hasDrives: boolean;
 }
 
+/** The price of one piece of equipment and its monthly cost without depreciation, in USD. */
+interface Costs {
+  readonly usd: number;
+  readonly runningUsd: number;
+}
+
+interface Offer extends Costs {
+  readonly model: string;
+  /** What the server offers to VMs if it has hard drives. */
+  readonly setting: ModelValuesAsNumbers<HostCapacityAndOvercommit>;
+}
+
+/** What one region runs at each of several times in the forecast, starting with today. */
+interface RegionLoad {
+  readonly samples: readonly (readonly BomLineHardwareNeeds[])[];
+  readonly chosenCount: number | undefined;
+}
+
+interface Problem {
+  readonly regions: readonly RegionLoad[];
+  readonly rules: ServerPlacementRules;
+  readonly drives: Costs & {readonly copies: number};
+  /** The months that the TCO covers, and how many times the hardware is bought within them. */
+  readonly months: number;
+  readonly purchases: number;
+}
+
 /**
- * Chooses the server model for a BOM: the size that the user requested if every node fits it, and otherwise the model
- * with the lowest TCO over the depreciation period.
- *
- * Smaller models are cheapest when there are few VMs, because every plan needs at least four servers: three to keep the
- * control plane VMs apart, and one spare. Hard drives pay off if object storage would otherwise require more servers.
+ * Chooses the server for a BOM, among those that match the user's choice. Servers that are already deployed are kept.
+ * Hard drives are added once object storage would cost more on SSDs.
  */
 export function chooseServerModel(machines: readonly TraceableBomLine[], pricing: PricingContext): SelectedServerModel {
-  const {serverModel = "", packing} = pricing;
-  if (packing) return {size: serverModel, hasDrives: packing.hasDrives};
-  const regions = pricing.scenario.regions.map(({name}, index) =>
-    listBomLinesHostedInRegion(machines, name, index === 0, pricing)
-  );
-  const driveOptions = regions.some((lines) => lines.some(isObjectStorageBomLine)) ? [false, true] : [false];
-  const servers = listServerModels(pricing).flatMap((size) => driveOptions.map((hasDrives) => ({size, hasDrives})));
-  const [fallback = {size: "", hasDrives: false}] = servers;
-  if (servers.length < 2) return fallback;
+  const {serverModel, packing} = pricing;
+  if (packing) return {size: serverModel ?? "", hasDrives: packing.hasDrives};
 
-  const {serverSize} = pricing.scenario;
-  const requestedModel = serverSize === "auto" ? undefined : serverModelIdBySizeSetting[serverSize];
-
-  const numbers = {
-    offers: servers.map(({size, hasDrives}, index) => {
-      const host = computeHostCapacityAndWatts(pricing, size, hasDrives);
-      return {
-        index,
-        size,
-        setting: getHostCapacityAndOvercommit(pricing, host),
-        usd: computeServerMonthlyCost(pricing, size)
-      };
-    }),
-    regions: regions.map((lines) => lines.map(pickBomLineHardwareNeeds)),
-    drives: {...getObjectStorageRedundancy(pricing), usd: computeHardDriveMonthlyCost(pricing)}
-  };
-
-  return branchOnNestedModelValues(numbers, ({offers, regions, drives}) => {
-    const largeEnough = offers.filter((offer) => fitsEveryVm(offer, regions));
-    if (!largeEnough.length) return servers[greatest(offers, getUsableGiB)?.index ?? 0] ?? fallback;
-
-    const preferred = largeEnough.filter(({size}) => size === requestedModel);
-    return servers[findCheapestOffer(preferred.length ? preferred : largeEnough, regions, drives)] ?? fallback;
+  const today = toNumbersFromOneSample(groupByRegion(machines, pricing));
+  return evaluateAsNumbers(() => {
+    const size = serverModel ?? chooseForForecast(today, pricing);
+    const hasObjects = today.some((lines) => lines.some(isObjectStorageBomLine));
+    const cheapest = hasObjects && findCheapest(listOffers(pricing, [size]), describeProblem([today], pricing));
+    return {size, hasDrives: cheapest ? cheapest.hasDrives : false};
   });
 }
 
 type LinesByRegion = readonly (readonly BomLineHardwareNeeds[])[];
 
-const getUsableGiB = ({setting}: ServerOffer) => setting.host.memoryGiB;
-
-function buildVmsByRegion({setting}: ServerOffer, regions: LinesByRegion, bound: LowPlanHighKey): IdenticalVmGroup[][] {
-  return regions.map((lines) => lines.map((line) => convertBomLineToVmGroup(line, bound, setting)));
-}
-
-/**
- * Returns whether every VM, at its high estimate, fits on an empty server of this model. A VM that does not fit cannot
- * be priced.
- */
-function fitsEveryVm(offer: ServerOffer, regions: LinesByRegion): boolean {
-  return buildVmsByRegion(offer, regions, "high").every((vms) =>
-    vms.every((vm) => !findOversizedVmResource(vm, offer.setting.host))
+function groupByRegion(machines: readonly TraceableBomLine[], pricing: PricingContext) {
+  return pricing.scenario.regions.map(({name}, index) =>
+    listBomLinesHostedInRegion(machines, name, index === 0, pricing).map(pickBomLineHardwareNeeds)
   );
 }
 
-interface ServerOffer {
-  readonly index: number;
-  readonly size: string;
-  readonly setting: ModelValuesAsNumbers<HostCapacityAndOvercommit>;
-  /** The amortized cost of one server in USD per month. */
-  readonly usd: number;
+function chooseForForecast(today: LinesByRegion, pricing: PricingContext): string {
+  const listFitting = (shapes: readonly Shape[], samples: readonly LinesByRegion[]) =>
+    shapes.filter(([offer]) => samples.flat(2).every((line) => holdsVm(offer, line)));
+
+  const chosen = listChosenServerModels(pricing);
+  const isOutgrown =
+    chosen && pricing.outgrowsChosenServers && !listFitting(listOffers(pricing, chosen), [today]).length;
+  const models = chosen && !isOutgrown ? chosen : listAutomaticServerModels(pricing);
+  if (models.length < 2) return models[0] ?? "";
+
+  const later = (pricing.forecast?.().bills ?? []).map((bill) =>
+    toNumbersFromOneSample(
+      groupByRegion(
+        bill.map((line) => roundUpToVmSizes(line, pricing)),
+        pricing
+      )
+    )
+  );
+  const shapes = listOffers(pricing, models);
+  for (const samples of [[today, ...later], [today]]) {
+    const fitting = listFitting(shapes, samples);
+    if (fitting.length) return findCheapest(fitting, describeProblem(samples, pricing)).model;
+  }
+
+  // No server holds the largest VM, so the plan gets the largest server and reports the shortage.
+  const largest = greatest(shapes, ([{setting}]) => setting.host.memoryGiB * setting.host.cores) as Shape;
+  return findCheapest([largest], describeProblem([today], pricing)).model;
 }
 
-interface DriveOffer {
-  readonly copies: number;
-  readonly reserve: number;
-  /** The amortized cost of one server's hard drives in USD per month. */
-  readonly usd: number;
+const holdsVm = ({setting}: Offer, line: BomLineHardwareNeeds): boolean =>
+  !findOversizedVmResource(convertBomLineToVmGroup(line, "plan", setting), setting.host);
+
+/** Offers with the same cores and memory. They differ in their SSDs, which do not affect bin-packing. */
+type Shape = readonly [Offer, ...Offer[]];
+
+const listOffersCached = cacheByRates((rates, models: string): readonly Shape[] => {
+  const offers = models.split(",").map((model): Offer => {
+    const usd = getServerModelCostParameter("server-usd", model, rates);
+    const setting = getHostCapacityAndOvercommit(rates, computeHostCapacityAndWatts(rates, model, true));
+    return {
+      model,
+      setting: toNumbersFromOneSample(setting),
+      ...splitCost(usd, computeServerMonthlyCost(rates, model), rates)
+    };
+  });
+  return groups(offers, ({setting: {host}}) => `${host.cores}x${host.memoryGiB}`).map(
+    ([, same]) => same as [Offer, ...Offer[]]
+  );
+});
+
+const listOffers = (rates: RateContext, models: readonly string[]) => listOffersCached(rates, models.join());
+
+const getDepreciationMonths = (rates: RateContext): number =>
+  Math.max(1, toNumberFromOneSample(getOnPremCostParameter("amortisation-months", rates)));
+
+function splitCost(price: ModelValue, amortizedMonthly: ModelValue, rates: RateContext): Costs {
+  const usd = toNumberFromOneSample(price);
+  return {usd, runningUsd: toNumberFromOneSample(amortizedMonthly) - usd / getDepreciationMonths(rates)};
 }
 
-/** Returns the `index` of the server model that runs the VMs at the lowest cost. Ties go to the first. */
-function findCheapestOffer(offers: readonly ServerOffer[], regions: LinesByRegion, drives: DriveOffer): number {
-  // Packing is slow, so an offer is packed only if its minimum possible cost could beat the best one so far.
-  const candidates = offers.map((offer) => {
-    const vms = buildVmsByRegion(offer, regions, "plan");
-    return {index: offer.index, offer, vms, lowerBound: monthlyServerCost(vms, offer, drives, computeMinHostCount)};
+/** A single sample has no forecast, so it is compared over the depreciation period. */
+function describeProblem(samples: readonly LinesByRegion[], pricing: PricingContext): Problem {
+  const {regions, serverCount} = pricing.scenario;
+  const lifetime = getDepreciationMonths(pricing);
+  const months = (samples.length > 1 && pricing.forecast?.().months) || lifetime;
+  return {
+    regions: regions.map(({name}, index) => ({
+      samples: samples.map((byRegion) => byRegion[index] ?? []),
+      chosenCount: findChosenServerCount(serverCount, name)
+    })),
+    rules: getServerPlacementRules(pricing),
+    drives: {
+      ...splitCost(getHardDrivePriceAndPower(pricing).price, computeHardDriveMonthlyCost(pricing), pricing),
+      copies: toNumberFromOneSample(getObjectStorageRedundancy(pricing).copies)
+    },
+    months,
+    purchases: Math.ceil(months / lifetime)
+  };
+}
+
+/** What a region needs at one time, apart from spares. `hosts` covers everything but disk space. */
+interface Need {
+  readonly hosts: number;
+  readonly diskGB: number;
+  readonly objectGB: number;
+}
+
+interface Outcome {
+  readonly model: string;
+  readonly hasDrives: boolean;
+  /** The number of servers that today's VMs need beyond the user's count. */
+  readonly missing: number;
+  readonly tco: number;
+}
+
+const compareOutcomes = (a: Outcome, b: Outcome): number => a.missing - b.missing || a.tco - b.tco;
+
+function findCheapest(shapes: readonly Shape[], problem: Problem): Outcome {
+  const {regions, rules} = problem;
+  const assess = (shape: Shape, countHosts: (vms: readonly IdenticalVmGroup[]) => number): Outcome => {
+    const [{setting}] = shape;
+    const needs = regions.map(({samples}) =>
+      samples.map((lines): Need => {
+        const vms = lines.map((line) => limitToHostSize(convertBomLineToVmGroup(line, "plan", setting), setting.host));
+        return {
+          hosts: vms.length && countHosts(vms),
+          diskGB: sumVmResource(vms, "diskGB"),
+          objectGB: sumVmResource(vms, "drivesGB")
+        };
+      })
+    );
+    const driveOptions = needs.flat().some(({objectGB}) => objectGB) ? [false, true] : [false];
+    const outcomes = shape.flatMap((offer) =>
+      driveOptions.map((hasDrives) => computeTco(offer, hasDrives, needs, problem))
+    );
+    return least(outcomes, compareOutcomes) as Outcome;
+  };
+  const withoutDisks = ([{setting}]: Shape) => ({...setting.host, diskGB: Infinity, drivesGB: Infinity});
+
+  // Packing is slow, so a shape is packed only if its lowest possible TCO could beat the best one so far.
+  const candidates = shapes.map((shape) => {
+    const bound = assess(shape, (vms) => {
+      const {needs, reason} = computeServerLowerBound(vms, withoutDisks(shape), rules);
+      return needs[reason];
+    });
+    return {shape, bound};
   });
 
-  let best = {index: -1, usd: Number.POSITIVE_INFINITY};
-  for (const {index, offer, vms, lowerBound} of candidates.sort((a, b) => a.lowerBound - b.lowerBound)) {
-    if (lowerBound > best.usd) break;
-    const usd = monthlyServerCost(vms, offer, drives, (inRegion, host) => packVmsCached(inRegion, host).hosts);
-    if (usd < best.usd || (usd === best.usd && index < best.index)) best = {index, usd};
+  let best: Outcome | undefined;
+  for (const {shape, bound} of sort(candidates, (a, b) => compareOutcomes(a.bound, b.bound))) {
+    if (best && compareOutcomes(bound, best) >= 0) break;
+    const outcome = assess(shape, (vms) => countServers(vms, withoutDisks(shape), rules).hosts);
+    if (!best || compareOutcomes(outcome, best) < 0) best = outcome;
   }
-  return best.index;
+  return best as Outcome;
 }
 
-function monthlyServerCost(
-  vmsByRegion: readonly (readonly IdenticalVmGroup[])[],
-  {setting: {host}, usd}: ServerOffer,
-  drives: DriveOffer,
-  countHosts: (vms: readonly IdenticalVmGroup[], host: HostResourceAmounts) => number
-): number {
-  let hosts = 0;
-  let withDrives = 0;
-  for (const vms of vmsByRegion) {
-    if (!vms.length) continue;
-    const inRegion = countHosts(vms, host) + Math.ceil(drives.reserve);
-    const stored = vms.reduce((sum, {drivesGB}) => sum + drivesGB, 0);
-    if (stored > 0)
-      withDrives += objectStorageServerCountFormula.apply(
-        inRegion,
-        stored,
-        host.drivesGB,
-        drives.copies,
-        drives.reserve
-      );
-    hosts += inRegion;
-  }
-  return hosts * usd + withDrives * drives.usd;
+/** Estimates the TCO of an offer: the most equipment that each region ever needs, plus the average running cost. */
+function computeTco(offer: Offer, hasDrives: boolean, needs: readonly (readonly Need[])[], problem: Problem): Outcome {
+  const {regions, rules, drives, months, purchases} = problem;
+  const {host} = offer.setting;
+  const cost = (counts: readonly number[], {usd, runningUsd}: Costs) =>
+    (max(counts) ?? 0) * usd * purchases + (mean(counts) ?? 0) * runningUsd * months;
+
+  let missing = 0;
+  const tco = sum(needs, (samples, index) => {
+    const required = samples.map(({hosts, diskGB, objectGB}) => {
+      const forDisks = countHostsForLoad(diskGB + (hasDrives ? 0 : objectGB), host.diskGB);
+      const forDrives = hasDrives ? countHostsForLoad(objectGB, host.drivesGB) : 0;
+      return hosts || objectGB ? Math.max(hosts, forDisks, forDrives) + rules.spares : 0;
+    });
+    const {chosenCount} = regions[index] as RegionLoad;
+    if (chosenCount) missing += Math.max(0, (required[0] ?? 0) - chosenCount);
+
+    const servers = required.map((count) => count && Math.max(count, chosenCount ?? 0));
+    const withDrives = samples.map(({objectGB}, sample) =>
+      hasDrives && objectGB
+        ? objectStorageServerCountFormula.apply(
+            servers[sample] ?? 0,
+            objectGB,
+            host.drivesGB,
+            drives.copies,
+            rules.spares
+          )
+        : 0
+    );
+    return cost(servers, offer) + cost(withDrives, drives);
+  });
+  return {model: offer.model, hasDrives, missing, tco};
 }
 
 /**

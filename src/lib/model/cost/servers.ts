@@ -15,7 +15,8 @@ import {
   figure,
   type ModelValue
 } from "../../common/engine/value.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
+import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {cacheByRates} from "./price-cache.js";
 import {
@@ -27,8 +28,15 @@ import {
   type PricingContext,
   type RateContext,
   type TraceableCostLine,
-  userSuppliedPriceCitation
+  userSuppliedPriceDefaultProvenance
 } from "./pricing.js";
+import {
+  findConfiguration,
+  findQuote,
+  getServerModelCostParameter,
+  getServerPriceId,
+  isUserSupplied
+} from "./server-models.js";
 
 /** The capacity that one on-premises host has for VMs, and its power draw. */
 export interface HostCapacityAndWatts {
@@ -42,43 +50,16 @@ export interface HostCapacityAndWatts {
   readonly watts: ModelValue;
 }
 
-/** The names of the cost parameters that differ between server models. All other cost parameters are shared. */
-const perModelParameters = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
+const afterHypervisor = formula("max(0, {total} − {hypervisor})");
+const afterStorageController = formula("max(0, {total} − {storage controller} − {hypervisor})");
 
-/** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
-export function getServerModelCostParameter(name: string, size: string, pricing: RateContext): ModelValue {
-  const isSized = size !== "" && perModelParameters.some((sizedName) => sizedName === name);
-  return getLikelyCostParameter(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
+/** Returns whether each host runs a storage controller VM. Entering its size implies that it does. */
+export function hasStorageController(pricing: RateContext): boolean {
+  return (
+    listFleetProviders(pricing.scenario).some((id) => getProviderMetadata(id).isHyperconverged) ||
+    ["onprem/cvm-cores", "onprem/cvm-memory-gib"].some((id) => isUserSupplied(id, pricing))
+  );
 }
-
-/** The price book's server model for each choice of the Server size setting, from smallest to largest. */
-export const serverModelIdBySizeSetting: Readonly<Record<Exclude<Scenario["serverSize"], "auto">, string>> = {
-  "16-cores": "16-cores",
-  "32-cores": "32-cores",
-  "64-cores": "one-socket",
-  "96-cores": "",
-  "128-cores": "two-sockets"
-};
-
-/**
- * Lists the IDs of the server models that a plan may buy. There is only one if the caller chose a model, or
- * if the user overrides the price or size of the default model (ID "").
- */
-export function listServerModels({book, scenario, serverModel}: PricingContext): readonly string[] {
-  if (serverModel !== undefined) return [serverModel];
-  const isCustomized = perModelParameters.some((name) => {
-    const id = `onprem/${name}`;
-    return (
-      Object.hasOwn(scenario.prices, id) ||
-      book.host.some((row) => row.id === id && row.source === userSuppliedPriceCitation.source)
-    );
-  });
-  if (isCustomized) return [""];
-  const prices = book.host.filter(({id}) => id.endsWith("/server-usd"));
-  return prices.map(({id}) => id.split("/").slice(1, -1).join());
-}
-
-const allocatableCapacity = formula("max(0, {total} − {storage controller} − {hypervisor})");
 
 /** The formula for a host's usable disk space in GB, allowing for replication and the maximum fill ratio. */
 const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");
@@ -97,17 +78,13 @@ export const computeHostCapacityAndWatts = cacheByRates(buildHostCapacityAndWatt
 function buildHostCapacityAndWatts(pricing: RateContext, size = "", hasDrives = false): HostCapacityAndWatts {
   const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
     figure(label, unit, rule, ...names.map((name) => getServerModelCostParameter(name, size, pricing)));
-  const allocatable = (what: string, unit: string, name: string) =>
-    usesBareMetalNodes(pricing.scenario)
-      ? getServerModelCostParameter(name, size, pricing)
-      : fromParameters(
-          `${what} available to VMs per host`,
-          unit,
-          allocatableCapacity,
-          name,
-          `cvm-${name}`,
-          `host-reserve-${name}`
-        );
+  const allocatable = (what: string, unit: string, name: string) => {
+    if (usesBareMetalNodes(pricing.scenario)) return getServerModelCostParameter(name, size, pricing);
+    const label = `${what} available to VMs per host`;
+    return hasStorageController(pricing)
+      ? fromParameters(label, unit, afterStorageController, name, `cvm-${name}`, `host-reserve-${name}`)
+      : fromParameters(label, unit, afterHypervisor, name, `host-reserve-${name}`);
+  };
   return {
     cores: allocatable("Cores", "cores", "cores"),
     memoryGiB: allocatable("Memory", "GiB", "memory-gib"),
@@ -149,14 +126,10 @@ export function getHardDrivePriceAndPower(pricing: RateContext): Equipment {
  * Returns annual support as a fraction of a server's price: the user's rate if set, or else the server model's rate.
  */
 function getSupportRate(size: string, pricing: RateContext): ModelValue {
-  const [, defaultRow] = findCostParameterRow("onprem/support-rate", pricing.book);
-  const modelRateId = `onprem/${size}/support-rate`;
-  const isOverridden =
-    Object.hasOwn(pricing.scenario.prices, defaultRow.id) || defaultRow.source === userSuppliedPriceCitation.source;
-  return getLikelyCostParameter(
-    !isOverridden && pricing.book.host.some(({id}) => id === modelRateId) ? modelRateId : defaultRow.id,
-    pricing
-  );
+  const sharedId = "onprem/support-rate";
+  const modelId = `onprem/${findConfiguration(size) ? "parts" : size}/support-rate`;
+  const hasOwnRate = !isUserSupplied(sharedId, pricing) && pricing.book.host.some(({id}) => id === modelId);
+  return getLikelyCostParameter(hasOwnRate ? modelId : sharedId, pricing);
 }
 
 const yearlyShare = formula("{price} × {annual rate} / 12");
@@ -237,7 +210,7 @@ export function buildServerCostLines(
   const licenses = {...fields, id: `region${site.place}/licence`, region: site.region};
   const hasLicense = branchOnModelValues((usd) => usd > 0, license);
 
-  const priced = size ? `${size}/server-usd` : "server-usd";
+  const priced = findQuote(size, pricing).usd === undefined ? getServerPriceId(size) : "";
   const server = {price: input("server-usd"), watts, support: getSupportRate(size, pricing)};
   const lines = priceEquipment({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
   return hasLicense ? [createOnPremCostLine(licenses, license, hosts, pricing), ...lines] : lines;
@@ -294,7 +267,7 @@ function priceEquipment(
 }
 
 interface HostLine extends Pick<TraceableCostLine, "id" | "region" | "kind" | "item" | "unit"> {
-  /** The ID of this line's price without its "onprem/" prefix, such as "server-usd". */
+  /** The ID of this line's price without its "onprem/" prefix, such as "server-usd". It is "" for a quote. */
   readonly priced: string;
 }
 
@@ -307,7 +280,8 @@ export function createOnPremCostLine(
   quantity: LowPlanHigh<ModelValue>,
   pricing: RateContext
 ): TraceableCostLine {
-  const [, row] = findCostParameterRow(`onprem/${priced}`, pricing.book);
-  const identity = {id, region, kind, item, unit, priceId: row.id, lineId: null, role: null, managementCluster: null};
+  const priceId = priced && `onprem/${priced}`;
+  const row = priceId ? findCostParameterRow(priceId, pricing.book)[1] : userSuppliedPriceDefaultProvenance;
+  const identity = {id, region, kind, item, unit, priceId, lineId: null, role: null, managementCluster: null};
   return createCostLine(identity, createExactLowPlanHigh(price), quantity, row, pricing);
 }

@@ -2,6 +2,7 @@
 
 import {groups, max} from "d3-array";
 import type {HostResourceAmounts, IdenticalVmGroup} from "../nodes/bin-packing.js";
+import type {ServerPlacementRules} from "../nodes/server-packing.js";
 
 /** The VMs of one node pool. Sizes are per VM. */
 export interface HostedVms extends IdenticalVmGroup {
@@ -27,13 +28,14 @@ interface RegionHardware {
   readonly objectTB: number;
 }
 
-export interface PurchasedServers extends RegionHardware {
+export interface PurchasedServers extends RegionHardware, ServerPlacementRules {
   readonly kind: "servers";
-  /** The ID of the server model in the price book. The default model is "". */
+  /** The ID of the server model, such as "32x512:7.68TB". */
   readonly model: string;
   /** The number of servers, including `spares`. */
   readonly count: number;
-  readonly spares: number;
+  /** Whether the user chose the number or the specification of these servers. */
+  readonly isChosen: boolean;
   /** The number of these servers that have hard drives for object storage. */
   readonly withDrives: number;
   /** What one server with hard drives offers to VMs. */

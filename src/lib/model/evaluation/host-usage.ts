@@ -7,6 +7,7 @@ import type {Design} from "../design/design.js";
 import type {
   HostDimension,
   HostedLoad,
+  HostedVms,
   HostGroup,
   ListedHosts,
   PurchasedServers,
@@ -14,13 +15,8 @@ import type {
   Reservation
 } from "../design/hosts.js";
 import type {IdenticalHostGroup} from "../nodes/bin-packing.js";
-import {
-  canFitVmsOnHosts,
-  countHostsForLoad,
-  findOversizedVmResource,
-  packVmsCached,
-  sumVmResource
-} from "../nodes/bin-packing.js";
+import {canFitVmsOnHosts, countHostsForLoad, findOversizedVmResource, sumVmResource} from "../nodes/bin-packing.js";
+import {countAntiAffinityServers, countServers} from "../nodes/server-packing.js";
 
 /** The use of one resource of a region's hosts. */
 export interface HostUtilization {
@@ -31,6 +27,8 @@ export interface HostUtilization {
   readonly capacity: number;
   /** If the totals are enough but the VMs cannot be packed, this is true for the fullest resource. */
   readonly isExceeded: boolean;
+  /** Whether the hosts are new servers that the user chose. */
+  readonly isChosen?: boolean;
 }
 
 type Amounts = Pick<HostUtilization, "resource" | "used" | "capacity">;
@@ -48,6 +46,12 @@ export function measureHosts({hosted, hosts}: Pick<Design, "hosted" | "hosts">):
     );
     return usages.map((usage) => ({region, ...usage}));
   });
+}
+
+/** Returns the first pool whose VMs are larger than a region's new servers, or `undefined` if there is none. */
+export function findOversizedVm({hosted}: Pick<Design, "hosted">, hosts: RegionHosts): HostedVms | undefined {
+  const load = hosted.find(({region}) => region === hosts.region);
+  return hosts.kind === "servers" ? load?.vms.find((vm) => findOversizedVmResource(vm, hosts.size)) : undefined;
 }
 
 function measureRegion(load: HostedLoad, hosts: RegionHosts | undefined): Usage[] {
@@ -111,14 +115,17 @@ function compareTotals(load: HostedLoad, sizes: readonly IdenticalHostGroup[], e
 function measureServers(load: HostedLoad, servers: PurchasedServers): Usage[] {
   const {count, spares, withDrives, size} = servers;
   const {vms, objectTB, isObjectStorageExternal} = load;
-  const available = count - spares;
+  const available = Math.max(0, count - spares);
   const objectGB = isObjectStorageExternal || withDrives ? 0 : 1000 * objectTB;
   const required = vms.some((vm) => findOversizedVmResource(vm, size))
     ? Number.POSITIVE_INFINITY
-    : Math.max(packVmsCached(vms, size).hosts, countHostsForLoad(sumVmResource(vms, "diskGB") + objectGB, size.diskGB));
+    : Math.max(
+        countServers(vms, size, servers).hosts,
+        countHostsForLoad(sumVmResource(vms, "diskGB") + objectGB, size.diskGB)
+      );
 
   const totals = compareTotals(load, [{...size, hosts: available}], objectGB);
-  const members = countAntiAffinityHosts(load);
+  const members = countAntiAffinityServers(vms, servers);
   const amounts: Amounts[] = servers.isBareMetal
     ? [
         {
@@ -135,7 +142,8 @@ function measureServers(load: HostedLoad, servers: PurchasedServers): Usage[] {
 
   const objectCapacity = isObjectStorageExternal ? servers.objectTB : ((withDrives - spares) * size.drivesGB) / 1000;
   const objects = objectTB && !objectGB ? [compare("objectTB", objectTB, objectCapacity)] : [];
-  return [...markShortage(amounts, required <= available), ...objects];
+  const usages = [...markShortage(amounts, required <= available), ...objects];
+  return servers.isChosen ? usages.map((usage) => ({...usage, isChosen: true})) : usages;
 }
 
 /** Resources whose capacity the user did not enter are left out. Object storage uses the disk space that remains. */

@@ -96,6 +96,7 @@ export function judge(violations: Violations): Verdict {
   const {placement, limits, pools} = violations;
   if (placement.some(isBlockingPlacement) || exceedsHardLimit(violations) || pools.some(isBlockingPool))
     return "infeasible";
+  if (violations.hosts.some(({isChosen}) => isChosen)) return "infeasible";
 
   const exceedsSoftLimit = limits.some(
     (limit) => limit.code === "limit" && limit.isOver && limit.severity !== "policy"

@@ -50,6 +50,7 @@ type CoresAndMemory = Pick<HostResourceAmounts, "cores" | "memoryGiB">;
 interface PlaceableVms extends CoresAndMemory {
   readonly group: string | number | null;
   readonly count: number;
+  readonly perHost?: number | undefined;
 }
 
 /** Adds 1% at a time to `minHosts` until the VMs fit. Returns `undefined` if no number of hosts is enough. */
@@ -77,12 +78,18 @@ export interface HostCountLowerBound {
   readonly reason: HostCountLimitingFactor;
 }
 
-/** Counts the hosts that the VMs' combined resources require, without packing the VMs. */
+/**
+ * Counts the hosts that the VMs' combined resources require, without packing the VMs.
+ *
+ * @param antiAffinityHosts the hosts that other anti-affinity rules require, besides those of the VMs' groups
+ */
 export function computeHostCountLowerBound(
   vms: readonly IdenticalVmGroup[],
-  host: HostResourceAmounts
+  host: HostResourceAmounts,
+  antiAffinityHosts = 0
 ): HostCountLowerBound {
   const needs = countHostsByConstraint(vms, host);
+  needs["anti-affinity"] = Math.max(needs["anti-affinity"], antiAffinityHosts);
   const maxHosts = Math.max(...hostCountConstraints.map((reason) => needs[reason]));
   return {needs, reason: hostCountConstraints.find((candidate) => needs[candidate] === maxHosts) ?? "cpu"};
 }
@@ -136,13 +143,13 @@ function countHostsByConstraint(
 ): Record<HostCountLimitingFactor, number> {
   const load = {cores: 0, memoryGiB: 0, diskGB: 0, drivesGB: 0, iops: 0};
   const groupSizes = new Map<string, number>();
-  for (const {count, group, cores, memoryGiB, diskGB, drivesGB, iops} of vms) {
+  for (const {count, group, perHost = 1, cores, memoryGiB, diskGB, drivesGB, iops} of vms) {
     load.cores += count * cores;
     load.memoryGiB += count * memoryGiB;
     load.diskGB += count * diskGB;
     load.drivesGB += count * drivesGB;
     load.iops += count * iops;
-    if (group !== null) groupSizes.set(group, (groupSizes.get(group) ?? 0) + count);
+    if (group !== null) groupSizes.set(group, (groupSizes.get(group) ?? 0) + count / perHost);
   }
 
   const hostsFor = (size: keyof HostResourceAmounts) => countHostsForLoad(load[size], host[size]);
@@ -158,34 +165,31 @@ function countHostsByConstraint(
 export const sumVmResource = (vms: readonly IdenticalVmGroup[], size: keyof HostResourceAmounts): number =>
   vms.reduce((total, vm) => total + vm.count * vm[size], 0);
 
-/**
- * Returns the minimum number of hosts for the VMs' total load. It ignores fragmentation, so it is faster than packing.
- */
-export function computeMinHostCount(vms: readonly IdenticalVmGroup[], host: HostResourceAmounts): number {
-  return Math.max(...Object.values(countHostsByConstraint(vms, host)));
-}
-
 const MAX_RECENT_PACKINGS = 32;
 const packFromCached = memoizeByValue(packFrom, MAX_RECENT_PACKINGS);
 
 /**
  * Bin-packs VMs onto identical hosts and returns the host count. Recent results are cached, because different regions
  * and estimates often have the same VMs.
+ *
+ * @param minHosts the fewest hosts to try
  */
 export function packVmsCached(
   vms: readonly IdenticalVmGroup[],
-  host: HostResourceAmounts
+  host: HostResourceAmounts,
+  minHosts = 0
 ): Omit<VmPackingResult, "bins"> {
   // Disks are pooled across hosts, so they affect the packing only through the host count that it starts from.
   const {needs, reason} = computeHostCountLowerBound(vms, host);
-  const anonymous = vms.map(({count, group, cores, memoryGiB}) => ({
+  const anonymous = vms.map(({count, group, perHost, cores, memoryGiB}) => ({
     count,
+    perHost,
     cores,
     memoryGiB,
     group: group === null ? null : vms.findIndex((other) => other.group === group)
   }));
   const {hosts} =
-    packFromCached(Math.max(...Object.values(needs)), {cores: host.cores, memoryGiB: host.memoryGiB}, anonymous) ??
+    packFromCached(Math.max(minHosts, needs[reason]), {cores: host.cores, memoryGiB: host.memoryGiB}, anonymous) ??
     throwUnplaceable(vms);
   return {hosts, needs, reason, gaps: hosts - needs[reason]};
 }
@@ -195,6 +199,10 @@ export interface IdenticalVmGroup extends HostResourceAmounts {
   readonly id: string;
   readonly group: string | null;
   readonly count: number;
+  /** The most VMs of the `group` that can share a host. It is 1 by default. */
+  readonly perHost?: number;
+  /** Whether these are the nodes of a pool without a `group`, which new servers keep apart too. */
+  readonly isSpread?: boolean;
 }
 
 /** The resources that a host offers or a VM uses. Storage is pooled across hosts, so a VM's disk can span several. */
@@ -241,7 +249,8 @@ function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: Place
   );
   if (!(hosts >= 1 && maxCopies > 0)) return 0;
   if (vm.group === null) return maxCopies;
-  return machines.some((other) => other.vm.group === vm.group) ? 0 : 1;
+  const placed = machines.reduce((total, other) => total + (other.vm.group === vm.group ? other.perHost : 0), 0);
+  return Math.min(maxCopies, (vm.perHost ?? 1) - placed);
 }
 
 function isTooFull({cores, memoryGiB}: HostBin, vm: PlaceableVms): boolean {

@@ -2,10 +2,10 @@
 
 import {figure, type ModelValue, type Operand} from "../../common/engine/value.js";
 import {getManagementLayoutParameter} from "../../inputs/catalog/lookup.js";
-import type {ClusterContext} from "../base/context.js";
+import type {SettingsContext} from "../base/planner.js";
 
 /** Returns the number of zones that pools are spread over, or `undefined` if they need only survive a node failure. */
-export function getZonesToSurvive({scenario, catalog}: ClusterContext): ModelValue | undefined {
+export function getZonesToSurvive({scenario, catalog}: SettingsContext<"survive">): ModelValue | undefined {
   return scenario.survive === "zone" ? getManagementLayoutParameter("sites", catalog).likely : undefined;
 }
 

@@ -31,6 +31,7 @@ import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quot
 import {resolveDesign} from "../fleet/resolve-design.js";
 import type {UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {summarizeDesign} from "../fleet/size-fleet.js";
+import {sampleLaterBills} from "./later-bills.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
 export type {Plan, TraceablePlan};
@@ -57,7 +58,8 @@ export function buildTraceablePlan(
   const scenario = completeScenario(input, catalog);
 
   const resolved = resolveDesign(scenario, catalog, constraints);
-  const pricing = createPricingContext(scenario, catalog, constraints);
+  const forecast = lazy(() => sampleLaterBills(scenario, resolved.design, catalog));
+  const pricing = createPricingContext(scenario, catalog, constraints, forecast);
   const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
 
   const hosted = lazy(() => {

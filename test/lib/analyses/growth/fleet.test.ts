@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../../src/lib/analyses/growth/fleet.js";
 import {type ScenarioInput, scenarioFields} from "../../../../src/lib/inputs/scenario/fields.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../../src/lib/model/fleet/projection.js";
 import {catalog} from "../../../support/library.js";
 import {scenario} from "../../../support/scenarios.js";
 import {tries} from "../../../support/tries.js";

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
-import {subtractLeadTime} from "../../../../src/lib/analyses/growth/fleet.js";
 import {explainForecastValue, forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {addPurchaseNumber, listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
 import {catalog} from "../../../support/library.js";

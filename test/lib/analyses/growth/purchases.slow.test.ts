@@ -2,7 +2,6 @@ import {csvParse, rollup, sum} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
-import {subtractLeadTime} from "../../../../src/lib/analyses/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildHardwareAndCostForecast} from "../../../../src/lib/analyses/growth/hardware-outlook.js";
 import {listHardwareBoughtForGrowth} from "../../../../src/lib/analyses/growth/money.js";
@@ -11,6 +10,7 @@ import {explainPaymentsVsAmortizedCost} from "../../../../src/lib/analyses/growt
 import {formatNumber, formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {hardwareResourceNames} from "../../../../src/lib/model/base/bill.js";
+import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals, type Plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatForecastReport, formatPurchasesCsv} from "../../../../src/lib/outputs/growth.js";
 import {listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {withExplicitStartDate} from "../../../../src/lib/analyses/growth/fleet.js";
+import {withExplicitStartDate} from "../../../../src/lib/model/fleet/projection.js";
 import {catalog} from "../../../support/library.js";
 
 describe("setting a fixed forecast start date when a plan is saved", () => {

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
-import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../../src/lib/analyses/growth/fleet.js";
 import {getThreePointEstimate} from "../../../../src/lib/analyses/risk/distributions.js";
 import {simulateGrowthRisk} from "../../../../src/lib/analyses/risk/growth-risk.js";
 import {defaultSimulationSettings, listUncertainModelParameters} from "../../../../src/lib/analyses/risk/parameters.js";
 import {simulatePlanRisk} from "../../../../src/lib/analyses/risk/risk.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
+import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../../src/lib/model/fleet/projection.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalog} from "../../../support/library.js";
 import {onprem as priced} from "../../../support/priced.js";

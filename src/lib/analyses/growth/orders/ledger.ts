@@ -3,11 +3,11 @@
 
 import {max, sort} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
+import type {GrowthForecastInputs, MonthlyFleetSize, OrderDeadline} from "../../../model/fleet/projection.js";
+import {computeOrderDeadline} from "../../../model/fleet/projection.js";
 import {planInstalledNodes} from "../../../model/plan/existing-design.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {getFiscalPeriod} from "../fiscal-year.js";
-import type {GrowthForecastInputs, MonthlyFleetSize, OrderDeadline} from "../fleet.js";
-import {computeOrderDeadline} from "../fleet.js";
 import type {DesignedMonth} from "../monthly-hosts.js";
 import type {MonthlyServerAndCommitmentCost} from "../prepayments.js";
 import {listChargebackHoldings} from "./chargeback-vms.js";

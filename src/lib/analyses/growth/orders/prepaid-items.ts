@@ -2,7 +2,7 @@
 
 import {sum} from "d3-array";
 import {roundToCents} from "../../../common/engine/formula-compiler.js";
-import {formatNumber} from "../../../common/text/format.js";
+import {describeServerSize} from "../../../inputs/scenario/server-spec.js";
 import {getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import {listExpenses} from "../../../model/cost/bom-costs.js";
 import {serverCostCategories} from "../../../model/cost/pricing.js";
@@ -47,16 +47,15 @@ export function listAssetItems(
   return [...added, ...renewed];
 }
 
-function describeHardware({family, region}: ServerOrCloudCommitment, {provisioned}: Plan): Product {
+function describeHardware({family, region}: ServerOrCloudCommitment, {cost}: Plan): Product {
   if (family === "drives")
     return {kind: "drives", name: "Hard drives", specification: "One set per server", region, unit: "sets"};
 
-  const server = provisioned?.orders.find(({id}) => id === "host");
+  const server = cost?.hosts[0]?.specification;
   if (!server)
     return {kind: "server", name: "Host", specification: "Same as your existing hosts", region, unit: "hosts"};
 
-  const specification = `${formatNumber(server.cores)} cores, ${formatNumber(server.memoryGiB)} GiB RAM`;
-  return {kind: "server", name: "Server", specification, region, unit: "servers"};
+  return {kind: "server", name: "Server", specification: describeServerSize(server), region, unit: "servers"};
 }
 
 /** Fleet regions that share a cloud region also share its commitments, which are then listed under the cloud region. */

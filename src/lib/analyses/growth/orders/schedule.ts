@@ -1,7 +1,7 @@
 // Reads the order ledger: what to show in the schedule, which months buy something, and how long each purchase lasts.
 
-import type {GrowthForecastInputs, OrderDeadline} from "../fleet.js";
-import {computeOrderDeadline} from "../fleet.js";
+import type {GrowthForecastInputs, OrderDeadline} from "../../../model/fleet/projection.js";
+import {computeOrderDeadline} from "../../../model/fleet/projection.js";
 import type {GrowthForecastMonth} from "../forecast-month.js";
 import {countMonthsCoveredByOrder} from "../monthly-hosts.js";
 import type {OrderItem, OrderItemKind} from "./item.js";

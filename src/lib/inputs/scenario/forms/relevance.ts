@@ -41,11 +41,20 @@ const rules: readonly RelevanceRule[] = [
     reason: "Applies only to managed control planes."
   },
   {
-    keys: ["hosts", "bareMetal", "serverSize", "ownHosts", "free"],
+    keys: ["hosts", "bareMetal", "server", "serverCount", "serverSize", "ownHosts", "free"],
     applies: ({priceBook}) => priceBook === "onprem",
     reason: "Applies only on-premises."
   },
-  {keys: ["bareMetal", "serverSize"], applies: ({hosts}) => hosts === "new", reason: "Applies only to new servers."},
+  {
+    keys: ["bareMetal", "server", "serverCount", "serverSize"],
+    applies: ({hosts}) => hosts === "new",
+    reason: "Applies only to new servers."
+  },
+  {
+    keys: ["serverSize"],
+    applies: ({serverSize, server}) => serverSize !== "auto" && !server.length,
+    reason: "The Server setting replaces it."
+  },
   {
     keys: ["matchRegionCount"],
     applies: ({layout, regions}) => layout === "multi" && regions.length > 1,

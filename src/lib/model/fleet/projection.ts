@@ -1,6 +1,13 @@
 // Resolves a scenario's growth settings, and projects the fleet's size and order deadlines for each month.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import {
+  addDays,
+  addMonths,
+  countDaysBetweenIsoDates,
+  countMonthsUntil,
+  getFirstDayOfNextMonth
+} from "../../common/text/date-arithmetic.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ClusterProfile, FleetSizeMilestone} from "../../inputs/scenario/field-kinds.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
@@ -8,9 +15,8 @@ import {DEFAULT_GROWTH_PERCENT, type GrowthFieldKey} from "../../inputs/scenario
 import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
 import {indexProfileGrowth} from "../../inputs/scenario/profile-growth.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
-import {scaleClusterProfiles} from "../../model/base/region-loads.js";
-import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
-import {addDays, addMonths, countDaysBetweenIsoDates, countMonthsUntil, getFirstDayOfNextMonth} from "./dates.js";
+import {scaleClusterProfiles} from "../base/region-loads.js";
+import {scaleScenarioToClusterCount} from "../placement/placement.js";
 
 /**
  * A scenario's growth settings, normalized to one growth mode and rate with all defaults filled in. `step` is the

@@ -1,0 +1,119 @@
+// Lists the servers that a plan can buy, and looks up their size and price. A model's ID is either a configuration of
+// parts, such as "32x512:7.68TB", or a complete server in the price book, such as "one-socket".
+
+import {cross} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
+import {createValueCitingScenarioField, figure, type ModelValue} from "../../common/engine/value.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {
+  formatServerSpec,
+  getServerSpec,
+  isCompleteServerSize,
+  parseServerSpec,
+  type ServerSize
+} from "../../inputs/scenario/server-spec.js";
+import {getLikelyCostParameter, type PricingContext, type RateContext, userSuppliedPriceCitation} from "./pricing.js";
+
+/** The parts that Headroom combines. They are common CPU sizes, balanced sets of memory modules and pairs of SSDs. */
+export const standardServerParts: Readonly<Record<keyof ServerSize, readonly number[]>> = {
+  cores: [16, 24, 32, 48, 64, 96, 128],
+  memoryGiB: [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536],
+  diskTB: [1.92, 3.84, 7.68, 15.36, 23.04, 30.72, 46.08, 61.44]
+};
+
+/** The price book's server model for each choice of the Server size setting, from smallest to largest. */
+export const serverModelIdBySizeSetting: Readonly<Record<Exclude<Scenario["serverSize"], "auto">, string>> = {
+  "16-cores": "16-cores",
+  "32-cores": "32-cores",
+  "64-cores": "one-socket",
+  "96-cores": "",
+  "128-cores": "two-sockets"
+};
+
+/** The names of the cost parameters that differ between server models. All other cost parameters are shared. */
+const perModelParameters = ["server-usd", "cores", "memory-gib", "disk-tb"];
+
+export const getServerModelId = ({cores, memoryGiB, diskTB}: ServerSize): string =>
+  formatServerSpec({cores, memoryGiB, diskTB});
+
+/** Returns the parts of a configured model, or `undefined` for a complete server in the price book. */
+export const findConfiguration = memoize((model: string): ServerSize | undefined => {
+  const spec = parseServerSpec(model);
+  return "problem" in spec || !isCompleteServerSize(spec) ? undefined : spec;
+});
+
+/** Returns the name and price that the user entered for a model. Both are `undefined` for any other model. */
+export function findQuote(
+  model: string,
+  {scenario}: RateContext
+): {name?: string | undefined; usd?: number | undefined} {
+  const spec = getServerSpec(scenario.server);
+  return isCompleteServerSize(spec) && getServerModelId(spec) === model ? spec : {};
+}
+
+/** Returns a cost parameter for a server model. The price book's default model is "". */
+export function getServerModelCostParameter(name: string, model: string, pricing: RateContext): ModelValue {
+  if (!perModelParameters.includes(name)) return getLikelyCostParameter(`onprem/${name}`, pricing);
+  const size = findConfiguration(model);
+  if (!size) return getLikelyCostParameter(model ? `onprem/${model}/${name}` : `onprem/${name}`, pricing);
+
+  if (name === "cores") return createValueCitingScenarioField("server", "Cores per server", "cores", size.cores);
+  if (name === "memory-gib") return createValueCitingScenarioField("server", "RAM per server", "GiB", size.memoryGiB);
+  if (name === "disk-tb") return createValueCitingScenarioField("server", "Raw SSD per server", "TB", size.diskTB);
+
+  const {usd} = findQuote(model, pricing);
+  return usd === undefined
+    ? priceParts(model, pricing)
+    : createValueCitingScenarioField("server", "Quoted server price", "USD", usd);
+}
+
+function priceParts(model: string, pricing: RateContext): ModelValue {
+  const amount = (name: string) => getServerModelCostParameter(name, model, pricing);
+  const rate = (name: string) => getLikelyCostParameter(`onprem/parts/${name}`, pricing);
+  const processors = figure("CPU price per server", "USD")`
+    {cores}${amount("cores")} × {USD per core}${rate("usd-per-core")}
+    + (ceil({cores} / {cores per socket}${rate("cores-per-socket")}) − 1) × {USD per extra socket}${rate("socket-usd")}`;
+  return figure("Server price", "USD")`
+    {chassis}${rate("chassis-usd")} + {CPU}${processors} + {GiB}${amount("memory-gib")} × {USD per GiB}${rate("usd-per-gib")}
+    + {TB}${amount("disk-tb")} × {USD per TB}${rate("usd-per-tb")}`;
+}
+
+/** Returns the ID of the row that a model's price cites, without its "onprem/" prefix. */
+export const getServerPriceId = (model: string): string =>
+  findConfiguration(model) ? "parts/chassis-usd" : model ? `${model}/server-usd` : "server-usd";
+
+/** Returns whether the user replaced a parameter, in the scenario or in a custom price book. */
+export const isUserSupplied = (id: string, {book, scenario}: RateContext): boolean =>
+  Object.hasOwn(scenario.prices, id) ||
+  book.host.some((row) => row.id === id && row.source === userSuppliedPriceCitation.source);
+
+const isCustomized = (model: string, pricing: RateContext): boolean =>
+  perModelParameters.some((name) => isUserSupplied(model ? `onprem/${model}/${name}` : `onprem/${name}`, pricing));
+
+/** Lists the complete servers in the price book. If the user changed the default server, that is the only one. */
+export function listPriceBookServers(pricing: RateContext): readonly string[] {
+  if (isCustomized("", pricing)) return [""];
+  const prices = pricing.book.host.filter(({id}) => id.endsWith("/server-usd"));
+  return prices.map(({id}) => id.split("/").slice(1, -1).join());
+}
+
+/** Lists the models that match the user's choice, or returns `undefined` if the user made none. */
+export function listChosenServerModels(pricing: PricingContext): readonly string[] | undefined {
+  const {server, serverSize} = pricing.scenario;
+  if (server.length) return listConfigurations(server.join());
+  return serverSize === "auto" || isCustomized("", pricing) ? undefined : [serverModelIdBySizeSetting[serverSize]];
+}
+
+/** Lists the models to choose from automatically. A price that the user entered for a complete server is a quote. */
+export function listAutomaticServerModels(pricing: RateContext): readonly string[] {
+  const servers = listPriceBookServers(pricing);
+  return servers.some((model) => isCustomized(model, pricing)) ? servers : listConfigurations("");
+}
+
+const listConfigurations = memoize((chosen: string): readonly string[] => {
+  const spec = getServerSpec([chosen]);
+  const options = (part: keyof ServerSize) => (spec[part] ? [spec[part]] : standardServerParts[part]);
+  return cross(options("cores"), options("memoryGiB")).flatMap(([cores, memoryGiB]) =>
+    options("diskTB").map((diskTB) => getServerModelId({cores, memoryGiB, diskTB}))
+  );
+});

@@ -1,0 +1,78 @@
+// Compares the automatic server with every other configuration, over the whole forecast.
+
+import {cross, groups, max, sort, sum} from "d3-array";
+import fc from "fast-check";
+import {expect, test} from "vitest";
+import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import type {ServerSize} from "../../src/lib/inputs/scenario/server-spec.js";
+import {getServerModelId, standardServerParts} from "../../src/lib/model/cost/server-models.js";
+import type {HostedLoad, PurchasedServers} from "../../src/lib/model/design/hosts.js";
+import {findOversizedVmResource, sumVmResource} from "../../src/lib/model/nodes/bin-packing.js";
+import {countServers} from "../../src/lib/model/nodes/server-packing.js";
+import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
+
+const FLEETS = Number(process.env.FLEETS ?? 40);
+/** Every configuration is ranked by its purchase price, and this many of the cheapest are forecast in full. */
+const FINALISTS = 6;
+
+const growths: ScenarioInput[] = [{}, {clustersPercent: 0}, {clustersPercent: 50}, {horizon: 60}, {survive: "zone"}];
+const providers = ["nutanix", "vsphere", "metal3"] as const;
+
+const scenarios = fc
+  .sample(
+    realisticFleet.filter(({clusters}) => clusters <= 3_000),
+    {numRuns: FLEETS, seed: 92}
+  )
+  .map(
+    (fleet, index): ScenarioInput => ({
+      ...toScenario(fleet),
+      ...growths[index % growths.length],
+      provider: providers[index % providers.length],
+      hosts: "new"
+    })
+  );
+
+const configurations = cross(standardServerParts.cores, standardServerParts.memoryGiB).flatMap(([cores, memoryGiB]) =>
+  standardServerParts.diskTB.map((diskTB): ServerSize => ({cores, memoryGiB, diskTB}))
+);
+
+const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), "2026-12-29");
+
+/** Prices the servers and drives that carry the VMs of every month, with the rates in data/prices/onprem.csv. */
+function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {months, growth}: GrowthForecast): number {
+  const [controllerCores, controllerGiB] = growth.scenario.provider === "nutanix" ? [6, 32] : [0, 0];
+  const host = {
+    cores: cores - 2 - controllerCores,
+    memoryGiB: memoryGiB - 8 - controllerGiB,
+    diskGB: diskTB * 350,
+    drivesGB: 0,
+    iops: 100_000
+  };
+  const usd = 4_000 + 85 * cores + (cores > 64 ? 7_900 : 0) + 16 * memoryGiB + 150 * diskTB;
+
+  const rules = months[0]?.design.hosts[0] as PurchasedServers;
+  const loads = months.filter(({change}, month) => change || !month).flatMap(({design}) => design.hosted);
+  if (loads.some(({vms}) => vms.some((vm) => findOversizedVmResource(vm, host)))) return Number.POSITIVE_INFINITY;
+
+  const priceRegion = (inRegion: readonly HostedLoad[]) => {
+    const servers = 1 + Number(max(inRegion, ({vms}) => countServers(vms, host, rules).hosts));
+    const allOnSsd = max(inRegion, ({vms, objectTB}) => sumVmResource(vms, "diskGB") + 1_000 * objectTB) ?? 0;
+    const withoutDrives = Math.max(servers, 1 + Math.ceil(allOnSsd / host.diskGB));
+    return Math.min(withoutDrives * usd, servers * usd + 3 * 9_012);
+  };
+  return sum(groups(loads, ({region}) => region), ([, inRegion]) => priceRegion(inRegion));
+}
+
+test.each(scenarios)("the automatic server is within 5% of the lowest TCO: %j", (input) => {
+  const automatic = forecast(input);
+  const ranked = sort(
+    configurations.map((size) => ({server: [getServerModelId(size)], usd: estimatePurchases(size, automatic)})),
+    ({usd}) => usd
+  );
+  const finalists = ranked.slice(0, FINALISTS).map(({server}) => ({server, tco: Number(forecast({...input, server}).money?.tco)}));
+  const [best] = sort(finalists, ({tco}) => tco);
+
+  const chosen = automatic.months[0]?.plan.cost?.hosts[0]?.server;
+  expect(Number(automatic.money?.tco) / Number(best?.tco), `${chosen} instead of ${best?.server}`).toBeLessThan(1.05);
+});
