@@ -5,7 +5,7 @@ import {max, min} from "d3-array";
 import {type ActionPlanStep, formatActionDeadline} from "../lib/analyses/growth/actions.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {type Currency, convertDollarAmountsInText} from "../lib/common/text/currency.js";
-import {formatForecastDate, formatShortMonth} from "../lib/common/text/date-arithmetic.js";
+import {formatForecastDate, formatShortMonth} from "../lib/model/base/forecast-dates.js";
 import {formatCount, formatNumber, splitSentences} from "../lib/common/text/format.js";
 import {toSentenceCase} from "../lib/common/text/sentence-case.js";
 import {renderChart} from "./chart.js";

@@ -2,7 +2,7 @@
 
 import {html} from "htl";
 import {formatResourceHeadroomRow, type ResourceHeadroomRow} from "../lib/analyses/growth/capacity-table.js";
-import {formatForecastDate} from "../lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../lib/model/base/forecast-dates.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 

@@ -2,7 +2,7 @@
 
 import {median, pairs, sum} from "d3-array";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
-import {addMonths} from "../lib/common/text/date-arithmetic.js";
+import {addMonths} from "../lib/model/base/forecast-dates.js";
 import {formatLongDate} from "../lib/common/text/dates.js";
 import {roundToThreeDigits} from "../lib/common/text/format.js";
 import {getRowById} from "../lib/inputs/catalog/lookup.js";

@@ -17,7 +17,7 @@ import {
   countMonthsUntil,
   formatForecastDate,
   getFirstDayOfNextMonth
-} from "../lib/common/text/date-arithmetic.js";
+} from "../lib/model/base/forecast-dates.js";
 import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";

@@ -3,7 +3,7 @@ import {randomLcg, randomNormal} from "d3-random";
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../src/cli/arguments.js";
 import {runCliCommand} from "../../src/cli/run.js";
-import {addDays} from "../../src/lib/common/text/date-arithmetic.js";
+import {addDays} from "../../src/lib/model/base/forecast-dates.js";
 import {describeChangesBetweenSnapshots} from "../../src/operations/changes.js";
 import {parseClusterSnapshot} from "../../src/operations/health-check/snapshot.js";
 import {fitMetricTrendsToSnapshots} from "../../src/operations/observed-growth.js";

@@ -2,7 +2,7 @@
 
 import {roundAnnualCosts} from "../../lib/analyses/growth/annual-cost.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";

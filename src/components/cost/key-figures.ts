@@ -5,7 +5,7 @@ import type {BomCostColumnKey} from "../../lib/analyses/bom/bom.js";
 import {sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";

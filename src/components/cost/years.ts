@@ -11,7 +11,7 @@ import {
   type YearlyCostsByTcoComponent
 } from "../../lib/analyses/growth/annual-cost.js";
 import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el} from "../dom.js";

@@ -3,7 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import {max, range, sort} from "d3-array";
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
-import {formatForecastDate, formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
+import {formatForecastDate, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatNumber, formatPercent} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";

@@ -1,7 +1,7 @@
 // Renders the table of all limits. Today's figures update immediately, and the two forecast columns come from a worker.
 
 import type {LimitCrossingDates, LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
-import {formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatPercent, formatToAboutThreeDigits, upperFirst} from "../../lib/common/text/format.js";
 import {capacityLimitSeverityLabels} from "../../lib/inputs/catalog/vocabulary.js";
 import type {EvaluatedCapacityLimit} from "../../lib/model/base/limits.js";

@@ -4,7 +4,7 @@ import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-fo
 import type {OrderItem} from "../../lib/analyses/growth/orders/item.js";
 import {sumScheduleByYear} from "../../lib/analyses/growth/orders/totals.js";
 import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatShortMonth, isDueWithinOneMonth} from "../../lib/common/text/date-arithmetic.js";
+import {formatShortMonth, isDueWithinOneMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {
   formatScheduleCsv,

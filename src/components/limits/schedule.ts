@@ -2,7 +2,7 @@
 
 import type {LimitUtilizationForecast, MonthlyLimitUtilization} from "../../lib/analyses/growth/limits-forecast.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
 import {renderRemainingCapacityTable} from "../headroom-table.js";
 import {openFieldEditor} from "../page-scenario.js";

@@ -4,7 +4,7 @@ import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js"
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
 import {summarizeSelectedPlan} from "../../lib/analyses/compare/memo.js";
 import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";

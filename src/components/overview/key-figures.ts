@@ -4,7 +4,7 @@ import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js"
 import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {countMonthsUntil, formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
+import {countMonthsUntil, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";

@@ -2,7 +2,7 @@
 
 import {formatResourceHeadroomRow} from "../../lib/analyses/growth/capacity-table.js";
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
-import {formatShortMonth} from "../../lib/common/text/date-arithmetic.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatPercent} from "../../lib/common/text/format.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderInlineStackedBar} from "../meter.js";

@@ -2,7 +2,7 @@
 
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
-import {formatForecastDate} from "../../lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {type Plan, plan} from "../../lib/model/plan/plan.js";
 import {createSegmentedControl, el} from "../dom.js";
 import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";

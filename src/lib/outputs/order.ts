@@ -17,7 +17,7 @@ import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
-import {addDays, addMonths, formatForecastDate} from "../common/text/date-arithmetic.js";
+import {addDays, addMonths, formatForecastDate} from "../model/base/forecast-dates.js";
 import {type MessageParams, renderMessage} from "../common/text/message-template.js";
 import {getRowById} from "../inputs/catalog/lookup.js";
 import type {PriceBook} from "../inputs/catalog/price-books.js";

@@ -22,7 +22,7 @@ import {
   getDisplayCurrency,
   USD
 } from "../common/text/currency.js";
-import {formatForecastDate} from "../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../model/base/forecast-dates.js";
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import {getLimitSubjectDisplayName, type LimitSeverity} from "../inputs/catalog/vocabulary.js";

@@ -4,7 +4,7 @@ import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
-import {addMonths} from "../../../src/lib/common/text/date-arithmetic.js";
+import {addMonths} from "../../../src/lib/model/base/forecast-dates.js";
 import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
 import {initialExampleScenario} from "../../../src/lib/inputs/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../src/lib/inputs/scenario/scenario.js";

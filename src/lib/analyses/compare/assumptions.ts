@@ -1,6 +1,6 @@
 // Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed.
 
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {
   formatCount,
   formatNumber,

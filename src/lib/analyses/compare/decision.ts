@@ -1,7 +1,7 @@
 // Writes the parts of a decision memo that call for action: what to approve, and how to add failover capacity.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
-import {addMonths, formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {addMonths, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatUsdDelta, lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";

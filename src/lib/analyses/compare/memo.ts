@@ -4,7 +4,7 @@
 import {least, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {type Currency, formatCurrencyAmount, getDisplayCurrency} from "../../common/text/currency.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatNumber, formatPercent, formatQuantity, lowerFirst, splitSentences} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";

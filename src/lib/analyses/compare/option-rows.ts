@@ -1,7 +1,7 @@
 // Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import type {Currency} from "../../common/text/currency.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatPercent, upperFirst} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";

@@ -1,7 +1,7 @@
 // Turns a forecast's orders and shortages into the action plan, which says what to order or change and by when.
 
 import {ascending, least, max} from "d3-array";
-import {formatForecastDate, isDueWithinOneMonth} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";

@@ -3,7 +3,7 @@
 
 import {greatest, sort} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatCount, formatQuantity} from "../../common/text/format.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";

@@ -2,7 +2,7 @@
 
 import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";

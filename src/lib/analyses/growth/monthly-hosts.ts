@@ -3,7 +3,7 @@
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
-import {isDueWithinOneMonth} from "../../common/text/date-arithmetic.js";
+import {isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import type {Design} from "../../model/design/design.js";
 import type {RegionHosts} from "../../model/design/hosts.js";

@@ -1,7 +1,7 @@
 // Groups a forecast's payments by fiscal year.
 
 import {group, sum} from "d3-array";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatMonthAndYear} from "../../common/text/dates.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";

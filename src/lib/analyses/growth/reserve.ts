@@ -1,7 +1,7 @@
 // Describes the hardware to reserve or order now, for pages and files that also show what is required today.
 
 import {greatest, sum} from "d3-array";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {roundUpQuantity} from "../../model/cost/disk-size.js";
 import {sumReservedCapacity} from "../../model/evaluation/host-usage.js";

@@ -2,7 +2,7 @@
 
 import {group} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatList} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";

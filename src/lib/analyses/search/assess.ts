@@ -5,7 +5,7 @@ import {max} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {lowerFirst, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";

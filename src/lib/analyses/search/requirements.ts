@@ -2,7 +2,7 @@
 
 import {greatest} from "d3-array";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
-import {formatForecastDate} from "../../common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatCount, formatNumber, formatUsd} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";

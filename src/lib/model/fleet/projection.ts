@@ -7,7 +7,7 @@ import {
   countDaysBetweenIsoDates,
   countMonthsUntil,
   getFirstDayOfNextMonth
-} from "../../common/text/date-arithmetic.js";
+} from "../base/forecast-dates.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ClusterProfile, FleetSizeMilestone} from "../../inputs/scenario/field-kinds.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";

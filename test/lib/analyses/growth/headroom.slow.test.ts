@@ -9,7 +9,7 @@ import {
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
 import {getRunway} from "../../../../src/lib/analyses/growth/runway.js";
-import {addMonths} from "../../../../src/lib/common/text/date-arithmetic.js";
+import {addMonths} from "../../../../src/lib/model/base/forecast-dates.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";

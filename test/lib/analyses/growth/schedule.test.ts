@@ -8,7 +8,7 @@ import {getFiscalPeriod} from "../../../../src/lib/analyses/growth/fiscal-year.j
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {OrderItem} from "../../../../src/lib/analyses/growth/orders/item.js";
 import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/schedule.js";
-import {formatForecastDate} from "../../../../src/lib/common/text/date-arithmetic.js";
+import {formatForecastDate} from "../../../../src/lib/model/base/forecast-dates.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";

@@ -1,7 +1,7 @@
 // Adds, compares and formats the ISO dates of a forecast. All dates are in UTC.
 
-import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import {formatLongDate, formatMonthAndYear} from "./dates.js";
+import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import {formatLongDate, formatMonthAndYear} from "../../common/text/dates.js";
 
 const DAY_MS = 86_400_000;
 
