@@ -178,13 +178,9 @@ describe("managed service pricing", () => {
 describe("license pricing", () => {
   test("charges per vCPU or per core, for the fleet or the management plane", () => {
     // GKE Enterprise costs $0.00822 per vCPU-hour. 5,100 of the 6,000 machines are workers with 8 vCPU.
-    expect(priced({...large, licences: {fleetVcpu: 0.00822 * 8_760}}).usd(/^licences/)).toBeCloseTo(
-      5_100 * 8 * 0.00822 * 730,
-      1
-    );
-    expect(priced({...large, machineSizes: {workerVcpu: 16}, licences: {fleetCore: 120}}).usd(/^licences/)).toBe(
-      5_100 * 8 * 10
-    );
+    const workloadUsd = (input: ScenarioInput) => priced({...large, ...input}).cost.workloadLicenses?.month.plan;
+    expect(workloadUsd({licences: {fleetVcpu: 0.00822 * 8_760}})).toBeCloseTo(5_100 * 8 * 0.00822 * 730, 1);
+    expect(workloadUsd({machineSizes: {workerVcpu: 16}, licences: {fleetCore: 120}})).toBe(5_100 * 8 * 10);
     // The plan has three m6a.xlarge and five m6a.2xlarge instances, as in docs/model.md.
     const nkp = {clusters: 300, machines: 6_000, priceBook: "aws"} as const;
     expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(3 * 4 + 5 * 8);
@@ -200,7 +196,8 @@ describe("license pricing", () => {
     ["a price for new hosts", {...vmware, hosts: "new"}, false],
     ["a price of 0", {prices: {"onprem/licence-usd-per-core": 0}}, false],
     ["a price in a book of one's own", {}, false, customBook],
-    ["a price for the fleet", {licences: {fleetCore: 100}}, false],
+    ["a price for the workload clusters only", {licences: {fleetCore: 100}}, true],
+    ["a price for the management plane", {licences: {managementCore: 100}}, false],
     ["a sum", {ownCosts: {licences: 2_000}}, false]
   ])("reports licenses as excluded only if no price applies (user entered %s)", (_, input, isMissing, book) => {
     const {planned, cost} = priced({...vsphere, ...input}, book);

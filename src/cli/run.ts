@@ -1,11 +1,13 @@
 // Dispatches a parsed command to its handler, and implements the plan, explain, compare and risk commands.
 
 import {buildBom} from "../lib/analyses/bom/bom.js";
+import {listPurchases} from "../lib/analyses/bom/purchases.js";
 import {comparePlansOnAllMetrics, type NamedPlanToCompare} from "../lib/analyses/compare/compare.js";
 import {toPlanV2} from "../lib/analyses/explain/released-plan.js";
 import {buildExportedGrowthForecast} from "../lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../lib/analyses/growth/money.js";
+import {getOrder} from "../lib/analyses/growth/orders/schedule.js";
 import {explainPlanValueInAnyLayout} from "../lib/analyses/layout/explain.js";
 import {listSimulationOutcomes} from "../lib/analyses/queries/protocol.js";
 import {forecastGrowthWithP90Budget} from "../lib/analyses/risk/budget.js";
@@ -116,8 +118,9 @@ function formatPlanOutput(
       simulateCostPercentiles(planned, catalog)
     );
   if (format === "bom") {
-    const addedPurchase = findExtraHostPurchase(planned, forecastGrowth(input, catalog, today).money);
-    return formatBomAsCsv(buildBom(planned, {addedPurchase}));
+    const forecast = forecastGrowth(input, catalog, today);
+    const bom = buildBom(planned, {addedPurchase: findExtraHostPurchase(planned, forecast.money)});
+    return formatBomAsCsv(bom, listPurchases(planned, catalog, getOrder(forecast, 0)));
   }
   if (format === "storage" || format === "network") {
     const plans = listPlansToExport(planned, forecastGrowth(input, catalog, today));

@@ -24,7 +24,6 @@ import {formatCount, formatNumber} from "../lib/common/text/format.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
 import {describeServersToOrder} from "../lib/notices/headline.js";
-import {formatBomAsCsv} from "../lib/outputs/bom.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
 import {
   createButton,
@@ -93,12 +92,15 @@ export function createBomExportButton(
  * the growth forecast in order to list that cost.
  */
 export async function downloadBomCsv(live: PlanRenderContext): Promise<void> {
-  const added = mayPrepurchaseHardwareForGrowth(live)
-    ? (await requestGrowthForecastForExport(live.input)).addedPurchase
-    : undefined;
+  const [{listPurchases}, {formatBomAsCsv}, forecast] = await Promise.all([
+    import("../lib/analyses/bom/purchases.js"),
+    import("../lib/outputs/bom.js"),
+    mayPrepurchaseHardwareForGrowth(live) ? requestGrowthForecastForExport(live.input) : undefined
+  ]);
+  const bom = buildBomInCurrency(live, live.currency, forecast?.addedPurchase);
   downloadFile(
     formatDownloadFileName("bom", live.plan.scenario, "csv"),
-    formatBomAsCsv(buildBomInCurrency(live, live.currency, added)),
+    formatBomAsCsv(bom, listPurchases(live.plan, live.catalog, forecast?.firstOrder)),
     "text/csv"
   );
 }

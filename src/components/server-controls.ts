@@ -1,9 +1,13 @@
 // Renders the controls above the BOM that choose the on-premises hardware.
 
+import type {HardwarePurchase} from "../lib/analyses/bom/purchases.js";
+import {formatUsdInCurrency} from "../lib/common/text/currency.js";
+import {formatNumber} from "../lib/common/text/format.js";
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
 import {serverModelIdBySizeSetting} from "../lib/model/cost/servers.js";
-import {createSegmentedControl, el} from "./dom.js";
+import {createSegmentedControl, type ElementChild, el} from "./dom.js";
 import {changeScenario} from "./page-scenario.js";
+import type {PlanRenderContext} from "./state/live-plan.js";
 
 const hardwareLabels = {existing: "Existing hosts", new: "New servers", "bare-metal": "Bare metal"} as const;
 
@@ -37,4 +41,17 @@ export function renderOnPremisesHardwareInputs({priceBook, hosts, bareMetal, ser
     el("span", "actions", el("small", "", "Hardware"), hardware),
     hosts === "new" && el("span", "actions", el("small", "", "Cores per server"), size)
   );
+}
+
+/** Renders the "Quantity × specification" cell of a region's servers. */
+export function renderServerQuantityCell(
+  {quantity, specification}: HardwarePurchase,
+  _: PlanRenderContext
+): ElementChild {
+  return `${formatNumber(quantity)} × ${specification}`;
+}
+
+/** Renders the "Unit price" cell of a region's servers. */
+export function renderServerUnitPriceCell({unitPrice}: HardwarePurchase, {currency}: PlanRenderContext): ElementChild {
+  return formatUsdInCurrency(unitPrice, currency);
 }

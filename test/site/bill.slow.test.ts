@@ -134,21 +134,49 @@ describe("BOM page downloads", () => {
 
   test("the servers to order, including those for growth, add up to the upfront cost", async () => {
     const {page} = await visit("pages/bill?clusters=2400&provider=metal3&centraliseMetrics=true&to=6000");
-    await page.locator("#servers").getByText("Server for growth").waitFor();
+    await page
+      .locator("#servers")
+      .getByText(/for growth/)
+      .first()
+      .waitFor();
     await page
       .locator("#lines")
       .getByRole("rowheader", {name: /for growth/})
       .waitFor();
     const readUpfront = async (selector: string) =>
       (await tableRows(page.locator(selector))).map((row) => toNumber(row.Upfront));
-    const upfront = sum(await readUpfront("#servers table"));
+    const costs = (await tableRows(page.locator("#servers table"))).map((row) => String(row.Cost));
+    const upfront = sum(costs, (cost) => (cost.endsWith("upfront") ? Number(cost.replace(/\D/g, "")) : 0));
+    expect(await page.locator("h1").innerText()).toMatch(`servers for $${upfront.toLocaleString("en-US")}`);
 
     expect(upfront).toBeGreaterThan(0);
     expectRoundedSum(await readUpfront("#lines table"), upfront);
 
     await page.getByRole("button", {name: /^Reserve now/}).click();
-    await page.getByRole("heading", {level: 1, name: /^Reserve now/}).waitFor();
+    await page
+      .locator(".lead")
+      .getByText(/Reserve now/)
+      .waitFor();
     expectRoundedSum(await readUpfront("#lines table"), upfront);
+  });
+
+  test("a price for the workload clusters' licenses is totaled separately", async () => {
+    const {page, problems} = await visit("pages/bill?clusters=250&machines=5000&hosts=new&edition=ultimate");
+    const price = page.getByLabel("NKP Ultimate license, workload clusters");
+    await price.fill("many");
+    await price.press("Enter");
+    await page
+      .locator("#servers")
+      .getByRole("alert")
+      .getByText(/workload clusters/)
+      .waitFor();
+
+    // 4,250 workers with 4 cores each, at $120 per year
+    await price.fill("120");
+    await price.press("Enter");
+    await page.locator(".lead").getByText("Excludes $170,000/month in workload cluster licenses").waitFor();
+    await page.locator("#servers").getByText("$170,000/month").waitFor();
+    expect(problems).toEqual([]);
   });
 
   test("the workbook and the request for quote download as Excel files", async () => {

@@ -1,5 +1,6 @@
 // Renders the BOM page's export button and the menu of its other files. The code for those files is loaded on demand.
 
+import {listPurchases} from "../../lib/analyses/bom/purchases.js";
 import type {P10P50P90} from "../../lib/analyses/risk/summary.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
@@ -36,7 +37,7 @@ async function exportReservedBom(live: PlanRenderContext): Promise<void> {
   const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
   downloadFile(
     formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"),
-    formatBomAsCsv({...bom, scope}),
+    formatBomAsCsv({...bom, scope}, listPurchases(reserved.plan, reserved.catalog, forecast.firstOrder)),
     "text/csv"
   );
 }
@@ -64,7 +65,7 @@ export function createBomDownloadMenu(): HTMLElement {
 type OrderArguments = Parameters<typeof import("../../lib/outputs/order.js").buildPurchaseOrderRows>;
 
 /** Loads the item descriptions and computes the growth forecast, which are the arguments for building an order list. */
-export async function loadPurchaseOrderExportArgs(plan: Plan, catalog: Catalog): Promise<OrderArguments> {
+async function loadPurchaseOrderExportArgs(plan: Plan, catalog: Catalog): Promise<OrderArguments> {
   const {forecastGrowth} = await import("../../lib/analyses/growth/forecast.js");
   const texts = await loadPurchaseOrderDescriptions();
   return [plan, catalog, texts, forecastGrowth(plan.scenario, catalog, getTodayIsoDate())];

@@ -1,13 +1,15 @@
 // Renders the BOM page's heading and lead paragraph, which state the totals of the table below them.
 
+import {sum} from "d3-array";
 import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
-import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
-import {formatCount, formatNumber, lowerFirst} from "../../lib/common/text/format.js";
-import {getPlanHardwareTotals} from "../../lib/model/plan/plan.js";
+import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
+import {listDisplayedPurchases, type PurchaseTableState} from "./purchases.js";
 import type {DisplayedBom} from "./selection.js";
 
 /**
@@ -18,11 +20,22 @@ export function dimIfGrowthBomIsStale(element: HTMLElement, {scope, isCurrent}: 
   return scope === "reserve" ? dimElementWhenStale(element, isCurrent) : element;
 }
 
-export function renderBomHeading(shown: DisplayedBom): HTMLElement {
-  const {lines} = buildCurrentAndBaselineBoms(shown.view).bom;
+/** Renders the servers to buy and their price, or else the totals of the displayed BOM. */
+export function renderBomHeading(shown: DisplayedBom, today: PurchaseTableState): HTMLElement {
+  const {live, forecast} = today;
+  if (!live.plan.cost?.hosts.length) return dimIfGrowthBomIsStale(el("span", "", describeTotals(shown)), shown);
+
+  const purchases = listDisplayedPurchases(today);
+  const servers = sum(purchases, ({kind, quantity}) => (kind === "server" ? quantity : 0));
+  const usd = sum(purchases, ({upfront}) => upfront);
+  const text = `Buy ${formatCount(servers, "servers")} for ${formatUsdInCurrency(usd, live.currency)}`;
+  return dimElementWhenStale(el("span", "", text), forecast?.input === live.input);
+}
+
+function describeTotals({view, label}: DisplayedBom): string {
+  const {lines} = buildCurrentAndBaselineBoms(view).bom;
   const {vcpu, memoryGiB} = sumBomLines(lines);
-  const hardware = `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`;
-  return dimIfGrowthBomIsStale(el("span", "", `${shown.label}: ${hardware}`), shown);
+  return `${label}: ${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`;
 }
 
 export function renderBomLeadParagraph(shown: DisplayedBom): HTMLElement {
@@ -37,31 +50,21 @@ export function renderBomLeadParagraph(shown: DisplayedBom): HTMLElement {
   const upfrontValue = mayPrepurchaseHardwareForGrowth(live)
     ? dimElementWhenStale(boldAmount(upfront), forecast?.input === live.input)
     : boldAmount(upfront);
+  const licenses = describeWorkloadLicenses(plan, currency);
   const lead = el(
     "span",
     "",
     problem && [el("b", "warning", problem), " "],
     `Sized for ${fleet}${objectStorage}. `,
     describeRebalancedSizes(shown),
-    describeServers(shown),
+    Boolean(plan.cost?.hosts.length) && `${describeTotals(shown)}. `,
     ["Upfront (CapEx): ", upfrontValue, ". "],
     ["Monthly (OpEx): ", boldAmount(monthly), ". "],
     ["Amortized monthly: ", boldAmount(amortized), ". "],
+    licenses && `${licenses}. `,
     renderLicenseNote(plan)
   );
   return dimIfGrowthBomIsStale(lead, shown);
-}
-
-/**
- * Returns a sentence such as "Runs on 4 servers. ", adding any extra purchase for growth. Returns "" if the plan has no
- * servers.
- */
-function describeServers({view: {live, forecast}}: DisplayedBom): string {
-  const servers = getPlanHardwareTotals(live.plan).hosts?.plan;
-  if (!servers) return "";
-
-  const added = forecast?.input === live.input && forecast.value.addedPurchase;
-  return `Runs on ${formatCount(servers, "servers")}${added ? `, plus ${lowerFirst(added.name)}` : ""}. `;
 }
 
 /** Warns if the displayed BOM spreads the fleet over more management clusters than exist today, or returns "". */

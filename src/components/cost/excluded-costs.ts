@@ -4,7 +4,7 @@ import {sort} from "d3-array";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/inputs/scenario/price-fields.js";
-import {createCostOrQuotaOverrideInput} from "../amounts.js";
+import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";

@@ -7,6 +7,7 @@ import {describeHybridHosting} from "../../lib/inputs/scenario/region-providers.
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
 import {describePlanCost, hasAmortizedCost} from "../../lib/notices/headline.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
@@ -28,6 +29,7 @@ export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {
   const problem = describeProblemForLead(plan, catalog);
   // The first sentence repeats the heading.
   const terms = splitSentences(describePlanCost(plan, catalog)).slice(1);
+  const licenses = describeWorkloadLicenses(plan, currency);
   const rate =
     currency.code === USD.code
       ? []
@@ -36,7 +38,7 @@ export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {
     "span",
     "",
     problem && el("b", "warning", `${convertDollarAmountsInText(problem, currency)} `),
-    [describeScope(live), ...terms, ...rate].join(" ")
+    [describeScope(live), ...(licenses ? [`${licenses}.`] : []), ...terms, ...rate].join(" ")
   );
 }
 

@@ -11,7 +11,8 @@ import {
   type PriceTableEntry,
   priceTableFilterLabels
 } from "../../lib/model/cost/price-table.js";
-import {createCostOrQuotaOverrideInput, createPriceBookImportExportButtons, formatPriceEntryName} from "../amounts.js";
+import {createCostOrQuotaOverrideInput} from "../amount-input.js";
+import {createPriceBookImportExportButtons, formatPriceEntryName} from "../amounts.js";
 import {el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";

@@ -8,7 +8,7 @@ import {listFleetProviders} from "../../lib/inputs/scenario/region-providers.js"
 import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/notices/open-quotas.js";
 import {quotaTableColumns} from "../../lib/outputs/limits.js";
 import {checkProviderLimits} from "../../operations/checklists/provider-checks.js";
-import {createCostOrQuotaOverrideInput} from "../amounts.js";
+import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {openFieldEditor} from "../page-scenario.js";

@@ -10,6 +10,7 @@ import {formatNumber} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
+import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
@@ -84,7 +85,7 @@ export function renderMemoKeyFigures(
     keyFigure(
       "Monthly (OpEx)",
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount),
-      monthlyNote
+      [monthlyNote, describeWorkloadLicenses(plan, currency)].filter(Boolean).join(". ")
     ),
     keyFigure(
       "Amortized monthly",

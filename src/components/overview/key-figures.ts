@@ -10,6 +10,7 @@ import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
+import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {
   buildCurrentAndBaselineBoms,
   type CurrentAndBaselinePlans,
@@ -77,7 +78,8 @@ export function renderOverviewKeyFigures(
     ],
     plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan.scenario) : "Cloud charges",
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
-    describeWorkloadClusterCost(live)
+    describeWorkloadClusterCost(live),
+    describeWorkloadLicenses(plan, currency)
   );
 
   return el(

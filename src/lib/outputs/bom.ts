@@ -1,22 +1,100 @@
 // Exports the BOM as CSV, with the same content as the table on screen.
 
-import {type Bom, type BomLine, getBomLineTotal, getBomTierName} from "../analyses/bom/bom.js";
+import {
+  type Bom,
+  type BomLine,
+  createCostOnlyLine,
+  getBomLineTotal,
+  getBomTierName,
+  PREPURCHASED_HARDWARE_BOM_LINE_ID
+} from "../analyses/bom/bom.js";
+import {
+  formatFullestResource,
+  isHardwarePurchase,
+  listPurchaseNotes,
+  type Purchase
+} from "../analyses/bom/purchases.js";
 import {type ColumnDefinitions, renderCsv} from "../common/text/columns.js";
 import type {Currency} from "../common/text/currency.js";
+import {FULLEST_RESOURCE_HEADING} from "./purchases.js";
+
+/** A BOM line, or a purchase in the form of one. */
+type BomCsvRow = BomLine & {readonly purchase?: Purchase};
 
 /**
- * Formats the BOM as CSV, with one row per BOM line and no totals. Overrides and shortfalls get a last column each, if there are any.
+ * Formats the BOM as CSV, without totals. Servers come first and licenses follow them, but a plan without servers starts
+ * with its node pools. Overrides, shortfalls and purchases each add columns at the end, if there are any.
  */
-export function formatBomAsCsv({lines, currency, scope, overrides}: Bom): string {
-  return renderCsv(
+export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchases: readonly Purchase[] = []): string {
+  const purchaseRows = purchases.map((purchase) => toPurchaseRow(purchase, lines));
+  const otherRows = lines.filter(({id}) => !purchaseRows.some((row) => row.id === id));
+  const columns = buildBomColumns(currency);
+
+  return renderCsv<BomCsvRow>(
     {
       Scope: () => scope,
-      ...buildBomColumns(currency),
+      ...columns,
+      Tier: (row) => (row.purchase && isHardwarePurchase(row.purchase) ? "Servers" : columns.Tier?.(row)),
       ...(overrides && {Overrides: () => overrides}),
-      ...buildShortfallColumn(lines)
+      ...buildShortfallColumn(lines),
+      ...(purchases.length > 0 && {...buildCostNoteColumn(purchases), ...buildPurchaseColumns(currency)})
     },
-    lines
+    purchases.some(isHardwarePurchase) ? [...purchaseRows, ...otherRows] : [...otherRows, ...purchaseRows]
   );
+}
+
+/**
+ * Converts a purchase to a row that leaves the sums of the BOM's columns unchanged. It has no VMs, and it has costs only
+ * if it replaces the BOM line of the same license.
+ */
+function toPurchaseRow(purchase: Purchase, lines: readonly BomLine[]): BomCsvRow {
+  const {name, region, specification, costLines} = purchase;
+  const line =
+    lines.find(({id}) => id === costLines[0]?.id) ??
+    createCostOnlyLine("", name, {upfront: 0, monthly: 0, amortized: 0});
+  return {...line, region, component: name, item: specification, purchase};
+}
+
+/** Returns the column that says which costs are a share of the servers, and so are not a price to pay on top of them. */
+export function buildCostNoteColumn(purchases: readonly Purchase[]): ColumnDefinitions<BomCsvRow> {
+  const buysServers = purchases.some(isHardwarePurchase);
+  const describe = ({purchase, id, runsOn, upfront, objectTB}: BomCsvRow) => {
+    if (purchase) return [...describePurchaseCost(purchase), ...listPurchaseNotes(purchase)].join(". ");
+    if (!buysServers) return "";
+    if (id === PREPURCHASED_HARDWARE_BOM_LINE_ID) return "Included in the Order columns above. Do not order separately";
+
+    const isOnServers = runsOn || (objectTB && upfront);
+    return isOnServers ? "Share of the servers' cost, not a price. Do not order separately" : "";
+  };
+  return {"Cost note": describe};
+}
+
+function describePurchaseCost({kind, unitPrice}: Purchase): string[] {
+  if (unitPrice === undefined) return ["Not priced"];
+  return kind === "management-license" || kind === "workload-license"
+    ? []
+    : ["See the Order columns for the price, which the other cost columns divide among the rows below"];
+}
+
+function buildPurchaseColumns({code, rate}: Currency): ColumnDefinitions<BomCsvRow> {
+  const convert = (usd: number | undefined) => usd && Math.round(100 * usd * rate) / 100;
+  const forHardware = (key: "unitPrice" | "upfront") => (row: BomCsvRow) =>
+    row.purchase && isHardwarePurchase(row.purchase) ? convert(row.purchase[key]) : undefined;
+  const forLicenses = (key: "unitPrice" | "monthly") => (row: BomCsvRow) =>
+    row.purchase?.unitPrice === undefined || isHardwarePurchase(row.purchase) ? undefined : convert(row.purchase[key]);
+  const monthly = forLicenses("monthly");
+  const isWorkload = ({purchase}: BomCsvRow) => purchase?.kind === "workload-license";
+
+  return {
+    "Order quantity": ({purchase}) => purchase?.quantity,
+    "Order unit": ({purchase}) => purchase?.unit,
+    [`Order unit price, upfront (${code})`]: forHardware("unitPrice"),
+    [`Order upfront (${code})`]: forHardware("upfront"),
+    [`Order unit price per year (${code})`]: forLicenses("unitPrice"),
+    [`Order monthly (${code})`]: (row) => (isWorkload(row) ? undefined : monthly(row)),
+    [`Workload cluster licenses, monthly (${code})`]: (row) => (isWorkload(row) ? monthly(row) : undefined),
+    [FULLEST_RESOURCE_HEADING]: ({purchase}) => purchase && formatFullestResource(purchase)
+  };
 }
 
 /** Returns the column that says what a chosen pool lacks, or no column if every pool is large enough. */

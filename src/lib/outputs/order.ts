@@ -1,28 +1,39 @@
 // Builds the order list of a plan: the first order of the schedule with full specifications, the later orders, the other
 // costs and the total. `plan --format order` and the request for quote use these rows.
 
-import {group, range, rollups, sum} from "d3-array";
+import {group, min, range, sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {getEtcdDiskTargets, listPrerequisites} from "../analyses/bom/prerequisites.js";
+import {
+  countNetworkEquipment,
+  getHypervisorName,
+  type HardwarePurchase,
+  isHardwarePurchase,
+  type LicensePurchase,
+  listPurchases,
+  type Purchase,
+  SWITCHES_PER_SERVER
+} from "../analyses/bom/purchases.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
-import {addDays, addMonths, formatForecastDate} from "../analyses/growth/dates.js";
-import {type GrowthForecastInputs, subtractLeadTime} from "../analyses/growth/fleet.js";
+import {formatForecastDate} from "../analyses/growth/dates.js";
+import {subtractLeadTime} from "../analyses/growth/fleet.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {
   buildCostSummaryRows,
   computeExtraHostUpfrontCost,
   listHardwareBoughtForGrowth
 } from "../analyses/growth/money.js";
-import {sumQuantity} from "../analyses/growth/orders/describe.js";
 import {buildOrderSchedule, findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
 import type {ColumnDefinitions} from "../common/text/columns.js";
+import {USD} from "../common/text/currency.js";
 import {type MessageParams, renderMessage} from "../common/text/message-template.js";
 import {getRowById} from "../inputs/catalog/lookup.js";
 import type {PriceBook} from "../inputs/catalog/price-books.js";
 import type {Catalog, OperationsTables} from "../inputs/catalog/tables.js";
+import {getRegionProvider} from "../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
 import {getHostRegion} from "../model/base/host-region.js";
 import {findPriceRegionMapping, getCloudRegionToDeployIn} from "../model/base/price-regions.js";
@@ -30,24 +41,20 @@ import {findMachines, indexMonthlyPayments, nameExpense} from "../model/cost/bom
 import {
   type CostLineItem,
   getCostLineTermMonths,
+  getPrepaidTermMonths,
   lacksLicenseCosts,
   listOmittedCostNames,
   sumObjectStorageOnHostsTB
 } from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
-import {
-  type CostCategory,
-  createPricingContext,
-  getCostItemLabel,
-  getRegionCatalog,
-  userSuppliedPriceCitation
-} from "../model/cost/pricing.js";
+import {type CostCategory, createPricingContext, getCostItemLabel, getRegionCatalog} from "../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
 import {findNumericPerformanceTarget} from "../model/demand/targets.js";
 import type {Plan} from "../model/plan/plan.js";
-import {describePurchasedHardware, formatUpfrontAndMonthlyPayments, isOnExistingHosts} from "../notices/headline.js";
+import {describePurchasedHardware, formatUpfrontAndMonthlyPayments} from "../notices/headline.js";
 import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
 import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
+import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {formatAmortizationNote} from "./cost-lines.js";
 import {formatScheduleRegion} from "./schedule.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
@@ -144,7 +151,11 @@ export const purchaseOrderSheetDefinition: SpreadsheetTableDefinition<PurchaseOr
 type OrderTexts = OperationsTables["orders"];
 
 /** Renders the item, specification and unit of a row from its templates in data/text/orders.csv. */
-function renderItemText(texts: OrderTexts, id: string, params: MessageParams) {
+export function renderItemText(
+  texts: OrderTexts,
+  id: string,
+  params: MessageParams
+): Record<"item" | "specification" | "unit", string> {
   const {item, specification, unit} = getRowById(texts, id, "text/orders.csv");
   return {
     item: renderMessage(item, params),
@@ -161,10 +172,10 @@ const nonOrderableCostKinds: readonly CostCategory[] = ["power", "space", "trans
 /**
  * Builds a plan's purchase order list, with identical items merged into one row. It is empty if the plan has no prices.
  *
- * The list starts with what to order now, including unpriced server accessories. Later purchases for growth follow, but
+ * The list starts with what to order now, including licenses and unpriced server accessories. Later purchases for growth follow, but
  * are not part of the total. Then come other costs such as electricity, optional BOM tiers, notes and the total.
  *
- * @param neededBy The required delivery date in ISO format. Defaults to the delivery date of an order placed today.
+ * @param neededBy The required delivery date in ISO format. Defaults to that of the order schedule.
  */
 export function buildPurchaseOrderRows(
   plan: Plan,
@@ -183,24 +194,27 @@ export function buildPurchaseOrderRows(
     ...renderItemText(texts, id, params)
   });
   const addedForGrowth = listHardwareBoughtForGrowth(forecast);
-  const serversByRegion = rollups(
-    getOrder(forecast, 0).filter(({kind}) => kind === "server"),
-    (items) => sumQuantity(items, "server"),
-    ({region}) => region
-  );
-  const dates = computeOrderDates(forecast.growth, serversByRegion.length > 0, neededBy);
+  const purchases = listPurchases(plan, catalog, getOrder(forecast, 0));
+  const hardware = purchases.filter(isHardwarePurchase);
+  const licenses = purchases.flatMap((purchase) => (isHardwarePurchase(purchase) ? [] : purchase));
+  const dates = findOrderDates(forecast, true, neededBy);
 
   // Turn the cost lines into orderable items, and merge the identical ones.
   const payments = indexMonthlyPayments(cost, pricing);
   const billed = cost.lines.filter(
-    ({kind, quantity, unitPrice}) => quantity.plan > 0 && (kind !== "support" || unitPrice.plan > 0)
+    (line) =>
+      line.quantity.plan > 0 && (line.kind !== "support" || line.unitPrice.plan > 0) && !findPurchase(line, licenses)
   );
+  const describeHardware = (purchase: HardwarePurchase | undefined): MessageParams => ({
+    specification: purchase?.specification,
+    ...(purchase?.kind === "server" && buildServerParams(purchase, plan, catalog))
+  });
   const items = Array.from(group(billed, getItemKey).values(), (lines): OrderableItem => {
     const line = lines[0] as CostLineItem;
     const book = getRegionCatalog(line.region, scenario, catalog).prices ?? prices;
-    const due = book.id === "onprem" ? dates : computeOrderDates(forecast.growth, false, neededBy);
+    const due = book.id === "onprem" ? dates : findOrderDates(forecast, false, neededBy);
     return {
-      ...describeItem(line, plan, book, texts),
+      ...describeItem(line, plan, book, texts, describeHardware(findPurchase(line, hardware))),
       tier: line.role ? getBomTierNameForRole(line.role) : undefined,
       latencyMs: findLatencyTargetMs(line, plan),
       quantityAdjustment: sum(addedForGrowth, ({region, kind, quantity}) =>
@@ -220,26 +234,38 @@ export function buildPurchaseOrderRows(
   const pricedRows = Array.from(identicalItems.values(), mergeItems);
 
   // Add the hosts that the first order includes for growth, and the unpriced accessories of all servers.
-  const growthHostRows = addedForGrowth.map(({region, kind, quantity, upfront}) => ({
-    ...row("order", isOnExistingHosts(cost) ? "list/hosts" : `list/more-${kind === "server" ? "hosts" : kind}`),
-    quantity,
-    unitUpfront: upfront / quantity,
-    upfront,
-    place: region,
-    ...dates,
-    quantityAdjustment: isOnExistingHosts(cost) ? 0 : -quantity
-  }));
-  const accessoryRows = serversByRegion.flatMap(([region, servers]) =>
-    Object.entries({
-      "network-cards": servers,
-      switches: SWITCHES_PER_SERVER,
-      cables: SWITCHES_PER_SERVER * servers,
-      ...(!usesBareMetalNodes(scenario) && {hypervisors: servers})
-    }).map(([id, quantity]) => ({
-      ...row("order", `list/${id}`, {servers, paths: SWITCHES_PER_SERVER}),
-      quantity,
-      place: formatLocation(region, plan),
-      ...dates
+  const growthHostRows = addedForGrowth.map(({region, kind, quantity, upfront}) => {
+    const amounts = {quantity, unitUpfront: upfront / quantity, upfront, place: region, ...dates};
+    const purchase = hardware.find((other) => other.kind === kind && other.region === region);
+    if (!purchase) return {...row("order", "list/hosts"), ...amounts};
+    if (purchase.costLines.length)
+      return {
+        ...row("order", `list/more-${kind === "server" ? "hosts" : kind}`),
+        ...amounts,
+        quantityAdjustment: -quantity
+      };
+
+    // Today's fleet requires none, so no other row has the specification.
+    const term = getPrepaidTermMonths(scenario, prices);
+    return {...row("order", `line/${kind}`, {item: purchase.name, term, ...describeHardware(purchase)}), ...amounts};
+  });
+  const accessoryRows = purchases.flatMap(({kind, region, quantity: servers}) => {
+    if (kind !== "server") return [];
+    const objectTB = Math.ceil(sumObjectStorageOnHostsTB(region, plan));
+    const params = {servers, paths: SWITCHES_PER_SERVER, [getRegionProvider(region, scenario)]: true};
+    return Object.entries({...(objectTB && {"object-store": objectTB}), ...countNetworkEquipment(servers)}).map(
+      ([id, quantity]) => ({
+        ...row("order", `list/${id}`, params),
+        quantity,
+        place: formatLocation(region, plan),
+        ...dates
+      })
+    );
+  });
+  const licenseRows = licenses.flatMap((license) =>
+    buildLicenseRows(license, forecast.growth.settings.horizon, texts).map((each) => ({
+      ...each,
+      ...(prices.id === "onprem" ? dates : findOrderDates(forecast, false, neededBy))
     }))
   );
 
@@ -292,6 +318,7 @@ export function buildPurchaseOrderRows(
     ...pricedRows.filter(({list}) => list === "order"),
     ...growthHostRows,
     ...growthCapacityRows,
+    ...licenseRows,
     ...accessoryRows,
     ...laterRows,
     ...pricedRows.filter(({list}) => list === "other"),
@@ -322,7 +349,7 @@ export function buildPurchaseOrderRows(
  * the plan reserves hardware for growth, they also compare it with the hardware required today.
  */
 function buildNoteRows(
-  {provisioned}: Plan,
+  {provisioned, cost}: Plan,
   catalog: Catalog,
   texts: OrderTexts,
   forecast: GrowthForecast & ForecastCostsWithP90Budget
@@ -343,21 +370,52 @@ function buildNoteRows(
     );
   if (tco) rows.push(note("in-all", {name: tco.name, usd: tco.usd, notes: tco.notes.join(" ")}));
   if (money?.depreciation) rows.push(note("payments", {usd: Math.round(money.total)}));
+  const licenses = cost && describeWorkloadLicenses({cost}, USD);
+  if (licenses) rows.push(note("workload-licenses", {licenses}));
   return rows;
 }
 
-/** The number of switches that each server is cabled to, so that it survives the failure of one cable or switch. */
-const SWITCHES_PER_SERVER = 2;
+/**
+ * Builds a license's row, and another for the part that covers servers for growth. Only what the plan's cost includes
+ * has a price, so that the rows add up to the total.
+ */
+function buildLicenseRows(license: LicensePurchase, termMonths: number, texts: OrderTexts): PurchaseOrderRow[] {
+  const {kind, name, specification, unit, forGrowth, monthly, costLines} = license;
+  const params = {name, specification, unit, termMonths, isHypervisor: kind === "hypervisor-license"};
+  const quantity = license.quantity - forGrowth;
+  const today = {
+    list: "order",
+    ...renderItemText(texts, "list/license", params),
+    quantity,
+    quantityAdjustment: forGrowth
+  } as const;
+  const unroundedMonth = sum(costLines, (line) => line.unitPrice.plan * line.quantity.plan);
 
-/** Returns the order and delivery dates. Only servers have a lead time; everything else is available immediately. */
-function computeOrderDates(
-  {today, settings}: GrowthForecastInputs,
-  buysServers: boolean,
-  neededBy: string | undefined
-) {
+  const rows: PurchaseOrderRow[] = [
+    costLines.length && kind !== "workload-license"
+      ? mergeItems([{...today, unroundedMonth, month: monthly, eachMonth: monthly, upfront: 0}])
+      : today
+  ];
+  if (forGrowth)
+    rows.push({
+      list: "order",
+      ...renderItemText(texts, "list/more-licenses", params),
+      quantity: forGrowth,
+      quantityAdjustment: -forGrowth
+    });
+  return rows;
+}
+
+/** Returns the dates of the schedule's first order, on premises or in a cloud, unless the user gave a delivery date. */
+function findOrderDates(forecast: GrowthForecast, isOnPremises: boolean, neededBy: string | undefined) {
+  const {start, settings} = forecast.growth;
+  const items = getOrder(forecast, 0).filter(({cloudRegion}) => (cloudRegion === undefined) === isOnPremises);
+  if (!neededBy) return {orderBy: min(items, ({orderBy}) => orderBy) ?? start, neededBy: start};
+
+  // Only servers have a lead time.
+  const buysServers = items.some(({kind}) => kind === "server");
   const lead = buysServers ? {months: settings.leadMonths, days: settings.leadDays} : {months: 0, days: 0};
-  if (neededBy) return {orderBy: subtractLeadTime(neededBy, lead), neededBy};
-  return {orderBy: today, neededBy: addDays(addMonths(today, lead.months), lead.days)};
+  return {orderBy: subtractLeadTime(neededBy, lead), neededBy};
 }
 
 /**
@@ -369,11 +427,15 @@ function getItemKey(line: CostLineItem): CostLineItem | string {
 }
 
 /**
- * Returns which hardware a purchase, support or license cost belongs to: "drives" for hard drives, or "server" for
+ * Returns which hardware a purchase or support cost belongs to: "drives" for hard drives, or "server" for
  * servers. Returns false for other kinds of cost.
  */
 const getServerKind = ({id, kind}: CostLineItem) =>
-  ["server", "drives", "support", "licence"].includes(kind) && (id.includes("drives") ? "drives" : "server");
+  ["server", "drives", "support"].includes(kind) && (id.includes("drives") ? "drives" : "server");
+
+function findPurchase<Row extends Purchase>(line: CostLineItem, purchases: readonly Row[]): Row | undefined {
+  return purchases.find(({costLines}) => costLines.includes(line));
+}
 
 const isSystemDisk = ({id, lineId}: CostLineItem) => id.startsWith(`${lineId}/system`);
 
@@ -432,7 +494,7 @@ function formatLocation(region: string, {cost, scenario}: Plan): string {
 }
 
 /** Returns the name, specification, unit and order quantity of the item that a cost line pays for. */
-function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: OrderTexts) {
+function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: OrderTexts, hardware: MessageParams) {
   const pool = findBomLine(line, plan);
   const {kind, item, unit, quantity} = line;
   const machine = findMachines(plan, line.lineId);
@@ -446,10 +508,9 @@ function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: 
     tier: plan.scenario.controlPlaneTier.toUpperCase(),
     term: getCostLineTermMonths(line, plan.scenario, prices),
     own: plan.cost && !pool ? nameExpense(line, plan.cost) : item,
-    label: prices.host.find((input) => input.id === line.priceId)?.label,
     ...(machine && buildMachineParams(line, machine, prices)),
     ...(pool && providesDataDisk(line, plan) && getEtcdDiskTargets([pool], plan)),
-    ...(kind === "server" && buildServerParams(line, plan, prices))
+    ...hardware
   };
 
   const isByMachine = kind === "block" || kind === "hosts";
@@ -496,30 +557,17 @@ function buildMachineParams(
   };
 }
 
-/** Returns the message parameters that describe a server: its size, power draw, object storage and disk targets. */
-function buildServerParams(
-  {id, priceId, quantity, region}: CostLineItem,
-  plan: Plan,
-  {host: inputs}: PriceBook
-): MessageParams {
-  const sibling = (kind: CostCategory) => plan.cost?.lines.find((line) => line.id === id.replace(/server$/, kind));
-  const kilowatts = sibling("space")?.quantity.plan ?? 0;
-  const input = (name: string) => inputs.find((row) => row.id === priceId.replace("server-usd", name));
-  const [cores, memory, disk, support] = ["cores", "memory-gib", "disk-tb", "support-rate"].map(input);
-  const effectiveValue = (row: typeof cores) => row && (plan.scenario.prices[row.id] ?? row.likely);
-  const isBuiltInSize = effectiveValue(cores) === cores?.likely && cores?.source !== userSuppliedPriceCitation.source;
+/** Returns the message parameters that describe a server: its size, platform, power draw, support and disk targets. */
+function buildServerParams({region, servers}: HardwarePurchase, plan: Plan, catalog: Catalog): MessageParams {
+  const {cost, scenario} = plan;
+  const findLine = (kind: CostCategory) =>
+    cost?.lines.find((line) => line.kind === kind && line.region === servers.region && !line.id.includes("drives"));
+  const isBareMetal = usesBareMetalNodes(scenario);
 
   return {
-    server: isBuiltInSize && input("server-usd")?.label.replace(/^Server with /, ""),
-    cores: effectiveValue(cores),
-    serverGiB: effectiveValue(memory),
-    serverTB: effectiveValue(disk),
-    hasSupport:
-      support?.likely === 0 &&
-      support.source !== userSuppliedPriceCitation.source &&
-      !sibling("support")?.unitPrice.plan,
-    watts: Math.round((1_000 * kilowatts) / quantity.plan),
-    objectTB: !sibling("drives") && sumObjectStorageOnHostsTB(region, plan),
+    hypervisor: !isBareMetal && getHypervisorName(region, scenario, catalog),
+    hasSupport: !findLine("support")?.unitPrice.plan,
+    watts: Math.round((1_000 * (findLine("space")?.quantity.plan ?? 0)) / (findLine("server")?.quantity.plan ?? 1)),
     ...getEtcdDiskTargets(plan.bill, plan),
     iops: findNumericPerformanceTarget(plan.targets, "iops"),
     ms: findNumericPerformanceTarget(plan.targets, "fsync-p99")

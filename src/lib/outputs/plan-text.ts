@@ -12,10 +12,12 @@ import {
   sumBomLines
 } from "../analyses/bom/groups.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
+import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
+import {getOrder} from "../analyses/growth/orders/schedule.js";
 import {getRunway} from "../analyses/growth/runway.js";
 import type {NodeUtilization} from "../analyses/hardware/pool-rows.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows} from "../analyses/hardware/pool-rows.js";
@@ -52,7 +54,7 @@ import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import {getCapacity} from "../model/plan/capacity.js";
 import {hasOwnedPools} from "../model/plan/existing-design.js";
-import {getPlanHardwareTotals, isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
+import {isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
 import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../notices/existing-host-fit.js";
 import {
@@ -70,6 +72,7 @@ import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notice
 import {estimateCanaryClusterCost, listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
+import {formatPurchasesSection} from "./purchases.js";
 import {
   FIRST_BOTTLENECKS_TITLE,
   formatActionPlanSection,
@@ -111,6 +114,8 @@ export function formatPlanReport(
   const warnings = listNotices(plan).filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = listNotices(plan).filter((notice) => !warnings.includes(notice));
   const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
+  const purchases = listPurchases(plan, catalog, forecast && getOrder(forecast, 0));
+  const hardware = [bomSection(plan, bom, catalog, forecast), formatPurchasesSection(purchases, bom.currency)];
 
   return joinParagraphs(
     formatMissedRequirements(findRequirementMisses(forecast?.months ?? [{plan}], catalog), bom.currency),
@@ -119,7 +124,7 @@ export function formatPlanReport(
       "Overrides",
       formatBulletList(describeOverrides(plan.scenario, catalog).map(({label, value}) => `${label}: ${value}`))
     ),
-    bomSection(plan, bom, catalog, forecast),
+    ...(purchases.some(isHardwarePurchase) ? hardware.reverse() : hardware),
     costSection(plan, catalog, forecast),
     forecast && closestLimitsSection(forecast, details),
     formatTitledSection(
@@ -171,7 +176,6 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
   const countHeading =
     (plan.cost && plan.cost.priceBook !== "onprem") || getMachineNoun(bom.lines) !== "VM" ? "COUNT" : "VMs";
   const hardwareHeadings = [countHeading, "vCPU", "RAM\n(GiB)", "DISK\n(GiB)"];
-  const servers = getPlanHardwareTotals(plan).hosts;
   const reserve = forecast && formatHardwareToReserveNow(forecast);
   return formatTitledSection(
     `Bill of materials (${describeManagementClusters(plan, catalog, getSizingMethodTraits(plan.scenario).usesScaleTiers)})`,
@@ -179,7 +183,6 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
       ["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"],
       rows
     ),
-    servers && `Servers required today: ${formatNumber(servers.plan)}`,
     reserve && wrapText(reserve),
     wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
     wrapText(describeNkpClusterGuidance(plan, catalog))

@@ -23,7 +23,7 @@ export function formatScheduleUnitPrice({quantity, upfront, monthly}: OrderItem,
 
 /** Formats a row's added quantity. Only units of measure are stated, because the item names what is counted. */
 export function formatScheduleQuantity({quantity, unit}: OrderItem): string {
-  return ["vCPU", "GiB", "TB"].includes(unit) ? `${formatDelta(quantity)} ${unit}` : formatDelta(quantity);
+  return ["vCPU", "cores", "GiB", "TB"].includes(unit) ? `${formatDelta(quantity)} ${unit}` : formatDelta(quantity);
 }
 
 /** Defines the schedule's columns, with amounts converted to a currency. */

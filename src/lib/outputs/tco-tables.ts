@@ -11,6 +11,7 @@ import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows} from "../analyses/growth/money.js";
 import {type Currency, convertDollarAmountsInText} from "../common/text/currency.js";
 import {formatTcoLabel} from "../model/cost/cost.js";
+import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {getCostSummaryAmountsUsd} from "./terminal-sections.js";
 
 /** The cost totals and payments of a growth forecast, and its P90 budget in USD if that was simulated. */
@@ -42,6 +43,9 @@ export function buildTcoSheetTables(
       Math.round(forecast.budget * currency.rate),
       "90% chance that the TCO stays below this amount."
     ]);
+
+  const licenses = describeWorkloadLicenses(forecast.months[0]?.plan ?? {}, currency);
+  if (licenses) summary.push(["Not included", "", `${licenses}.`]);
 
   const costs = roundAnnualCosts(annual, currency);
   const toRow = (name: string, {years, total}: RoundedYearlyCosts) => [name, ...years, total];

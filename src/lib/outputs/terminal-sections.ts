@@ -28,6 +28,7 @@ import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} fr
 import {getLimitSubjectDisplayName, type LimitSeverity} from "../inputs/catalog/vocabulary.js";
 import type {UtilizationStatus} from "../model/base/limits.js";
 import {getPlanHardwareTotals, type Plan} from "../model/plan/plan.js";
+import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 
 /** A growth forecast together with its P90 budget in USD, if that was simulated. */
 export type GrowthForecastWithP90Budget = GrowthForecast & {readonly budget?: number | undefined};
@@ -112,7 +113,9 @@ export function formatCostSummaryTable(forecast: GrowthForecastWithP90Budget): s
     formatUsdInCurrency(getCostSummaryAmountsUsd(money)[id], currency),
     convertDollarAmountsInText(notes.map(upperFirst).join("\n"), currency)
   ]);
-  return formatTerminalTable(["ITEM", "AMOUNT", "NOTES"], rows);
+  const table = formatTerminalTable(["ITEM", "AMOUNT", "NOTES"], rows);
+  const licenses = describeWorkloadLicenses(forecast.months[0]?.plan ?? {}, currency);
+  return licenses ? `${table}\n${licenses}.` : table;
 }
 
 /** Formats the yearly cash flow and the totals that reconcile it with the TCO. Returns "" if there are no prices. */

@@ -2,16 +2,19 @@
 
 import writeExcelFile, {type Row} from "write-excel-file/universal";
 import {type BomLine, buildBom} from "../analyses/bom/bom.js";
+import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/purchases.js";
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {buildOrderSchedule} from "../analyses/growth/orders/schedule.js";
+import {buildOrderSchedule, getOrder} from "../analyses/growth/orders/schedule.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import type {Plan} from "../model/plan/plan.js";
-import {buildBomColumns, buildShortfallColumn} from "./bom.js";
-import {buildPurchaseOrderRows, purchaseOrderSheetDefinition} from "./order.js";
+import {buildBomColumns, buildCostNoteColumn, buildShortfallColumn} from "./bom.js";
+import {type buildPurchaseOrderRows, purchaseOrderSheetDefinition, renderItemText} from "./order.js";
+import {definePurchaseSheet, getPurchasesTitle} from "./purchases.js";
+import {buildQuoteRequestRows} from "./quote-request.js";
 import {defineScheduleSheet} from "./schedule.js";
 import {buildExcelRows, excelFormulaResultCachePlugin} from "./sheet.js";
 import {
@@ -36,12 +39,21 @@ export function buildPlanWorkbook(
 ): Promise<Blob> {
   const currency = getDisplayCurrency(plan.scenario);
   const plans = listPlansToExport(plan, forecast);
+  const purchases = listPurchases(plan, forecast.catalog, getOrder(forecast, 0));
+  const bomSheet = {
+    sheet: "BOM",
+    data: buildBomRows(plan, purchases, forecast, currency),
+    columns: columnWidths(16, 20, 22, 28, 16, 24, 30, ...Array(15).fill(14), 50, 50)
+  };
+  const purchaseSheet = {
+    sheet: getPurchasesTitle(purchases),
+    data: buildExcelRows(definePurchaseSheet(currency), purchases),
+    columns: columnWidths(30, 14, 44, 10, 10, 18, ...Array(5).fill(18), 44)
+  };
+  const sheets = purchases.length ? [bomSheet, purchaseSheet] : [bomSheet];
+
   const tables = [
-    {
-      sheet: "BOM",
-      data: buildBomRows(plan, forecast, currency),
-      columns: columnWidths(16, 20, 22, 28, 16, 24, 30, ...Array(15).fill(14), 50)
-    },
+    ...(purchases.some(isHardwarePurchase) ? sheets.reverse() : sheets),
     {
       sheet: "Order schedule",
       data: buildScheduleRows(forecast, currency),
@@ -66,7 +78,7 @@ export function buildPlanWorkbook(
   return writeExcelFile([...tables, ...summaries], {features: [excelFormulaResultCachePlugin]}).toBlob();
 }
 
-function buildBomRows(plan: Plan, {money}: GrowthForecast, currency: Currency): Row[] {
+function buildBomRows(plan: Plan, purchases: readonly Purchase[], {money}: GrowthForecast, currency: Currency): Row[] {
   const {lines} = buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)});
   const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${currency.code})`);
   const products = {
@@ -79,7 +91,11 @@ function buildBomRows(plan: Plan, {money}: GrowthForecast, currency: Currency): 
 
   return buildExcelRows<BomLine>(
     {
-      columns: {...buildBomColumns(currency), ...buildShortfallColumn(lines)},
+      columns: {
+        ...buildBomColumns(currency),
+        ...buildShortfallColumn(lines),
+        ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases))
+      },
       numberFormats: {...numberFormats, "Object storage (TB)": "tenths"},
       products,
       sums
@@ -123,13 +139,15 @@ function buildAssumptionRows({scenario, dataVersion, cost}: Plan, forecast: Grow
 
 /** Builds a request-for-quote workbook in which a vendor enters prices. It reveals no expected price or budget. */
 export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): Promise<Blob> {
-  const rows = buildPurchaseOrderRows(...orderArgs).flatMap(
-    ({unitUpfront, upfront, unitEachMonth, eachMonth, quantityAdjustment: extraQuantity = 0, ...row}) => {
-      const quantity = (row.quantity ?? 0) + extraQuantity;
-      return row.list === "order" && quantity ? {...row, quantity} : [];
-    }
-  );
-  const data = buildExcelRows(purchaseOrderSheetDefinition, rows);
+  const terms = renderItemText(orderArgs[2], "quote/terms", {});
+  const data: Row[] = [
+    ...buildExcelRows(purchaseOrderSheetDefinition, buildQuoteRequestRows(...orderArgs)),
+    [],
+    [
+      {value: terms.item, fontWeight: "bold", alignVertical: "top"},
+      {value: terms.specification, wrap: true}
+    ]
+  ];
   const columns = columnWidths(28, 60, 10, 14, 28, 22, 26, 22, 20, 12, 12, 22, 28);
   return writeExcelFile([{sheet: "Request for quote", data, columns, stickyRowsCount: 1}], {
     features: [excelFormulaResultCachePlugin]

@@ -22,8 +22,8 @@ function buildOrder(query: string) {
 /** Adds up the first order as its reader would, from the quantities and specifications. */
 function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
   const total = (growthItem: string, perVm: RegExp) =>
-    sum(rows, ({list, item, specification = "", quantity = 0}) => {
-      if (list !== "order") return 0;
+    sum(rows, ({list, item, unit, specification = "", quantity = 0}) => {
+      if (list !== "order" || unit === "cores") return 0;
       return quantity * (item === growthItem ? 1 : Number(perVm.exec(specification)?.[1]?.replace(",", "") ?? 0));
     });
   return {

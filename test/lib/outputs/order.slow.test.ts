@@ -116,13 +116,13 @@ describe("the purchase order export", () => {
     const [server, ...others] = rows.filter(({list}) => list === "order");
     const servers = server?.quantity ?? 0;
     expect(server?.specification).toMatch(
-      /64-core CPU \(AMD EPYC.*256 GiB.*dual power supplies.*5 years of support included/
+      /^64 cores, 256 GiB RAM.*dual power supplies.*60 months of next-business-day support included/
     );
     expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
+      ["Hypervisor license", 64 * servers, undefined],
       ["Network card", servers, undefined],
       ["Switch", 2, undefined],
-      ["Network cable", 2 * servers, undefined],
-      ["Hypervisor", servers, undefined]
+      ["Network cable", 2 * servers, undefined]
     ]);
     const otherCosts = rows.filter(({list}) => list === "other");
     expect(otherCosts.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Rack space"]));
@@ -132,14 +132,19 @@ describe("the purchase order export", () => {
   test("lists a custom server with the user's specification, and its support as a separate item", () => {
     const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
     const [server, support] = buildPurchaseOrderRows(...buildOrderInputs({...metal, prices}));
-    expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
+    expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of .*support, listed separately/);
     expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
   });
 
   test("orders servers three months before they are needed", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
     const rows = buildPurchaseOrderRows(...order);
-    expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
+    const {orderBy, neededBy} = order[3].orders.find(({kind}) => kind === "server") ?? {};
+    expect(rows[0]).toMatchObject({orderBy, neededBy});
+    expect(buildPurchaseOrderRows(...buildOrderInputs(metal))[0]).toMatchObject({
+      orderBy: "2027-01-01",
+      neededBy: "2027-04-01"
+    });
     expect(buildPurchaseOrderRows(...order, "2027-09-15")[0]).toMatchObject({
       orderBy: "2027-06-15",
       neededBy: "2027-09-15"
@@ -152,8 +157,8 @@ describe("the purchase order export", () => {
 
   test("orders cloud instances on the day they are needed", () => {
     expect(buildPurchaseOrderRows(...buildOrderInputs({clusters: 60, provider: "aws"}))[0]).toMatchObject({
-      orderBy: TODAY,
-      neededBy: TODAY
+      orderBy: "2027-01-01",
+      neededBy: "2027-01-01"
     });
   });
 

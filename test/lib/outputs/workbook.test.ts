@@ -32,7 +32,15 @@ function readColumn(sheet: string, heading: string): unknown[] {
 
 describe("the plan workbook", () => {
   test("has one sheet for each team", () => {
-    expect(Object.keys(sheets)).toEqual(["BOM", "Order schedule", "Storage", "Network", "TCO", "Assumptions"]);
+    expect(Object.keys(sheets)).toEqual([
+      "Servers and licenses",
+      "BOM",
+      "Order schedule",
+      "Storage",
+      "Network",
+      "TCO",
+      "Assumptions"
+    ]);
     expect(sheets.Assumptions?.flat()).toEqual(expect.arrayContaining([LINK, "=1+1|2"]));
   });
 
@@ -41,6 +49,7 @@ describe("the plan workbook", () => {
     const {atStart = 0, later = 0} = forecast.money ?? {};
 
     expect(readColumn("BOM", "Monthly (EUR)").at(-1)).toBeCloseTo(0.5 * Number(planned.cost?.eachMonth.plan), 1);
+    expect(readColumn("Servers and licenses", "Upfront (EUR)").at(-1)).toBeCloseTo(0.5 * atStart);
     expect(upfront.at(-1)).toBeCloseTo(sum(upfront.slice(0, -1)));
     expect(upfront.at(-1)).toBeCloseTo(0.5 * (atStart + later));
   });

@@ -209,7 +209,7 @@ function describeOrderedItem(line: PlanBomLine, machines: VmsProvisionedForBomLi
   return isProvidedByManagedService(line, plan) ? "Managed service" : "Not priced";
 }
 
-function createCostOnlyLine(id: string, name: string, usd: BomCosts): BomLine {
+export function createCostOnlyLine(id: string, name: string, usd: BomCosts): BomLine {
   return {
     id,
     region: "",

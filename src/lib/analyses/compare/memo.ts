@@ -3,7 +3,7 @@
 
 import {least, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {type Currency, formatCurrencyAmount, getDisplayCurrency} from "../../common/text/currency.js";
+import {type Currency, formatCurrencyAmount, getDisplayCurrency, USD} from "../../common/text/currency.js";
 import {formatNumber, formatPercent, formatQuantity, lowerFirst, splitSentences} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -22,6 +22,7 @@ import {describeInfeasibility, describeManagementClusters} from "../../notices/h
 import {listNotices} from "../../notices/plan-notices.js";
 import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notices.js";
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
+import {describeWorkloadLicenses} from "../../notices/workload-licenses.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {type FailureScope, failureScopes} from "../failure/losses.js";
 import {
@@ -200,12 +201,14 @@ function listOpenIssues({plan, catalog, actions}: AnalyzedCandidatePlan): string
     .sort((a, b) => severity(b) - severity(a));
   const estimated = sum(listEstimatedCostLines(cost?.lines ?? []), ({month}) => month.plan) / (cost?.month.plan || 1);
   const excluded = (cost?.notIncluded ?? listUnmodeledCosts(scenario, catalog)).filter(({month}) => month === null);
+  const licenses = describeWorkloadLicenses(plan, USD);
 
   const issues = [
     ...notices.map(({message}) => withoutInputHints(message)),
     notices.some(({code, level}) => code === "extrapolated" && level === "warning") &&
       formatMessage(catalog, "memo-extrapolated"),
     estimated > 0 && formatMessage(catalog, "memo-estimated", {share: formatPercent(estimated)}),
+    licenses && `${licenses}.`,
     formatMessage(catalog, "memo-not-included", {parts: excluded.map(({item}) => lowerFirst(item)).join("; ")})
   ];
   return issues.flatMap((issue) => issue || []);

@@ -9,6 +9,8 @@ import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {buildForecastHeadline} from "../growth/headline.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
+import type {OrderItem} from "../growth/orders/item.js";
+import {getOrder} from "../growth/orders/schedule.js";
 import {
   describeHardwareToReserveNow,
   findLargestPlanOnInitialHardware,
@@ -22,6 +24,7 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: ForecastCostTotals | undefined;
   readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
+  readonly firstOrder: readonly OrderItem[];
   readonly reserve: HardwareToReserveNow | undefined;
   /**
    * The largest future fleet that the hardware reserved today must support, the hardware that it inherits, and the
@@ -49,6 +52,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     shortages,
     money,
     addedPurchase: findExtraHostPurchase(plan, money),
+    firstOrder: getOrder(forecast, 0),
     reserve: describeHardwareToReserveNow(forecast),
     reservedFor: reserved && {
       scenario: reserved.scenario,

@@ -1,7 +1,14 @@
 // Converts scenarios to and from the query string of a link, including links that earlier releases wrote.
 
 import {omitDayIfFirstOfMonth} from "../../common/text/dates.js";
-import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "../../common/text/format.js";
+import {
+  formatCount,
+  formatList,
+  formatNumber,
+  formatQuantity,
+  formatUpToTenDecimals,
+  formatUsd
+} from "../../common/text/format.js";
 import {joinCommaSeparatedList, quoteForMessage} from "../../common/text/parse.js";
 import {priceBookLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
@@ -16,6 +23,7 @@ import {
   splitHostSpecsByHostType
 } from "./field-kinds.js";
 import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
+import {getSettingEntryLabel, hasSettingEntryLabels} from "./forms/amount-labels.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
   applyLegacyDefaults,
@@ -351,18 +359,18 @@ export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): stri
   if (typeof value === "boolean") return value ? "yes" : "no";
   if (typeof value === "number")
     return formatQuantity(value, formatFieldLabelWithUnit(field) === field.label ? "" : (field.unit ?? ""));
-  if (field.type === "amounts" && field.unit)
-    return formatList(formatNamedAmounts(value as NameToNumberMap | undefined, field.unit));
+  if (field.type === "amounts" && (field.unit || hasSettingEntryLabels(key)))
+    return formatList(formatNamedAmounts(key, value as NameToNumberMap | undefined, field.unit));
   return formatFieldAsEditableText(key, input);
 }
 
-/** Formats each amount with its name and unit: "licenses $5,000/month". */
-function formatNamedAmounts(amounts: NameToNumberMap = {}, unit: string): string[] {
-  return Object.entries(amounts).map(([name, value]) =>
-    unit === "USD/month"
-      ? `${name.replaceAll("-", " ").replace("licences", "licenses")} ${formatUsd(value)}/month`
-      : `${name} ${formatQuantity(value, unit)}`
-  );
+/** Formats each amount with its label and unit: "Licenses $5,000/month". */
+function formatNamedAmounts(key: FieldKey, amounts: NameToNumberMap = {}, unit = ""): string[] {
+  const format = (value: number) => {
+    if (unit === "USD/month") return `${formatUsd(value)}/month`;
+    return unit ? formatQuantity(value, unit) : formatUpToTenDecimals(value);
+  };
+  return Object.entries(amounts).map(([name, value]) => `${getSettingEntryLabel(key, name)} ${format(value)}`);
 }
 
 export function getOptionLabel({labels}: Extract<FieldDefinition, {type: "choice"}>, option: string): string {

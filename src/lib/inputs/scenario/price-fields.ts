@@ -173,7 +173,7 @@ export const priceFields = {
     {...defineNumberMapConstraints(licenseUnits, 1_000_000), unit: "USD/year"},
     {}
   )`
-    Annual license price in USD per vCPU or core, such as fleetVcpu:72. To license the worker nodes in workload clusters, use fleetVcpu or fleetCore. To license the management nodes, use managementVcpu or managementCore. One core equals 2 vCPU.`,
+    Annual license price in USD per vCPU or core, such as fleetVcpu:72. To license the worker nodes in workload clusters, use fleetVcpu or fleetCore; these are totaled separately from the management plane's cost. To license the management nodes, use managementVcpu or managementCore. One core equals 2 vCPU.`,
   prices: defineField(
     "Hosts and prices",
     "Price overrides",

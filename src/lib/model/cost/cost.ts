@@ -25,11 +25,9 @@ import {
   lazy,
   type ModelValue,
   type ModelValuesAsNumbers,
-  toLowPlanHigh,
   toNumberBranchingOnSamples
 } from "../../common/engine/value.js";
 import {escapeDottedPathSegment, formatNumber} from "../../common/text/format.js";
-import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {PriceBook, PriceBookId} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {
@@ -40,13 +38,11 @@ import {
 } from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import {licenseUnits} from "../../inputs/scenario/price-fields.js";
 import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {PlanBomLine, TraceableBomLine} from "../base/bill.js";
-import {countFleetMachines, createSizingContext, getWorkloadWorkerVcpu} from "../base/context.js";
 import type {FleetToPriceRegionMapping} from "../base/price-regions.js";
 import {mapToPriceRegion} from "../base/price-regions.js";
 import {priceCloudResources} from "./cloud.js";
@@ -60,6 +56,14 @@ import {
   type ServersToBuyInRegion
 } from "./hosts.js";
 import type {InstanceTypesChosenForBomLine} from "./instances.js";
+import {
+  hasHypervisorLicensePrice,
+  hasManagementLicensePrice,
+  priceManagementLicenses,
+  priceWorkloadLicenses,
+  userEnteredProvenance,
+  type WorkloadLicenseCost
+} from "./licenses.js";
 import type {PricedPart} from "./pricing.js";
 import {
   attributeCostToBomLine,
@@ -79,7 +83,6 @@ import {
   type TraceableCostLine,
   type UnpricedItem,
   type UsdAmountWithId,
-  userSuppliedPriceCitation,
   usesCloudPrices
 } from "./pricing.js";
 import {type CostLinesWithHardware, summarizeProvisionedHardware} from "./purchase-summary.js";
@@ -129,6 +132,8 @@ export interface TraceablePlanCost {
   readonly hosts: readonly ServersToBuyInRegion[];
   readonly unpriced: readonly UnpricedItem[];
   readonly notIncluded: readonly ExcludedCost[];
+  /** The workload clusters' licenses, which the other totals exclude. It is absent if the user entered no price. */
+  readonly workloadLicenses?: WorkloadLicenseCost;
 }
 
 /** A plan's cost in USD: its line items, totals and breakdowns. Amounts are plain numbers, without formulas. */
@@ -146,7 +151,7 @@ export function computeCostTotals(plan: PlanForPricing, pricing: PricingContext)
   const lines = [
     ...infrastructure.lines,
     ...metrics.lines,
-    ...priceLicenses(plan, infrastructure, pricing),
+    ...priceManagementLicenses(() => summarizeProvisionedHardware(plan, infrastructure, pricing).lines, pricing),
     ...priceUserCosts(pricing.scenario)
   ];
   const payments = splitPayments(lines, pricing);
@@ -166,6 +171,7 @@ export function computeCost(plan: PlanForPricing, pricing: PricingContext): Trac
   const {book, scenario, catalog} = pricing;
   const {lines, month, upfront, eachMonth, unpriced, fits, hosts} = computeCostTotals(plan, pricing);
   const allocations = lazy(() => allocateCosts({lines, unpriced}, plan, pricing));
+  const workloadLicenses = priceWorkloadLicenses(pricing);
   const books = (pricing.parts ?? [pricing]).map((part) => part.book);
   const costPer = (label: string, field: "clusters" | "machines", fieldLabel: string) => {
     const count = createValueCitingScenarioField(field, fieldLabel, field, scenario[field]);
@@ -194,7 +200,8 @@ export function computeCost(plan: PlanForPricing, pricing: PricingContext): Trac
     lines,
     fits,
     hosts,
-    unpriced
+    unpriced,
+    ...(workloadLicenses && {workloadLicenses})
   } as const;
 
   return defineLazyProperties(eagerFields, {
@@ -313,11 +320,12 @@ const buysServers = ({priceBook, hosts}: Scenario) => priceBook === "onprem" && 
  * always applies. For example, racks are listed only if the plan buys servers. The Thanos compactor is listed only for
  * plans sized by the NKP scaling guide, because other BOMs include it.
  */
-const exclusionConditions: Readonly<Record<string, (scenario: Scenario) => boolean>> = {
+const exclusionConditions: Readonly<Record<string, (scenario: Scenario, book?: PriceBook) => boolean>> = {
   "thanos-compactor": (scenario) => getSizingMethodTraits(scenario).usesScaleTiers,
   ...Object.fromEntries(providers.flatMap(buildVendorExclusion)),
   network: buysServers,
-  hypervisor: (scenario) => buysServers(scenario) && !usesBareMetalNodes(scenario),
+  hypervisor: (scenario, book) =>
+    buysServers(scenario) && !usesBareMetalNodes(scenario) && !hasHypervisorLicensePrice(scenario, book),
   racks: buysServers
 };
 
@@ -338,22 +346,10 @@ function buildVendorExclusion(id: Scenario["provider"]) {
  */
 export function listUnmodeledCosts(scenario: Scenario, catalog: Catalog, book = catalog.prices): ExcludedCost[] {
   return catalog.notIncluded.flatMap(({id, item, why}) => {
-    const isEntered = id in scenario.oneTimeCosts || (id === "licences" && hasLicenseRate(scenario, book));
+    const isEntered = id in scenario.oneTimeCosts || (id === "licences" && hasManagementLicensePrice(scenario, book));
     const month = scenario.ownCosts[id] ?? (isEntered ? 0 : null);
-    return month !== null || (exclusionConditions[id]?.(scenario) ?? true) ? {id, item, why, month} : [];
+    return month !== null || (exclusionConditions[id]?.(scenario, book) ?? true) ? {id, item, why, month} : [];
   });
-}
-
-/** Returns whether the user set a license price, even 0, for a platform or per host core. */
-function hasLicenseRate({licences, prices}: Scenario, book: PriceBook | undefined): boolean {
-  const perCoreLicense = book?.host.find(({id}) => id === "onprem/licence-usd-per-core");
-  return (
-    Object.keys(licences).length > 0 ||
-    (!!perCoreLicense &&
-      (perCoreLicense.id in prices ||
-        perCoreLicense.likely > 0 ||
-        perCoreLicense.source === userSuppliedPriceCitation.source))
-  );
 }
 
 /** Returns whether a plan's cost omits licenses because the user entered no license price. */
@@ -371,52 +367,6 @@ export function formatInScenarioCurrency(usd: number, {currency}: Pick<Scenario,
  */
 export function listOmittedCostNames({notIncluded}: Pick<PlanCostBreakdown, "notIncluded">): string[] {
   return notIncluded.flatMap(({item, month}) => (month === null ? item : []));
-}
-
-const userEnteredProvenance = {confidence: "high", kind: "estimate", source: "scenario"} as const;
-
-/**
- * Prices platform licenses at the user's annual rates per vCPU or core. Each rate applies to either the workload
- * clusters' workers or the management plane's VMs.
- */
-function priceLicenses(
-  plan: PlanForPricing,
-  priced: CostLinesWithHardware,
-  pricing: PricingContext
-): TraceableCostLine[] {
-  const {scenario, catalog} = pricing;
-  return licenseUnits.flatMap((id) => {
-    const usd = scenario.licences[id];
-    if (usd === undefined) return [];
-
-    const context = createSizingContext(scenario, catalog);
-    const item = formatMessage(catalog, `licences/${id}`);
-    const unit = id.endsWith("Core") ? "cores" : "vCPU";
-    const vcpu = id.startsWith("fleet")
-      ? figure("Fleet worker vCPU", "vCPU")`
-        {workers}${countFleetMachines(context).workers} × {vCPU per worker}${getWorkloadWorkerVcpu(context)}`
-      : summarizeProvisionedHardware(plan, priced, pricing).totals.vcpu;
-    const cores = () =>
-      figure("Cores", unit)`ceil({vCPU}${vcpu} / {vCPU per core}${context.rule("licence-vcpu-per-core")})`;
-
-    const price = figure(
-      `${item}: monthly unit price`,
-      "USD/month"
-    )`{annual price}${createValueCitingScenarioField("licences", item, "USD/year", usd)} / 12`;
-    const identity = {
-      ...attributeCostToRegion(`licences/${id}`, "own", GLOBAL_REGION),
-      item,
-      priceId: "",
-      unit
-    };
-    return createCostLine(
-      identity,
-      createExactLowPlanHigh(price),
-      toLowPlanHigh(unit === "cores" ? cores() : vcpu),
-      userEnteredProvenance,
-      pricing
-    );
-  });
 }
 
 /** Builds cost lines for the monthly and one-time costs that the user entered. One-time costs are not amortized. */

@@ -79,6 +79,7 @@ import {
   computeServerMonthlyCost,
   createOnPremCostLine,
   getHardDrivePriceAndPower,
+  getServerModelCostParameter,
   type HostCapacityAndWatts
 } from "./servers.js";
 
@@ -98,11 +99,13 @@ export function priceNewServers(
   const hardwareLines = regions.flatMap(({place, summary: {region}, hosts, drives}) =>
     priceRegionHardware(pricing, {place, region}, hosts, drives, size, host)
   );
+  const read = (name: string) => toNumberFromOneSample(getServerModelCostParameter(name, size, pricing));
+  const server = {server: size, cores: read("cores"), memoryGiB: read("memory-gib"), diskTB: read("disk-tb")};
 
   return {
     lines: [...hardwareLines, ...priceExternalObjectStorage(plan, pricing)],
     unpriced: hosted.flatMap(({unpriced}) => unpriced),
-    hosts: regions.map(({summary}) => ({...summary, server: size, ...computePowerDraw(summary, host, pricing)}))
+    hosts: regions.map(({summary}) => ({...summary, ...server, ...computePowerDraw(summary, host, pricing)}))
   };
 }
 
@@ -387,6 +390,12 @@ export interface ServersToBuyInRegion {
   readonly region: string;
   /** The server model, such as "one-socket" in the price ID onprem/one-socket/server-usd. The default model is "". */
   readonly server: string;
+  /** The physical cores of one server. */
+  readonly cores: number;
+  /** The installed memory of one server. */
+  readonly memoryGiB: number;
+  /** The raw SSD capacity of one server. */
+  readonly diskTB: number;
   /** The low, planned and high estimates of the number of servers, including spares. */
   readonly hosts: LowPlanHigh;
   /** The number of servers that have hard drives for object storage. */

@@ -16,6 +16,7 @@ export type OrderItemKind =
   | CapacityKind
   | "server"
   | "drives"
+  | "license"
   | "instance"
   | "vm"
   | "volume"

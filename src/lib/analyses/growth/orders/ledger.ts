@@ -15,6 +15,7 @@ import {listCloudHoldings} from "./cloud-resources.js";
 import {listCapacityHoldings} from "./host-capacity.js";
 import type {Holding, OrderItem, OrderItemKind, UndatedItem} from "./item.js";
 import {subtractHoldings} from "./item.js";
+import {addHypervisorLicense} from "./licenses.js";
 import {listNodeHoldings} from "./nodes.js";
 import {listAssetItems, listOneTimeCostItems} from "./prepaid-items.js";
 
@@ -41,7 +42,7 @@ export function buildLedger(
     const prepaid = listAssetItems(prepayments[month] as MonthlyServerAndCommitmentCost, plan, orders);
     const items = [
       ...listAddedClusters(plan, highestCounts),
-      ...prepaid.filter(({cloudRegion}) => cloudRegion === undefined),
+      ...prepaid.flatMap((item) => (item.cloudRegion === undefined ? addHypervisorLicense(item, plan, catalog) : [])),
       ...subtractHoldings([...pools, ...capacity], before),
       ...prepaid.filter(({cloudRegion}) => cloudRegion !== undefined),
       ...(month ? [] : listOneTimeCostItems(plan))

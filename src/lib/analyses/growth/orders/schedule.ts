@@ -25,6 +25,7 @@ export const getOrder = ({orders}: Ledger, month: number): OrderItem[] => orders
 /** These follow from another item or from usage, so nobody has to decide on them. */
 const incidentalKinds: readonly OrderItemKind[] = [
   "renewal",
+  "license",
   "volume",
   "service",
   "vm",

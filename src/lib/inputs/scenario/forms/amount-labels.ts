@@ -65,8 +65,15 @@ export const entryLabelsBySetting = {
   oneTimeCosts: {network: "Network", racks: "Racks", installation: "Installation"}
 } satisfies Record<string, Readonly<Record<string, string>>>;
 
+/** Price overrides are named by their price book IDs, except for the one that the BOM page asks for. */
+const entryLabels: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  ...entryLabelsBySetting,
+  prices: {"onprem/licence-usd-per-core": "Hypervisor license (USD per core per year)"}
+};
+
+export const hasSettingEntryLabels = (key: string): boolean => key in entryLabels;
+
 /** Returns the display label of one entry in a name:number setting, or the entry's name if it has no label. */
 export function getSettingEntryLabel(key: string, name: string): string {
-  const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = entryLabelsBySetting;
-  return Object.entries(labels[key] ?? {}).find(([other]) => other === name)?.[1] ?? name;
+  return Object.entries(entryLabels[key] ?? {}).find(([other]) => other === name)?.[1] ?? name;
 }

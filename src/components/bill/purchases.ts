@@ -1,0 +1,114 @@
+// Renders the BOM page's table of servers and licenses, with inputs for the license prices.
+
+import {sum} from "d3-array";
+import {
+  countNetworkEquipment,
+  formatFullestResource,
+  formatPurchaseQuantity,
+  isHardwarePurchase,
+  type LicensePurchase,
+  listPurchaseNotes,
+  listPurchases,
+  type Purchase
+} from "../../lib/analyses/bom/purchases.js";
+import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatLongDate} from "../../lib/common/text/dates.js";
+import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {FULLEST_RESOURCE_HEADING, formatPurchaseCost, getPurchasesTitle} from "../../lib/outputs/purchases.js";
+import {createCostOrQuotaOverrideInput} from "../amount-input.js";
+import type {CurrentAndBaselinePlans} from "../bom-table.js";
+import {dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "../dom.js";
+import {patchChildren} from "../patch.js";
+import {renderServerQuantityCell, renderServerUnitPriceCell} from "../server-controls.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
+import {renderTable} from "../table.js";
+
+export type PurchaseTableState = Pick<CurrentAndBaselinePlans, "live" | "forecast">;
+
+/** Lists today's purchases. Those for growth come from the latest forecast, which can lag behind the inputs. */
+export function listDisplayedPurchases({live, forecast}: PurchaseTableState): Purchase[] {
+  return listPurchases(live.plan, live.catalog, forecast?.value.firstOrder);
+}
+
+/** @param buysServers Selects the plans that this table is for. It is empty for other plans. */
+export function createPurchaseTable(buysServers: boolean): UpdatablePageSection<PurchaseTableState> {
+  const element = el("div", "purchases");
+  let shownInput: PlanRenderContext["input"] | undefined;
+
+  function show(state: PurchaseTableState): void {
+    const {live} = state;
+    const purchases = Boolean(live.plan.cost?.hosts.length) === buysServers ? listDisplayedPurchases(state) : [];
+    const children = purchases.length ? [renderPurchases(purchases, state)] : [];
+    // A forecast can arrive while the user types a price, so only a new scenario replaces the inputs.
+    if (live.input === shownInput) patchChildren(element, children);
+    else element.replaceChildren(...children);
+    shownInput = live.input;
+  }
+
+  return {element, show};
+}
+
+function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableState): HTMLElement {
+  const {live, forecast} = state;
+  const rows = purchases.map((purchase) => {
+    const isHardware = isHardwarePurchase(purchase);
+    const isServer = isHardware && purchase.kind === "server";
+    const notes = [...(isHardware ? [] : [purchase.specification]), ...listPurchaseNotes(purchase)];
+    const isPriced = purchase.unitPrice !== undefined;
+    return {
+      Item: purchase.name,
+      Region: purchase.region || "All",
+      "Quantity × specification": el(
+        "span",
+        "",
+        isServer ? renderServerQuantityCell(purchase, live) : formatPurchaseQuantity(purchase),
+        notes.length > 0 && el("small", "", notes.join(". "))
+      ),
+      [FULLEST_RESOURCE_HEADING]: isHardware
+        ? el("span", purchase.fullest?.isExceeded ? "warning" : "", formatFullestResource(purchase))
+        : "",
+      "Unit price": el("span", "number", renderUnitPrice(purchase, live)),
+      Cost: el("span", isPriced ? "number" : "number unpriced", formatPurchaseCost(purchase, live.currency))
+    };
+  });
+
+  const title = getPurchasesTitle(purchases);
+  const table = renderTable(title, rows, {hideCaption: true, initialRows: rows.length});
+  if (!purchases.some(isHardwarePurchase)) return el("div", "", el("h2", "", title), table);
+
+  const footnote = el("p", "footnote", describeDeadline(state), describeNetworkEquipment(purchases));
+  return dimElementWhenStale(el("div", "", table, footnote), forecast?.input === live.input);
+}
+
+function renderUnitPrice(purchase: Purchase, live: PlanRenderContext): ElementChild {
+  if (!isHardwarePurchase(purchase)) return createLicensePriceInput(purchase, live);
+  return purchase.kind === "server"
+    ? renderServerUnitPriceCell(purchase, live)
+    : formatUsdInCurrency(purchase.unitPrice, live.currency);
+}
+
+function createLicensePriceInput(
+  {name, unit, unitPrice, priceSetting}: LicensePurchase,
+  {input}: PlanRenderContext
+): HTMLElement {
+  const label = `${name} (USD per ${unit === "cores" ? "core" : unit} per year)`;
+  const box = createCostOrQuotaOverrideInput(input, priceSetting.key, priceSetting.id, label, {
+    unit: "USD/year",
+    // A price that the user did not enter comes from a custom price book.
+    placeholder: unitPrice ? formatNumber(unitPrice) : ""
+  });
+  return el("span", "license-price", box, el("small", "", "USD/year"));
+}
+
+function describeDeadline({forecast}: PurchaseTableState): string {
+  const order = forecast?.value.firstOrder.find(({kind}) => kind === "server");
+  return order ? `Order by ${formatLongDate(order.orderBy)} for delivery by ${formatLongDate(order.neededBy)}. ` : "";
+}
+
+function describeNetworkEquipment(purchases: readonly Purchase[]): string {
+  const regions = purchases.flatMap(({kind, quantity}) => (kind === "server" ? countNetworkEquipment(quantity) : []));
+  const cards = sum(regions, (region) => region["network-cards"]);
+  const switches = sum(regions, (region) => region.switches);
+  const cables = sum(regions, (region) => region.cables);
+  return `Also required, and not priced: ${formatCount(cards, "network cards")}, ${switches} switches and ${formatNumber(cables)} cables.`;
+}

@@ -1,0 +1,315 @@
+// Lists what a plan buys from a vendor: servers, hard drives and licenses. The BOM page, the terminal report, the CSV
+// files, the workbook and the request for quote all show these rows. Amounts are in USD.
+
+import {greatest, groups, sum} from "d3-array";
+import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import {roundToCents} from "../../common/engine/formula-compiler.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {formatCount, formatNumber, formatPercent, formatUpToTenDecimals} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {getOptionLabel} from "../../inputs/scenario/link.js";
+import {resolvePlatformId} from "../../inputs/scenario/platform.js";
+import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
+import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
+import {countFleetMachines, createSizingContext} from "../../model/base/context.js";
+import type {CostLineItem} from "../../model/cost/cost.js";
+import {isControlPlaneOrEtcdBomRole} from "../../model/cost/host-packing.js";
+import type {ServersToBuyInRegion} from "../../model/cost/hosts.js";
+import {
+  countLicenseUnits,
+  getLicenseCostLineId,
+  getLicenseUnitName,
+  HYPERVISOR_LICENSE_PRICE_ID,
+  hasHypervisorLicensePrice,
+  type LicenseUnit,
+  listLicensedMachines,
+  managementLicenseUnits,
+  workloadLicenseUnits
+} from "../../model/cost/licenses.js";
+import {computeHostUtilization, type HostUtilization, measureHosts} from "../../model/evaluation/host-usage.js";
+import type {Plan} from "../../model/plan/plan.js";
+
+interface PurchaseFields {
+  readonly name: string;
+  /** The region that receives the item, or "" for a license, which covers all regions. */
+  readonly region: string;
+  /** The size of one server or set of drives, or what a license's quantity counts. */
+  readonly specification: string;
+  /** The quantity to order now, including `forGrowth`. */
+  readonly quantity: number;
+  /** The part of `quantity` that today's fleet does not require yet. */
+  readonly forGrowth: number;
+  readonly unit: "servers" | "sets" | "cores" | "vCPU";
+  /** The price of one unit: one-time for hardware, and annual for a license. It is `undefined` if there is none. */
+  readonly unitPrice: number | undefined;
+  /** The one-time payment for the whole quantity. */
+  readonly upfront: number;
+  /** A license's monthly payment. As in the plan's cost, the part for growth is charged only once it is in use. */
+  readonly monthly: number;
+  /** The cost lines that pay for the part that today's fleet requires. */
+  readonly costLines: readonly CostLineItem[];
+}
+
+/** The servers of one region, or their hard drives for object storage. */
+export interface HardwarePurchase extends PurchaseFields {
+  readonly kind: "server" | "drives";
+  readonly unitPrice: number;
+  /** The plan's servers in this region. If only growth requires any, these are the first region's. */
+  readonly servers: ServersToBuyInRegion;
+  /** The fullest resource under today's load, with all of `quantity` installed and one server down. */
+  readonly fullest: HostUtilization | undefined;
+}
+
+export interface LicensePurchase extends PurchaseFields {
+  /** No total of the management plane includes a "workload-license". */
+  readonly kind: "hypervisor-license" | "management-license" | "workload-license";
+  /** The scenario setting and the entry in it that hold the price. */
+  readonly priceSetting: {readonly key: "prices" | "licences"; readonly id: string};
+}
+
+export type Purchase = HardwarePurchase | LicensePurchase;
+
+/** An item of a forecast's first order. Only servers and drives affect the purchases. */
+export interface OrderedQuantity {
+  readonly kind: string;
+  readonly region: string;
+  readonly quantity: number;
+  readonly upfront: number;
+}
+
+export const isHardwarePurchase = (purchase: Purchase): purchase is HardwarePurchase => "servers" in purchase;
+
+/**
+ * Lists a plan's servers and hard drives by region, followed by its licenses. The list is empty without a price book.
+ *
+ * @param firstOrder The forecast's first order, which can include servers for growth.
+ */
+export function listPurchases(plan: Plan, catalog: Catalog, firstOrder: readonly OrderedQuantity[] = []): Purchase[] {
+  if (!plan.cost) return [];
+
+  const {hosts} = plan.cost;
+  const hardware = plan.scenario.regions.flatMap(({name}) => {
+    const servers = hosts.find(({region}) => region === name) ?? hosts[0];
+    return servers ? listHardware(name, servers, firstOrder, plan, catalog) : [];
+  });
+  return [
+    ...hardware,
+    ...listHypervisorLicenses(hardware, plan, catalog),
+    ...listPlatformLicenses("management-license", plan, catalog),
+    ...listPlatformLicenses("workload-license", plan, catalog)
+  ];
+}
+
+/** @param servers The region's servers, or those of another region if only growth requires any in this one. */
+function listHardware(
+  region: string,
+  servers: ServersToBuyInRegion,
+  firstOrder: readonly OrderedQuantity[],
+  plan: Plan,
+  catalog: Catalog
+): HardwarePurchase[] {
+  const [server, drives] = (["server", "drives"] as const).map((kind) => {
+    const line = plan.cost?.lines.find((other) => other.kind === kind && other.region === region);
+    const ordered = firstOrder.find((item) => item.kind === kind && item.region === region);
+    const required = line?.quantity.plan ?? 0;
+    const quantity = Math.max(required, ordered?.quantity ?? 0);
+    const unitPrice = required
+      ? (line?.upfront?.plan ?? 0) / required
+      : ordered
+        ? ordered.upfront / ordered.quantity
+        : 0;
+    const amounts = {quantity, forGrowth: quantity - required, unitPrice, upfront: roundToCents(quantity * unitPrice)};
+    return {...amounts, kind, region, servers, monthly: 0, costLines: line && required ? [line] : []};
+  });
+  if (!server || !drives) return [];
+
+  const usages = measureWithOneServerDown(region, server.quantity, drives.quantity, plan);
+  const findFullest = (isDrives: boolean) =>
+    greatest(
+      usages.filter(({resource}) => (resource === "objectTB") === isDrives),
+      computeHostUtilization
+    );
+  const driveSet = catalog.prices?.host.find(({id}) => id === "onprem/drives-usd")?.label ?? "hard drives";
+  const purchases: HardwarePurchase[] = [
+    {...server, name: "Server", specification: describeServer(servers), unit: "servers", fullest: findFullest(false)},
+    {...drives, name: "Hard drives", specification: driveSet, unit: "sets", fullest: findFullest(true)}
+  ];
+  return purchases.filter(({quantity}) => quantity > 0);
+}
+
+function describeServer({cores, memoryGiB, diskTB}: ServersToBuyInRegion): string {
+  return `${formatCount(cores, "cores")}, ${formatNumber(memoryGiB)} GiB RAM, ${formatUpToTenDecimals(diskTB)} TB SSD`;
+}
+
+function measureWithOneServerDown(region: string, count: number, withDrives: number, {design}: Plan) {
+  return measureHosts({
+    hosted: design.hosted.filter((load) => load.region === region),
+    hosts: design.hosts.flatMap((hosts) =>
+      hosts.kind === "servers" && hosts.region === region ? {...hosts, count, withDrives, spares: 1} : []
+    )
+  });
+}
+
+/** Names the hypervisor of a region's new servers. Returns "" if the provider does not determine it. */
+export function getHypervisorName(region: string, scenario: Scenario, catalog: Catalog): string {
+  return formatMessage(catalog, "purchase/hypervisor", {[getRegionProvider(region, scenario)]: true});
+}
+
+export const HYPERVISOR_LICENSE_NAME = "Hypervisor license";
+
+/** Lists one license per hypervisor product. It covers every physical core of the new servers. */
+function listHypervisorLicenses(
+  hardware: readonly HardwarePurchase[],
+  {scenario, cost}: Plan,
+  catalog: Catalog
+): LicensePurchase[] {
+  const isPriced = hasHypervisorLicensePrice(scenario, catalog.prices);
+  // Bare metal has no hypervisor, but a price per core is still charged, such as for the operating system.
+  const isBareMetal = usesBareMetalNodes(scenario);
+  if (isBareMetal && !cost?.lines.some(({kind}) => kind === "licence")) return [];
+
+  const byProduct = groups(
+    hardware.filter(({kind}) => kind === "server"),
+    ({region}) => (isBareMetal ? "" : getHypervisorName(region, scenario, catalog))
+  );
+  return byProduct.map(([product, covered]) => {
+    const quantity = sum(covered, ({servers, quantity}) => quantity * servers.cores);
+    const forGrowth = sum(covered, ({servers, forGrowth}) => forGrowth * servers.cores);
+    const costLines = (cost?.lines ?? []).filter(
+      ({kind, region}) => kind === "licence" && covered.some((servers) => servers.region === region)
+    );
+    const annualUsd = MONTHS_PER_YEAR * sum(costLines, (line) => line.unitPrice.plan * line.quantity.plan);
+    const servers = sum(covered, (purchase) => purchase.quantity);
+    return {
+      kind: "hypervisor-license",
+      name: isBareMetal ? "Server license" : HYPERVISOR_LICENSE_NAME,
+      region: "",
+      specification: formatMessage(catalog, "purchase/hypervisor-license", {product, servers}),
+      quantity,
+      forGrowth,
+      unit: "cores",
+      unitPrice: isPriced ? Number((annualUsd / (quantity - forGrowth)).toFixed(6)) : undefined,
+      upfront: 0,
+      monthly: roundToCents(sum(costLines, ({month}) => month.plan)),
+      costLines,
+      priceSetting: {key: "prices", id: HYPERVISOR_LICENSE_PRICE_ID}
+    };
+  });
+}
+
+/** The platforms that consist only of open source projects, and so need no license. */
+const openSourcePlatformIds: readonly string[] = ["cluster-api", "flux", "argo-cd"];
+
+/** Names the licensed platform, with its edition if the user chose one. Returns `undefined` if it needs no license. */
+function getLicensedPlatformName(scenario: Scenario): string | undefined {
+  const id = resolvePlatformId(scenario);
+  if (openSourcePlatformIds.includes(id)) return undefined;
+  return id === "nkp" && scenario.edition !== "none"
+    ? `NKP ${getOptionLabel(scenarioFields.edition, scenario.edition)}`
+    : getOptionLabel(scenarioFields.platform, id);
+}
+
+/** Lists a license for each unit that the user priced. Without a price, a commercial platform is counted in cores. */
+function listPlatformLicenses(
+  kind: "management-license" | "workload-license",
+  plan: Plan,
+  catalog: Catalog
+): LicensePurchase[] {
+  const {scenario, cost, provisioned} = plan;
+  const isWorkload = kind === "workload-license";
+  const platform = getLicensedPlatformName(scenario);
+  const units = isWorkload ? workloadLicenseUnits : managementLicenseUnits;
+  const priced = units.filter((id) => id in scenario.licences);
+  const listed = priced.length || !platform ? priced : units.filter((id) => getLicenseUnitName(id) === "cores");
+
+  return listed.flatMap((id): LicensePurchase | [] => {
+    const quantity = countUnits(id, plan, catalog);
+    if (!quantity || !provisioned) return [];
+
+    const lines = isWorkload ? cost?.workloadLicenses?.lines : cost?.lines;
+    const costLines = lines?.filter((line) => line.id === getLicenseCostLineId(id)) ?? [];
+    return {
+      kind,
+      name: `${platform ?? "Platform"} license, ${isWorkload ? "workload clusters" : "management plane"}`,
+      region: "",
+      specification: isWorkload ? describeWorkloadNodes(plan, catalog) : describeManagementNodes(plan, catalog),
+      quantity,
+      forGrowth: 0,
+      unit: getLicenseUnitName(id),
+      unitPrice: scenario.licences[id],
+      upfront: 0,
+      monthly: sum(costLines, ({month}) => month.plan),
+      costLines,
+      priceSetting: {key: "licences", id}
+    };
+  });
+}
+
+function countUnits(id: LicenseUnit, {scenario, provisioned}: Plan, catalog: Catalog): number {
+  return evaluateAsNumbers(() => countLicenseUnits(id, provisioned?.lines ?? [], {scenario, catalog})).plan;
+}
+
+function describeWorkloadNodes(plan: Plan, catalog: Catalog): string {
+  const workers = evaluateAsNumbers(() => countFleetMachines(createSizingContext(plan.scenario, catalog)).workers);
+  return formatMessage(catalog, "purchase/workload-nodes", {
+    vcpu: countUnits("fleetVcpu", plan, catalog),
+    workers,
+    clusters: plan.scenario.clusters
+  });
+}
+
+/** Also states the workers' vCPU, because some vendors do not charge for control plane nodes. */
+function describeManagementNodes(plan: Plan, catalog: Catalog): string {
+  const workers = listLicensedMachines(plan.provisioned?.lines ?? []).filter(
+    ({role}) => !isControlPlaneOrEtcdBomRole(role)
+  );
+  return formatMessage(catalog, "purchase/management-nodes", {
+    vcpu: countUnits("managementVcpu", plan, catalog),
+    workerVcpu: sum(workers, ({count, vcpu}) => count.plan * vcpu.plan)
+  });
+}
+
+/** The number of switches that each server is cabled to, so that it survives the failure of one cable or switch. */
+export const SWITCHES_PER_SERVER = 2;
+
+/** Counts the network equipment for the servers of one region. No price book covers it. */
+export function countNetworkEquipment(servers: number): Record<"network-cards" | "switches" | "cables", number> {
+  return {"network-cards": servers, switches: SWITCHES_PER_SERVER, cables: SWITCHES_PER_SERVER * servers};
+}
+
+const resourceNames: Readonly<Record<HostUtilization["resource"], string>> = {
+  vcpu: "CPU",
+  memoryGiB: "Memory",
+  storageGB: "Disk",
+  objectTB: "Object storage",
+  hosts: "Anti-affinity",
+  servers: "Nodes"
+};
+
+/** Formats a purchase's fullest resource with one server down, such as "Memory: 71%". Returns "" for a license. */
+export function formatFullestResource(purchase: Purchase): string {
+  const fullest = isHardwarePurchase(purchase) && purchase.fullest;
+  if (!fullest) return "";
+  const usage = fullest.capacity > 0 ? formatPercent(computeHostUtilization(fullest)) : "none left";
+  return `${resourceNames[fullest.resource]}: ${usage}`;
+}
+
+/** Formats a quantity, such as "4 × 32 cores, 512 GiB RAM, 7.68 TB SSD" for servers or "128 cores" for a license. */
+export function formatPurchaseQuantity(purchase: Purchase): string {
+  const quantity = formatNumber(purchase.quantity);
+  if (purchase.kind === "server") return `${quantity} × ${purchase.specification}`;
+  return purchase.kind === "drives"
+    ? `${formatCount(purchase.quantity, "sets")} of ${purchase.specification}`
+    : `${quantity} ${purchase.unit}`;
+}
+
+/** Lists what a reader must know to reconcile a purchase with the BOM, as sentences without a final period. */
+export function listPurchaseNotes({kind, quantity, forGrowth, monthly}: Purchase): string[] {
+  const parts = `${formatNumber(quantity - forGrowth)} required today, ${formatNumber(forGrowth)} for growth`;
+  return [
+    forGrowth > 0 && (monthly ? `${parts} (charged once in use)` : parts),
+    kind === "workload-license" && "Not part of the management plane's cost"
+  ].flatMap((note) => note || []);
+}

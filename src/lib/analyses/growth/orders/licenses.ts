@@ -1,0 +1,36 @@
+// Lists the hypervisor licenses that are ordered with new servers.
+
+import {sum} from "d3-array";
+import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
+import type {Plan} from "../../../model/plan/values.js";
+import {getHypervisorName, HYPERVISOR_LICENSE_NAME} from "../../bom/purchases.js";
+import {roundToNearestCent} from "../prepayments.js";
+import type {UndatedItem} from "./item.js";
+
+/**
+ * Returns a server order followed by the license for its cores, which takes over its part of the monthly payment. Any
+ * other item is returned as it is.
+ */
+export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, catalog: Catalog): UndatedItem[] {
+  const {region, quantity, total} = item;
+  const servers = item.kind === "server" && (cost?.hosts.find((hosts) => hosts.region === region) ?? cost?.hosts[0]);
+  if (!servers || usesBareMetalNodes(scenario)) return [item];
+
+  const usd = sum(cost?.lines ?? [], (line) =>
+    line.kind === "licence" && line.region === servers.region ? line.month.plan : 0
+  );
+  const monthly = roundToNearestCent((usd * quantity) / servers.hosts.plan);
+  const license: UndatedItem = {
+    kind: "license",
+    name: HYPERVISOR_LICENSE_NAME,
+    specification: getHypervisorName(region, scenario, catalog),
+    region,
+    unit: "cores",
+    quantity: quantity * servers.cores,
+    total: total && total * servers.cores,
+    upfront: 0,
+    monthly
+  };
+  return [{...item, monthly: roundToNearestCent(item.monthly - monthly)}, license];
+}

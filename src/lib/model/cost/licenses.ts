@@ -1,0 +1,113 @@
+// Counts and prices platform licenses. Those of the management clusters are part of a plan's cost. Those of the workload
+// clusters are a separate total, because the plan covers only the management plane.
+
+import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
+import {createValueCitingScenarioField, figure, type ModelValue, toLowPlanHigh} from "../../common/engine/value.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {PriceBook} from "../../inputs/catalog/price-books.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {licenseUnits} from "../../inputs/scenario/price-fields.js";
+import {countFleetMachines, createSizingContext, getWorkloadWorkerVcpu} from "../base/context.js";
+import {
+  attributeCostToRegion,
+  createCostLine,
+  type PricingContext,
+  sumCostAmounts,
+  type TraceableCostLine,
+  userSuppliedPriceCitation
+} from "./pricing.js";
+import {sumProvisionedHardware, type TraceableProvisionedHardware} from "./purchase-summary.js";
+
+export type LicenseUnit = (typeof licenseUnits)[number];
+type LicenseContext = Pick<PricingContext, "scenario" | "catalog">;
+type Machines = TraceableProvisionedHardware["lines"];
+
+/** The ID of the annual hypervisor license price per host core. */
+export const HYPERVISOR_LICENSE_PRICE_ID = "onprem/licence-usd-per-core";
+
+export const workloadLicenseUnits = licenseUnits.filter((id) => id.startsWith("fleet"));
+export const managementLicenseUnits = licenseUnits.filter((id) => !workloadLicenseUnits.includes(id));
+
+export const userEnteredProvenance = {confidence: "high", kind: "estimate", source: "scenario"} as const;
+
+/** The platform licenses of the workload clusters, which no other total includes. */
+export interface WorkloadLicenseCost {
+  readonly lines: readonly TraceableCostLine[];
+  /** The total in USD per month. */
+  readonly month: LowPlanHigh<ModelValue>;
+}
+
+export const getLicenseUnitName = (id: LicenseUnit): "cores" | "vCPU" => (id.endsWith("Core") ? "cores" : "vCPU");
+
+/** Selects the machines that a platform license covers. Prism Central and vCenter are appliances, not nodes. */
+export function listLicensedMachines<Line extends Machines[number]>(machines: readonly Line[]): Line[] {
+  return machines.filter(({role}) => role !== "vm-manager");
+}
+
+/** Counts the vCPU or cores to license, on the workload clusters' workers or on the management plane's `machines`. */
+export function countLicenseUnits(
+  id: LicenseUnit,
+  machines: Machines,
+  {scenario, catalog}: LicenseContext
+): LowPlanHigh<ModelValue> {
+  const context = createSizingContext(scenario, catalog);
+  const vcpu = workloadLicenseUnits.includes(id)
+    ? figure("Fleet worker vCPU", "vCPU")`
+      {workers}${countFleetMachines(context).workers} × {vCPU per worker}${getWorkloadWorkerVcpu(context)}`
+    : sumProvisionedHardware(listLicensedMachines(machines)).vcpu;
+  if (getLicenseUnitName(id) === "vCPU") return toLowPlanHigh(vcpu);
+
+  return toLowPlanHigh(
+    figure("Cores", "cores")`ceil({vCPU}${vcpu} / {vCPU per core}${context.rule("licence-vcpu-per-core")})`
+  );
+}
+
+/** @param listMachines Lists the management plane's machines. It is called only if a license has a price. */
+export function priceManagementLicenses(listMachines: () => Machines, context: LicenseContext): TraceableCostLine[] {
+  return priceLicenses(managementLicenseUnits, listMachines, context);
+}
+
+/** Prices the workload clusters' licenses. Returns `undefined` if the user entered no price for them. */
+export function priceWorkloadLicenses(context: LicenseContext): WorkloadLicenseCost | undefined {
+  const lines = priceLicenses(workloadLicenseUnits, () => [], context);
+  return lines.length ? {lines, month: sumCostAmounts("Workload cluster licenses", "USD/month", lines)} : undefined;
+}
+
+export const getLicenseCostLineId = (id: LicenseUnit): string => `licences/${id}`;
+
+function priceLicenses(
+  units: readonly LicenseUnit[],
+  listMachines: () => Machines,
+  context: LicenseContext
+): TraceableCostLine[] {
+  return units.flatMap((id) => {
+    const usd = context.scenario.licences[id];
+    if (usd === undefined) return [];
+
+    const item = formatMessage(context.catalog, `licences/${id}`);
+    const price = figure(
+      `${item}: monthly unit price`,
+      "USD/month"
+    )`{annual price}${createValueCitingScenarioField("licences", item, "USD/year", usd)} / 12`;
+    const identity = {
+      ...attributeCostToRegion(getLicenseCostLineId(id), "own", GLOBAL_REGION),
+      item,
+      priceId: "",
+      unit: getLicenseUnitName(id)
+    };
+    const quantity = countLicenseUnits(id, listMachines(), context);
+    return createCostLine(identity, createExactLowPlanHigh(price), quantity, userEnteredProvenance, context);
+  });
+}
+
+/** Returns whether the user or the price book sets a hypervisor license price. An entered price of 0 counts. */
+export function hasHypervisorLicensePrice({prices}: Scenario, book: PriceBook | undefined): boolean {
+  const row = book?.host.find(({id}) => id === HYPERVISOR_LICENSE_PRICE_ID);
+  return !!row && (row.id in prices || row.likely > 0 || row.source === userSuppliedPriceCitation.source);
+}
+
+/** Returns whether the management plane's platform or hypervisor has a license price, even 0. */
+export function hasManagementLicensePrice(scenario: Scenario, book: PriceBook | undefined): boolean {
+  return managementLicenseUnits.some((id) => id in scenario.licences) || hasHypervisorLicensePrice(scenario, book);
+}

@@ -1,0 +1,92 @@
+// Formats a plan's servers and licenses as a workbook sheet and as a terminal table.
+
+import {
+  formatFullestResource,
+  formatPurchaseQuantity,
+  isHardwarePurchase,
+  listPurchaseNotes,
+  type Purchase
+} from "../analyses/bom/purchases.js";
+import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
+import {formatBulletList, formatTerminalTable, formatTitledSection} from "../common/text/terminal.js";
+import type {SpreadsheetTableDefinition} from "./sheet.js";
+
+export const FULLEST_RESOURCE_HEADING = "Fullest resource, one server down";
+
+/** Returns "Servers and licenses", or just one of the two if the plan does not buy the other. */
+export function getPurchasesTitle(purchases: readonly Purchase[]): string {
+  if (purchases.every(isHardwarePurchase)) return "Servers";
+  return purchases.some(isHardwarePurchase) ? "Servers and licenses" : "Licenses";
+}
+
+/** Formats a purchase's cost as "$64,000 upfront", "$2,042/month" or "Not priced". */
+export function formatPurchaseCost(purchase: Purchase, currency: Currency): string {
+  if (isHardwarePurchase(purchase)) return `${formatUsdInCurrency(purchase.upfront, currency)} upfront`;
+  return purchase.unitPrice === undefined ? "Not priced" : `${formatUsdInCurrency(purchase.monthly, currency)}/month`;
+}
+
+function formatUnitPrice(purchase: Purchase, currency: Currency): string {
+  if (isHardwarePurchase(purchase)) return formatUsdInCurrency(purchase.unitPrice, currency);
+  const {unitPrice} = purchase;
+  return unitPrice === undefined ? "" : `${formatCurrencyWithDecimals(unitPrice * currency.rate, currency)}/year`;
+}
+
+/** Formats the terminal report's section on servers and licenses. Returns "" if the plan buys neither. */
+export function formatPurchasesSection(purchases: readonly Purchase[], currency: Currency): string {
+  const rows = purchases.map((purchase) => [
+    purchase.name,
+    purchase.region,
+    formatPurchaseQuantity(purchase),
+    formatFullestResource(purchase),
+    formatUnitPrice(purchase, currency),
+    formatPurchaseCost(purchase, currency)
+  ]);
+  const notes = purchases.flatMap((purchase) => {
+    const {name, region, specification} = purchase;
+    const sentences = [...(isHardwarePurchase(purchase) ? [] : [specification]), ...listPurchaseNotes(purchase)];
+    return sentences.length ? `${name}${region && ` in ${region}`}: ${sentences.join(". ")}.` : [];
+  });
+  return formatTitledSection(
+    getPurchasesTitle(purchases),
+    formatTerminalTable(["ITEM", "REGION", "QUANTITY", "USED, ONE\nSERVER DOWN", "UNIT PRICE", "COST"], rows),
+    formatBulletList(notes)
+  );
+}
+
+/** Defines the workbook's sheet. Workload cluster licenses have their own column, so that each total has one meaning. */
+export function definePurchaseSheet({code, rate}: Currency): SpreadsheetTableDefinition<Purchase> {
+  const unitUpfront = `Unit price, upfront (${code})`;
+  const upfront = `Upfront (${code})`;
+  const unitAnnual = `Unit price per year (${code})`;
+  const management = `Management plane licenses, monthly (${code})`;
+  const workload = `Workload cluster licenses, monthly (${code})`;
+  const convert = (usd: number | false | undefined) => (typeof usd === "number" ? usd * rate : undefined);
+  const getMonthly = (row: Purchase) => !isHardwarePurchase(row) && row.unitPrice !== undefined && row.monthly;
+
+  return {
+    columns: {
+      Item: (row) => row.name,
+      Region: (row) => row.region || "All",
+      Specification: (row) => row.specification,
+      Quantity: (row) => row.quantity,
+      Unit: (row) => row.unit,
+      [FULLEST_RESOURCE_HEADING]: formatFullestResource,
+      [unitUpfront]: (row) => convert(isHardwarePurchase(row) && row.unitPrice),
+      [upfront]: (row) => convert(isHardwarePurchase(row) && row.upfront),
+      [unitAnnual]: (row) => convert(!isHardwarePurchase(row) && row.unitPrice),
+      [management]: (row) => convert(row.kind !== "workload-license" && getMonthly(row)),
+      [workload]: (row) => convert(row.kind === "workload-license" && getMonthly(row)),
+      Notes: (row) => [...(row.unitPrice === undefined ? ["Not priced"] : []), ...listPurchaseNotes(row)].join(". ")
+    },
+    numberFormats: {
+      Quantity: "whole",
+      [unitUpfront]: "share",
+      [upfront]: "usd",
+      [unitAnnual]: "price",
+      [management]: "usd",
+      [workload]: "usd"
+    },
+    products: {[upfront]: ["Quantity", unitUpfront]},
+    sums: [upfront, management, workload]
+  };
+}

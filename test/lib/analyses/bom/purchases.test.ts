@@ -1,0 +1,171 @@
+import {csvParse, sum} from "d3";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import {isHardwarePurchase, listPurchases} from "../../../../src/lib/analyses/bom/purchases.js";
+import {listScenarioSettingsForPrintout} from "../../../../src/lib/analyses/compare/assumptions.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {findExtraHostPurchase} from "../../../../src/lib/analyses/growth/money.js";
+import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
+import {formatPlanReport} from "../../../../src/lib/outputs/plan-text.js";
+import {buildQuoteRequestRows} from "../../../../src/lib/outputs/quote-request.js";
+import {operations} from "../../../support/library.js";
+import {buildPricedPlan, catalogForScenario} from "./plans.js";
+
+const TODAY = "2026-12-29";
+
+const nkp: ScenarioInput = {
+  clusters: 250,
+  machines: 5_000,
+  regions: ["region-1", "region-2"].map((name) => ({name, share: 0.5})),
+  platform: "nkp",
+  edition: "ultimate",
+  centraliseMetrics: true,
+  hosts: "new"
+};
+const prices = {licences: {fleetCore: 200, managementCore: 500}, prices: {"onprem/licence-usd-per-core": 350}};
+
+function buildPurchases(input: ScenarioInput) {
+  const catalog = catalogForScenario(input);
+  const plan = buildPricedPlan(input);
+  const forecast = forecastGrowth(input, catalog, TODAY);
+  const purchases = listPurchases(plan, catalog, getOrder(forecast, 0));
+  return {plan, catalog, forecast, purchases, quote: buildQuoteRequestRows(plan, catalog, operations.orders, forecast)};
+}
+
+const listToday = (input: ScenarioInput) => listPurchases(buildPricedPlan(input), catalogForScenario(input));
+
+describe.each<[string, ScenarioInput]>([
+  ["NKP", nkp],
+  ["NKP with license prices", {...nkp, ...prices}],
+  ["XL", {...initialExampleScenario, hosts: "new"}],
+  ["a fast scale-out", {...nkp, clusters: 700, machines: 14_000, to: 9_000, by: "2028-06-01"}],
+  ["bare metal", {clusters: 300, provider: "metal3", hosts: "new", bareMetal: true}]
+])("the purchases for %s", (_, input) => {
+  const {plan, catalog, forecast, purchases, quote} = buildPurchases(input);
+
+  test("add up to the forecast's first order", () => {
+    expect(sum(purchases, ({upfront}) => upfront)).toBeCloseTo(Number(forecast.money?.atStart), 2);
+    expect(sum(purchases, ({kind, quantity}) => (kind === "server" ? quantity : 0))).toBe(forecast.money?.servers);
+  });
+
+  test("license every core of the servers, as the order schedule does", () => {
+    const cores = sum(purchases, ({kind, quantity, specification}) =>
+      kind === "server" && !input.bareMetal ? quantity * Number.parseInt(specification, 10) : 0
+    );
+
+    expect(sum(purchases, ({kind, quantity}) => (kind === "hypervisor-license" ? quantity : 0))).toBe(cores);
+    expect(sum(getOrder(forecast, 0), ({kind, quantity}) => (kind === "license" ? quantity : 0))).toBe(cores);
+  });
+
+  test("are all in the request for quote, with the schedule's dates and without prices", () => {
+    const {orderBy, neededBy} = getOrder(forecast, 0).find(({kind}) => kind === "server") ?? {};
+    for (const {specification, region, quantity, unit} of purchases)
+      expect(
+        quote.filter((row) => row.specification?.startsWith(specification) && (row.place ?? "") === region)
+      ).toMatchObject([{quantity, unit}]);
+    for (const row of quote) expect(row).toMatchObject({orderBy, neededBy});
+    expect(JSON.stringify(quote)).not.toMatch(/\$|free|not priced|for growth|upfront|unitPrice/i);
+  });
+
+  test("start the BOM CSV, and leave its other columns' sums unchanged", () => {
+    const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast.money)});
+    const before = csvParse(formatBomAsCsv(bom).slice(1));
+    const rows = csvParse(formatBomAsCsv(bom, purchases).slice(1));
+    const total = (table: typeof rows, column: string) => sum(table, (row) => Number(row[column]));
+
+    expect(rows.columns.slice(0, before.columns.length)).toEqual(before.columns);
+    for (const column of before.columns) expect(total(rows, column)).toBeCloseTo(total(before, column), 2);
+    expect(rows.slice(0, purchases.length).map((row) => Number(row["Order quantity"]))).toEqual(
+      purchases.map(({quantity}) => quantity)
+    );
+    expect(total(rows, "Order upfront (USD)")).toBeCloseTo(total(rows, "Upfront (USD)"), 2);
+    for (const row of rows) if (Number(row["Upfront (USD)"])) expect(row["Cost note"]).toContain("Do not order");
+  });
+
+  test("come before the node pools in the terminal report", () => {
+    expect(formatPlanReport(plan, catalog, forecast)).toMatch(/^Servers.*:\n[\s\S]*^Bill of materials/m);
+  });
+});
+
+describe("the utilization of servers", () => {
+  test("counts one server as down", () => {
+    const plan = buildPricedPlan({clusters: 300, provider: "metal3", hosts: "new", bareMetal: true});
+    const [server] = listPurchases(plan, catalogForScenario(plan.scenario)).filter(isHardwarePurchase);
+
+    // Each bare-metal node occupies one server.
+    expect(server?.fullest).toMatchObject({
+      resource: "servers",
+      used: plan.provisioned?.totals.instances.plan,
+      capacity: Number(server?.quantity) - 1
+    });
+  });
+});
+
+describe("licenses", () => {
+  // Each cluster has three control plane machines, which leaves 4,250 workers with 8 vCPU, or 4 cores.
+  const WORKER_CORES = 17_000;
+
+  test("have quantities without a price", () => {
+    const vcpu = Number(buildPricedPlan(nkp).provisioned?.totals.vcpu.plan);
+
+    expect(listToday(nkp).slice(-2)).toMatchObject([
+      {name: "NKP Ultimate license, management plane", quantity: vcpu / 2, unit: "cores", unitPrice: undefined},
+      {name: "NKP Ultimate license, workload clusters", quantity: WORKER_CORES, unit: "cores", unitPrice: undefined}
+    ]);
+  });
+
+  test("are counted in the unit that the user priced", () => {
+    expect(listToday({...nkp, licences: {fleetVcpu: 0}}).at(-1)).toMatchObject({
+      quantity: 2 * WORKER_CORES,
+      unit: "vCPU",
+      unitPrice: 0
+    });
+  });
+
+  test("are omitted for an open source platform on existing hosts", () => {
+    expect(listToday({clusters: 60, provider: "vsphere", hosts: "existing"})).toEqual([]);
+  });
+
+  test("do not count Prism Central as management nodes", () => {
+    const count = (input: ScenarioInput) => listToday(input).find(({kind}) => kind === "management-license")?.quantity;
+    expect(count({...nkp, includeVmManagers: true})).toBe(count(nkp));
+  });
+
+  test("of workload clusters are a separate total that changes no other", () => {
+    const without = buildPurchases(nkp);
+    const {plan, catalog, forecast} = buildPurchases({...nkp, licences: {fleetCore: 200}});
+
+    expect(plan.cost?.workloadLicenses?.month.plan).toBeCloseTo((WORKER_CORES * 200) / 12, 2);
+    expect(plan.cost?.month).toEqual(without.plan.cost?.month);
+    expect(forecast.money).toEqual(without.forecast.money);
+    expect(formatPlanReport(plan, catalog, forecast)).toContain("Excludes $283,333/month in workload cluster licenses");
+  });
+
+  test("for the hypervisor cost the price per core in use", () => {
+    const license = listToday({...nkp, ...prices}).find(({kind}) => kind === "hypervisor-license");
+
+    expect(license?.unitPrice).toBe(350);
+    expect(license?.monthly).toBeCloseTo((Number(license?.quantity) * 350) / 12, 2);
+  });
+
+  test("are listed in the assumptions without IDs", () => {
+    const input = {...nkp, ...prices, machineSizes: {workerVcpu: 16}};
+    const settings = listScenarioSettingsForPrintout(buildPricedPlan(input).scenario, catalogForScenario(input), TODAY);
+    expect(JSON.stringify(settings)).not.toMatch(/fleetCore|managementCore|workerVcpu|licence/);
+  });
+});
+
+describe("the request for quote", () => {
+  test.each([
+    ["nutanix", "Prism Central", /Nutanix Cloud Infrastructure/],
+    ["vsphere", "vCenter", /VMware vSphere/]
+  ] as const)("names the hypervisor and the VM manager on %s", (provider, manager, hypervisor) => {
+    const {quote} = buildPurchases({...nkp, provider});
+
+    expect(quote.find(({item}) => item === "Hypervisor license")?.specification).toMatch(hypervisor);
+    expect(quote.filter(({item}) => item === manager).map(({place}) => place)).toEqual(["region-1", "region-2"]);
+  });
+});
