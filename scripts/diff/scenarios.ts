@@ -57,6 +57,8 @@ const prerequisites: Partial<Record<FieldKey, ScenarioInput>> = {
   managedMetrics: withMetrics,
   controlPlaneTier: withManagedControlPlane,
   extendedSupport: withManagedControlPlane,
+  server: {hosts: "new"},
+  serverCount: {hosts: "new"},
   serverSize: {hosts: "new"},
   lockHardware: {pools: ["control-plane=3:16x64", "platform=4:16x64"]},
   per: {mode: "linear"}

@@ -1,40 +1,34 @@
 // Renders the controls above the BOM that choose the on-premises hardware.
 
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
-import {serverModelIdBySizeSetting} from "../lib/model/cost/server-models.js";
 import {createSegmentedControl, el} from "./dom.js";
+import {getSiteRootUrl} from "./explain.js";
 import {changeScenario} from "./page-scenario.js";
 
 const hardwareLabels = {existing: "Existing hosts", new: "New servers", "bare-metal": "Bare metal"} as const;
 
-const sizeLabels: Partial<Record<Scenario["serverSize"], string>> = {
-  auto: "Auto",
-  ...Object.fromEntries(Object.keys(serverModelIdBySizeSetting).map((size) => [size, size.replace("-cores", "")]))
-};
-
 /**
- * Renders the inputs that select the on-premises hardware and, for new servers, the server size. The element is empty
- * for a cloud plan.
+ * Renders the input that selects the on-premises hardware. The element is empty for a cloud plan.
  */
-export function renderOnPremisesHardwareInputs({priceBook, hosts, bareMetal, serverSize}: Scenario): HTMLElement {
+export function renderOnPremisesHardwareInputs({priceBook, hosts, bareMetal}: Scenario): HTMLElement {
   if (priceBook !== "onprem") return el("div", "");
 
   const selected = hosts === "new" && bareMetal ? "bare-metal" : hosts;
   const hardware = createSegmentedControl("Hardware", hardwareLabels, selected, (choice) =>
     changeScenario(
       choice === "existing"
-        ? {hosts: "existing", bareMetal: undefined, serverSize: undefined}
+        ? {hosts: "existing", bareMetal: undefined, server: undefined, serverCount: undefined, serverSize: undefined}
         : {hosts: "new", bareMetal: choice === "bare-metal" || undefined}
     )
-  );
-  const size = createSegmentedControl("Cores per server", sizeLabels, serverSize, (next) =>
-    changeScenario({serverSize: next})
   );
 
   return el(
     "div",
     "row server-controls",
     el("span", "actions", el("small", "", "Hardware"), hardware),
-    hosts === "new" && el("span", "actions", el("small", "", "Cores per server"), size)
+    hosts === "new" && createServerLink()
   );
 }
+
+export const createServerLink = (): HTMLElement =>
+  el("a", {href: `${getSiteRootUrl()}pages/bill#servers`}, "Edit servers");

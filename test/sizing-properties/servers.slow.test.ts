@@ -28,7 +28,7 @@ const scenarios = fc
     (fleet, index): ScenarioInput => ({
       ...toScenario(fleet),
       ...growths[index % growths.length],
-      provider: providers[index % providers.length],
+      provider: providers[index % providers.length] ?? "nutanix",
       hosts: "new"
     })
   );
@@ -61,7 +61,10 @@ function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {months, grow
     const withoutDrives = Math.max(servers, 1 + Math.ceil(allOnSsd / host.diskGB));
     return Math.min(withoutDrives * usd, servers * usd + 3 * 9_012);
   };
-  return sum(groups(loads, ({region}) => region), ([, inRegion]) => priceRegion(inRegion));
+  return sum(
+    groups(loads, ({region}) => region),
+    ([, inRegion]) => priceRegion(inRegion)
+  );
 }
 
 test.each(scenarios)("the automatic server is within 5% of the lowest TCO: %j", (input) => {
@@ -70,7 +73,9 @@ test.each(scenarios)("the automatic server is within 5% of the lowest TCO: %j", 
     configurations.map((size) => ({server: [getServerModelId(size)], usd: estimatePurchases(size, automatic)})),
     ({usd}) => usd
   );
-  const finalists = ranked.slice(0, FINALISTS).map(({server}) => ({server, tco: Number(forecast({...input, server}).money?.tco)}));
+  const finalists = ranked
+    .slice(0, FINALISTS)
+    .map(({server}) => ({server, tco: Number(forecast({...input, server}).money?.tco)}));
   const [best] = sort(finalists, ({tco}) => tco);
 
   const chosen = automatic.months[0]?.plan.cost?.hosts[0]?.server;

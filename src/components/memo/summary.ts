@@ -4,12 +4,13 @@ import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js"
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
 import {summarizeSelectedPlan} from "../../lib/analyses/compare/memo.js";
 import {convertDollarAmountsInText, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {formatMessage} from "../../lib/inputs/catalog/messages.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
+import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
@@ -84,7 +85,7 @@ export function renderMemoKeyFigures(
     keyFigure(
       "Monthly (OpEx)",
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount),
-      monthlyNote
+      [monthlyNote, describeWorkloadLicenses(plan, currency)].filter(Boolean).join(". ")
     ),
     keyFigure(
       "Amortized monthly",

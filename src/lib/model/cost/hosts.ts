@@ -26,7 +26,6 @@ import {
   toNumbersFromOneSample
 } from "../../common/engine/value.js";
 import {poolRoles} from "../../inputs/scenario/pool-choices.js";
-import type {ServerSize} from "../../inputs/scenario/server-spec.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
 import {hasChargebackPrices, listCustomVmSizes} from "../../inputs/scenario/vm-sizes.js";
 import {type BomLineMachines, getNodeOrInstanceCount, type TraceableBomLine} from "../base/bill.js";
@@ -101,23 +100,15 @@ export function priceNewServers(
   const hardwareLines = regions.flatMap(({place, summary: {region}, hosts, drives}) =>
     priceRegionHardware(pricing, {place, region}, hosts, drives, size, host)
   );
+  const read = (name: string) => toNumberFromOneSample(getServerModelCostParameter(name, size, pricing));
+  const {name = ""} = findQuote(size, pricing);
+  const server = {server: size, name, cores: read("cores"), memoryGiB: read("memory-gib"), diskTB: read("disk-tb")};
 
   return {
     lines: [...hardwareLines, ...priceExternalObjectStorage(plan, pricing)],
     unpriced: hosted.flatMap(({unpriced}) => unpriced),
-    hosts: regions.map(({summary}) => ({
-      ...summary,
-      server: size,
-      specification: describeServer(size, pricing),
-      ...computePowerDraw(summary, host, pricing)
-    }))
+    hosts: regions.map(({summary}) => ({...summary, ...server, ...computePowerDraw(summary, host, pricing)}))
   };
-}
-
-function describeServer(model: string, pricing: PricingContext): ServersToBuyInRegion["specification"] {
-  const input = (name: string) => toNumberFromOneSample(getServerModelCostParameter(name, model, pricing));
-  const {name = ""} = findQuote(model, pricing);
-  return {name, cores: input("cores"), memoryGiB: input("memory-gib"), diskTB: input("disk-tb")};
 }
 
 /** Prices a region's servers and hard drives. The result is cached, because most months of a forecast add no server. */
@@ -426,12 +417,18 @@ export interface ServersToBuyInRegion {
   readonly region: string;
   /** The server model: its parts, such as "32x512:7.68TB", or its ID in the price book, such as "one-socket" or "". */
   readonly server: string;
-  /** The parts of one server, and the name that the user gave it, or "". */
-  readonly specification: ServerSize & {readonly name: string};
-  /** The number of servers that the VMs require, including spares. It differs from `hosts` if the user chose those. */
-  readonly required: number;
+  /** The name that the user gave the server, or "". */
+  readonly name: string;
+  /** The physical cores of one server. */
+  readonly cores: number;
+  /** The installed memory of one server. */
+  readonly memoryGiB: number;
+  /** The raw SSD capacity of one server. */
+  readonly diskTB: number;
   /** The low, planned and high estimates of the number of servers, including spares. */
   readonly hosts: LowPlanHigh;
+  /** The number of servers that the VMs require, including spares. It differs from `hosts` if the user chose those. */
+  readonly required: number;
   /** The number of servers that have hard drives for object storage. */
   readonly drives: LowPlanHigh;
   /** The number of spare servers (N+1 or N+2), which `hosts` includes. */

@@ -4,6 +4,7 @@ import {lazy} from "../../common/engine/value.js";
 import type {TraceableBomLine} from "../base/bill.js";
 import type {FleetLoads, PricingDemand} from "../design/demand.js";
 import type {TraceableDesign} from "../design/design.js";
+import {findServerModel} from "../design/hosts.js";
 import {buildBill, pairClustersWithDemand} from "../fleet/design-bill.js";
 import {computeCost, type TraceablePlanCost} from "./cost.js";
 import type {PlanForPricing, PricingContext} from "./pricing.js";
@@ -19,18 +20,15 @@ export interface PricedDesign {
 
 /**
  * Prices the node pools and the global tier of a design, whether or not they carry the demand. It chooses the instances
- * or servers that run them, so it does not read the `hosts` and `provisioned` sizes of an earlier pricing.
+ * that run them, so it does not read the `provisioned` sizes of an earlier pricing. It keeps the design's server model.
  *
  * @param demand The load on this design, from `estimateDemand()`. It determines disk performance and traffic.
- * @param pricing The price book and the scenario's terms. Without it, there is only a BOM.
+ * @param terms The price book and the scenario's terms. Without it, there is only a BOM.
  */
-export function price(
-  design: TraceableDesign,
-  demand: PricingDemand,
-  pricing: PricingContext | undefined
-): PricedDesign {
+export function price(design: TraceableDesign, demand: PricingDemand, terms: PricingContext | undefined): PricedDesign {
   const bill = lazy(() => buildBill(design, demand));
-  if (!pricing) return {bill};
+  if (!terms) return {bill};
+  const pricing = withServerModel(terms, findServerModel(design.hosts));
 
   const usage = lazy(
     (): PlanForPricing => ({
@@ -43,6 +41,15 @@ export function price(
   const cost = lazy(() => computeCost(usage(), pricing));
   const provisioned = lazy(() => summarizeProvisionedHardware(usage(), cost(), pricing));
   return {bill, cost, provisioned};
+}
+
+function withServerModel(pricing: PricingContext, serverModel: string | undefined): PricingContext {
+  if (serverModel === undefined || pricing.serverModel !== undefined) return pricing;
+  return {
+    ...pricing,
+    serverModel,
+    ...(pricing.parts && {parts: pricing.parts.map((part) => ({...part, serverModel}))})
+  };
 }
 
 /** Gives each load the ID of its management cluster. Loads are numbered consecutively, but a design need not be. */

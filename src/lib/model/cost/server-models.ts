@@ -107,7 +107,8 @@ export function listChosenServerModels(pricing: PricingContext): readonly string
 /** Lists the models to choose from automatically. A price that the user entered for a complete server is a quote. */
 export function listAutomaticServerModels(pricing: RateContext): readonly string[] {
   const servers = listPriceBookServers(pricing);
-  return servers.some((model) => isCustomized(model, pricing)) ? servers : listConfigurations("");
+  const sellsParts = pricing.book.host.some(({id}) => id.startsWith("onprem/parts/"));
+  return sellsParts && !servers.some((model) => isCustomized(model, pricing)) ? listConfigurations("") : servers;
 }
 
 const listConfigurations = memoize((chosen: string): readonly string[] => {

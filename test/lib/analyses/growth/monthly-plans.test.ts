@@ -48,6 +48,7 @@ describe("outgrown servers", () => {
       by: "2029-12-01",
       provider: "metal3",
       bareMetal: true,
+      server: ["16x64:1.92TB"],
       platform: "acm"
     } as const;
     const forecast = forecastGrowth(fleet, onprem, TODAY);

@@ -8,9 +8,9 @@ import {getFiscalPeriod} from "../../../../src/lib/analyses/growth/fiscal-year.j
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {OrderItem} from "../../../../src/lib/analyses/growth/orders/item.js";
 import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/schedule.js";
-import {formatForecastDate} from "../../../../src/lib/model/base/forecast-dates.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
+import {formatForecastDate} from "../../../../src/lib/model/base/forecast-dates.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {formatScheduleCsv} from "../../../../src/lib/outputs/schedule.js";
 import {tries} from "../../../support/tries.js";
@@ -122,7 +122,10 @@ describe("cumulative orders cover every month's BOM in every region", () => {
 
 describe("the order schedule", () => {
   test.each<[string, ScenarioInput]>([
-    ["new servers", {clusters: 900, hosts: "new", centraliseMetrics: true, clustersPercent: 60}],
+    [
+      "new servers",
+      {clusters: 900, hosts: "new", serverSize: "64-cores", centraliseMetrics: true, clustersPercent: 60}
+    ],
     ["cloud commitments", {clusters: 300, provider: "aws", commitment: "1yr"}]
   ])("has the same one-time payments as each fiscal year's cost for %s", (_, input) => {
     const forecast = forecastFor({...input, fiscalYearStart: "april"});

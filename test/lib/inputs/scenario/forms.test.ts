@@ -43,14 +43,16 @@ const submit = (key: FormKey, rows: readonly FormRowValues[], query = ""): Scena
   forms[key].toChanges(rows, buildContext(query));
 
 describe("settings forms", () => {
-  test("every list or object field has a form, except those that the regions or node pool table edits", () => {
+  test("every list or object field has a form, except those that the regions, node pool or server table edits", () => {
     const scalars = ["text", "number", "date", "switch", "choice"];
     expect(fieldKeys.filter((key) => !scalars.includes(scenarioFields[key].type) && !(key in forms))).toEqual([
       "regionClusters",
       "regionProviders",
       "pools",
       "vmSizes",
-      "instanceFamilies"
+      "instanceFamilies",
+      "server",
+      "serverCount"
     ]);
   });
 

@@ -6,7 +6,11 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {loadPriceBook} from "../../../../src/lib/inputs/catalog/price-tables.js";
 import type {Scenario, ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
-import {listNotices} from "../../../../src/lib/notices/plan-notices.js";
+import {
+  listIgnoredInputWarnings,
+  listInfeasibilityReasons,
+  listNotices
+} from "../../../../src/lib/notices/plan-notices.js";
 import {catalog} from "../../../support/library.js";
 
 const onprem = {...catalog, prices: await loadPriceBook("onprem", readDataFile)};
@@ -14,51 +18,120 @@ const planServers = (input: ScenarioInput) => plan({provider: "metal3", clusters
 const getModel = ({cost}: Plan) => cost?.hosts[0]?.server;
 const findNotice = (planned: Plan) => listNotices(planned).find(({code}) => code === "server-settings");
 
-describe("the server model chosen for a plan", () => {
-  test.each<ScenarioInput>([
-    {clusters: 60, machines: 900},
-    {clusters: 700, clustersPercent: 60},
-    {clusters: 300, centraliseMetrics: true}
-  ])("is within 5% of the lowest TCO of all sizes, even as the fleet grows: %j", (input) => {
-    const getTco = (serverSize: Scenario["serverSize"]) =>
-      Number(forecastGrowth({provider: "metal3", ...input, serverSize}, onprem, "2026-12-21").money?.tco);
-    const sizes = ["16-cores", "32-cores", "64-cores", "96-cores", "128-cores"] as const;
-    expect(getTco("auto")).toBeLessThan(1.05 * Math.min(...sizes.map(getTco)));
+const forecast = (input: ScenarioInput) => forecastGrowth({provider: "metal3", ...input}, onprem, "2026-12-21");
+
+describe("the automatic server", () => {
+  test("is chosen for the forecast, so a growing fleet gets a larger one", () => {
+    const getCores = (clustersPercent: number) => planServers({clusters: 700, clustersPercent}).cost?.hosts[0]?.cores;
+    expect(getCores(100)).toBeGreaterThan(Number(getCores(0)));
   });
 
-  test("is not the smallest model if that model is overpriced", () => {
-    expect(getModel(planServers({}))).toBe("16-cores");
+  test("gets larger SSDs instead of more servers for a load that is bound by disk", () => {
+    const [small, large] = ["100GiB", "2000GiB"].map(
+      (disk) => planServers({clustersPercent: 0, pools: [`control-plane=3:8x32:${disk}`]}).cost?.hosts[0]
+    );
+    // Three 2,148 GB disks, twice replicated and 70% full, need 18.4 TB on three servers.
+    expect(large).toMatchObject({cores: small?.cores, diskTB: 7.68, hosts: {plan: 4}});
+  });
+
+  test("gets more RAM instead of more cores for a load that is bound by memory", () => {
+    const {cost} = planServers({clustersPercent: 0, pools: ["control-plane=3:4x400"]});
+    expect(cost?.hosts[0]).toMatchObject({cores: 16, memoryGiB: 512, hosts: {plan: 4}});
+  });
+
+  test("is a complete server from the price book if the user entered a price for one", () => {
+    expect(getModel(planServers({prices: {"onprem/16-cores/server-usd": 6_500}}))).toBe("16-cores");
     expect(getModel(planServers({prices: {"onprem/16-cores/server-usd": 60_000}}))).toBe("32-cores");
   });
 
-  test("has the size that the user selected", () => {
+  test("reserves a storage controller only on a hyperconverged platform", () => {
+    const getSize = (provider: Scenario["provider"], prices = {}) =>
+      planServers({provider, hosts: "new", server: ["32x256"], prices}).design.hosts[0];
+    expect(getSize("nutanix")).toMatchObject({size: {cores: 32 - 6 - 2, memoryGiB: 256 - 32 - 8}});
+    expect(getSize("vsphere")).toMatchObject({size: {cores: 32 - 2, memoryGiB: 256 - 8}});
+    expect(getSize("proxmox", {"onprem/cvm-cores": 4})).toMatchObject({size: {cores: 32 - 4 - 2}});
+  });
+});
+
+describe("the cost of servers", () => {
+  test("matches an independent calculation from the parts", () => {
+    const input = {clusters: 50, clustersPercent: 0, server: ["32x512:7.68TB"]};
+    const usd = 4_000 + 32 * 85 + 512 * 16 + 7.68 * 150;
+    const watts = 32 * 2 * (0.74 + 0.5 * (3.5 - 0.74)) + 512 * 0.392 + 7.68 * 1.2;
+    const monthly = 4 * (watts / 1_000) * (730 * 1.54 * 0.146 + 184.06);
+
+    const {money} = forecast(input);
+    expect(money?.atStart).toBe(4 * usd); // Three etcd members on separate servers, and a spare.
+    expect(money?.eachMonth).toBeCloseTo(monthly, 1);
+    expect(money?.amortizedMonthly).toBeCloseTo(monthly + (4 * usd) / 60, 1);
+    expect(Math.abs(Number(money?.tco) - (4 * usd + 36 * monthly))).toBeLessThan(1);
+  });
+
+  test.each([
+    ["64x256:7.68TB", 14_700],
+    ["128x512:15.36TB", 33_300]
+  ])("from parts is within 1% of the quote for %s", (server, quoted) => {
+    expect(Number(planServers({server: [server]}).cost?.upfront.plan) / 4 / quoted).toBeCloseTo(1, 2);
+  });
+
+  test("uses a quote, and cites the user for it", () => {
+    const {cost} = planServers({server: ["R660=40x320:5TB@16000"]});
+    expect(cost?.upfront.plan).toBe(4 * 16_000);
+    expect(cost?.hosts[0]).toMatchObject({name: "R660", cores: 40, memoryGiB: 320, diskTB: 5});
+    expect(cost?.lines.find(({kind}) => kind === "server")?.source).toBe("own");
+  });
+});
+
+describe("chosen servers", () => {
+  test("have the released size that the user selected", () => {
     const planned = planServers({serverSize: "32-cores"});
-    expect(planned.cost?.upfront.plan).toBe(4 * 10_400); // Three etcd members on separate servers, and a spare.
+    expect(planned.cost?.upfront.plan).toBe(4 * 10_400);
     expect(findNotice(planned)).toBeUndefined();
+  });
+
+  test.each<ScenarioInput>([{serverSize: "16-cores"}, {server: ["16x128:3.84TB"]}])(
+    "are marked, and not changed, if a node does not fit: %j",
+    (choice) => {
+      const planned = planServers({...choice, pools: ["control-plane=3:8x200"]});
+      expect(planned.cost).toMatchObject({unpriced: [], hosts: [{cores: 16, memoryGiB: 128}]});
+      expect(planned.evaluation.verdict).toBe("infeasible");
+      expect(listInfeasibilityReasons(planned).join()).toMatch(/200 GiB.* 120 /);
+    }
+  );
+
+  test("are marked, and not changed, if there are too few", () => {
+    const planned = planServers({serverCount: ["2"], server: ["32x256:3.84TB@10000"]});
+    expect(planned.cost).toMatchObject({upfront: {plan: 20_000}, hosts: [{hosts: {plan: 2}, required: 4}]});
+    expect(planned.evaluation.verdict).toBe("infeasible");
+  });
+
+  test("are counted by region", () => {
+    const regions = ["north", "south"].map((name) => ({name, share: 0.5}));
+    const planned = planServers({regions, layout: "regional", serverCount: ["5", "south:7", "west:2"]});
+    expect(planned.cost?.hosts.map(({hosts}) => hosts.plan)).toEqual([5, 7]);
+    expect(listIgnoredInputWarnings(planned)).toMatchObject([{field: "serverCount"}]);
+  });
+
+  test("are the whole first order, and growth adds more later", () => {
+    const {orders} = forecast({clusters: 700, clustersPercent: 100, serverCount: ["4"], server: ["24x192:3.84TB"]});
+    const [first, ...later] = orders.filter(({kind}) => kind === "server");
+    expect(first).toMatchObject({month: 0, quantity: 4});
+    expect(later.length).toBeGreaterThan(0);
   });
 
   test.each([
     ["32-cores", true],
     ["128-cores", false]
-  ] as const)(
-    "is reported as outgrown only if future nodes do not fit (size: %s, outgrown: %s)",
-    (serverSize, isOutgrown) => {
-      const input = {provider: "metal3", platform: "acm", clusters: 50, to: 600, horizon: 6, serverSize} as const;
-      expect(forecastGrowth(input, onprem, "2026-12-21").money?.serversOutgrownOn !== undefined).toBe(isOutgrown);
-    }
-  );
-
-  test("is larger than requested, with a warning, if a node does not fit the requested size", () => {
-    const planned = planServers({serverSize: "16-cores", platform: "acm", clusters: 400});
-    expect(planned.cost?.unpriced).toEqual([]);
-    expect(findNotice(planned)).toMatchObject({level: "warning", field: "serverSize"});
+  ] as const)("are reported as outgrown only if future nodes do not fit (%s: %s)", (serverSize, isOutgrown) => {
+    const {money} = forecast({platform: "acm", clusters: 50, to: 600, horizon: 6, serverSize});
+    expect(money?.serversOutgrownOn !== undefined).toBe(isOutgrown);
   });
 });
 
 describe("bare-metal nodes", () => {
   test("need three servers and a spare for a management cluster without worker nodes", () => {
     const planned = planServers({bareMetal: true, managementTopology: "compact", clusters: 15});
-    expect(planned.cost?.upfront.plan).toBe(4 * 8_000);
+    expect(planned.cost?.upfront.plan).toBe(4 * (4_000 + 16 * 85 + 64 * 16 + 1.92 * 150));
     expect(buildBom(planned).lines).toMatchObject([{item: "Bare-metal node", quantity: 3}]);
     expect(planned.cost?.notIncluded.map(({id}) => id)).not.toContain("hypervisor");
   });

@@ -51,7 +51,7 @@ function describeHardware({family, region}: ServerOrCloudCommitment, {cost}: Pla
   if (family === "drives")
     return {kind: "drives", name: "Hard drives", specification: "One set per server", region, unit: "sets"};
 
-  const server = cost?.hosts[0]?.specification;
+  const server = cost?.hosts[0];
   if (!server)
     return {kind: "server", name: "Host", specification: "Same as your existing hosts", region, unit: "hosts"};
 

@@ -31,6 +31,7 @@ export function followRenames(
     ...(key === "regions" && {
       regionMachines: renameKeys(scenario.regionMachines, rename),
       residency: scenario.residency.map(rename),
+      serverCount: scenario.serverCount.map((entry) => entry.replace(/^.*(?=:)/, rename)),
       regionRtt: renameKeys(scenario.regionRtt, (pair) => pair.split("/").map(rename).join("/")),
       quota: renameKeys(scenario.quota, (id) => id.replace(/@(.*)/, (_, region) => `@${rename(region)}`))
     })

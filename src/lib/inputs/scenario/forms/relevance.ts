@@ -52,7 +52,7 @@ const rules: readonly RelevanceRule[] = [
   },
   {
     keys: ["serverSize"],
-    applies: ({serverSize, server}) => serverSize !== "auto" && !server.length,
+    applies: ({server}) => !server.length,
     reason: "The Server setting replaces it."
   },
   {
