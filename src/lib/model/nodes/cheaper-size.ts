@@ -32,12 +32,14 @@ const likely = (value: Operand | undefined): ModelValue | undefined =>
  *
  * @param floor The fewest nodes and the smallest size that the pool may have.
  * @param offers The sizes that can be ordered, cheapest first.
+ * @param canAddNodes Whether the pool may have more nodes than at its usual size.
  */
 export function findCheaperNodeSize(
   usual: NodeCountAndShape,
   floor: NodeCountAndShape,
   load: PoolLoad,
-  offers: readonly NodeOffer[]
+  offers: readonly NodeOffer[],
+  canAddNodes: boolean
 ): NodeOffer | undefined {
   if (offers.length < 2) return undefined;
 
@@ -77,7 +79,8 @@ export function findCheaperNodeSize(
         );
         const nodes = countNodesForPlacement(load, offer, forTotal);
         return {offer, nodes, cost: nodes * offer.price};
-      });
+      })
+      .filter(({nodes}) => canAddNodes || nodes <= usual.nodes);
 
     const lowest = min(pools, ({cost}) => cost) ?? budget;
     if (lowest >= budget) return undefined;

@@ -129,7 +129,9 @@ export function sizeWorkerPool(
   if (isPrescribed || chosenSize || chosenCount !== undefined) return usual;
 
   const offers = catalog.offers.filter(({instanceType = ""}) => !constraint.unsoldTypes?.includes(instanceType));
-  const cheaper = findCheaperNodeSize(usual, {...minSize, nodes: minimum}, load, offers);
+  // The nodes of a pool run on separate servers, so smaller nodes would require more new servers.
+  const buysServers = context.scenario.priceBook === "onprem" && context.scenario.hosts === "new";
+  const cheaper = findCheaperNodeSize(usual, {...minSize, nodes: minimum}, load, offers, !buysServers);
   const field = catalog.sizes ? "vmSizes" : "instanceFamilies";
   return cheaper ? fill(citeSize(`${component}: node size with the lowest cost`, field, cheaper)) : usual;
 }
