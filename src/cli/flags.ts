@@ -144,7 +144,7 @@ export const cliFlagDefinitions = {
   today: defineFlag(readFullDate, "DATE", "plan compare designs layouts grow config verify")`
     Date to plan from, such as 2027-01-31. Hardware orders due before this date are marked late. Default: the current date.`,
   neededBy: defineFlag(readFullDate, "DATE", "plan")`
-    Date by which the hardware must be delivered. Implies --format order. Default: the earliest possible date.`,
+    Date by which the hardware must be delivered. Implies --format order. Default: the date in the order schedule.`,
   out: {
     ...textFlag("PATH", "config sweep prices")`Output file. It must not exist unless you add --force.`,
     helpByCommand: {config: "Output directory. It must be empty unless you add --force."}

@@ -12,6 +12,7 @@ import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {readWorkbook} from "../support/workbook.js";
 import {downloadText, goTo, visit} from "./browser.js";
+import {waitForCurrentResults} from "./rendering.js";
 import {open} from "./page-load.js";
 import {waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
@@ -147,7 +148,7 @@ describe("BOM page downloads", () => {
       (await tableRows(page.locator(selector))).map((row) => toNumber(row.Upfront));
     const costs = (await tableRows(page.locator("#servers table"))).map((row) => String(row.Cost));
     const upfront = sum(costs, (cost) => (cost.endsWith("upfront") ? Number(cost.replace(/\D/g, "")) : 0));
-    expect(await page.locator("h1").innerText()).toMatch(`servers for $${upfront.toLocaleString("en-US")}`);
+    expect(await page.locator("h1").textContent()).toMatch(`servers for $${upfront.toLocaleString("en-US")}`);
 
     expect(upfront).toBeGreaterThan(0);
     expectRoundedSum(await readUpfront("#lines table"), upfront);
@@ -177,6 +178,21 @@ describe("BOM page downloads", () => {
     await page.locator(".lead").getByText("Excludes $170,000/month in workload cluster licenses").waitFor();
     await page.locator("#servers").getByText("$170,000/month").waitFor();
     expect(problems).toEqual([]);
+  });
+
+  test("a price that is being typed stays in its row when the forecast arrives", async () => {
+    const {page} = await visit("pages/bill?clusters=250&hosts=new&centraliseMetrics=true&edition=ultimate");
+    await page.getByLabel("Hypervisor license (USD").fill("350");
+    await page.keyboard.press("Tab");
+    await page
+      .locator("#servers")
+      .getByText(/\/month/)
+      .waitFor();
+    await page.keyboard.type("6");
+    await waitForCurrentResults(page);
+
+    expect(await page.getByLabel("Hypervisor license (USD").inputValue()).toBe("350");
+    expect(await page.getByLabel("license, management plane (USD").inputValue()).toBe("6");
   });
 
   test("the workbook and the request for quote download as Excel files", async () => {

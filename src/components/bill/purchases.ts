@@ -33,23 +33,40 @@ export function listDisplayedPurchases({live, forecast}: PurchaseTableState): Pu
 /** @param buysServers Selects the plans that this table is for. It is empty for other plans. */
 export function createPurchaseTable(buysServers: boolean): UpdatablePageSection<PurchaseTableState> {
   const element = el("div", "purchases");
+  if (buysServers) dimElementWhenStale(element);
   let shownInput: PlanRenderContext["input"] | undefined;
 
   function show(state: PurchaseTableState): void {
     const {live} = state;
     const purchases = Boolean(live.plan.cost?.hosts.length) === buysServers ? listDisplayedPurchases(state) : [];
-    const children = purchases.length ? [renderPurchases(purchases, state)] : [];
+    const next = purchases.length ? renderPurchases(purchases, state) : el("div", "");
     // A forecast can arrive while the user types a price, so only a new scenario replaces the inputs.
-    if (live.input === shownInput) patchChildren(element, children);
-    else element.replaceChildren(...children);
+    if (live.input === shownInput) patchPurchases(element, next);
+    else element.replaceChildren(next);
+    if (buysServers) element.ariaBusy = purchases.length && state.forecast?.input !== live.input ? "true" : null;
     shownInput = live.input;
   }
 
   return {element, show};
 }
 
+/** Updates the rows by their IDs, because a forecast can add or remove hardware above the licenses. */
+function patchPurchases(element: HTMLElement, next: HTMLElement): void {
+  const body = element.querySelector("tbody");
+  const rows = [...(next.querySelector("tbody")?.rows ?? [])];
+  for (const row of [...(body?.rows ?? [])]) if (!rows.some(({id}) => id === row.id)) row.remove();
+  for (const [position, row] of rows.entries()) {
+    const current = body?.rows[position];
+    if (current?.id === row.id) patchChildren(current, [...row.childNodes]);
+    else body?.insertBefore(row, current ?? null);
+  }
+
+  const footnote = next.querySelector(".footnote");
+  if (footnote) element.querySelector(".footnote")?.replaceWith(footnote);
+}
+
 function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableState): HTMLElement {
-  const {live, forecast} = state;
+  const {live} = state;
   const rows = purchases.map((purchase) => {
     const isHardware = isHardwarePurchase(purchase);
     const isServer = isHardware && purchase.kind === "server";
@@ -73,11 +90,18 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
   });
 
   const title = getPurchasesTitle(purchases);
-  const table = renderTable(title, rows, {hideCaption: true, initialRows: rows.length});
+  const ids = purchases.map((purchase) => getRowId(purchase, purchases));
+  const table = renderTable(title, rows, {ids, hideCaption: true, initialRows: rows.length});
   if (!purchases.some(isHardwarePurchase)) return el("div", "", el("h2", "", title), table);
 
   const footnote = el("p", "footnote", describeDeadline(state), describeNetworkEquipment(purchases));
-  return dimElementWhenStale(el("div", "", table, footnote), forecast?.input === live.input);
+  return el("div", "", table, footnote);
+}
+
+/** Identifies hardware by its region, and a license by its position among those of its kind. */
+function getRowId(purchase: Purchase, purchases: readonly Purchase[]): string {
+  const position = purchases.filter(({kind}) => kind === purchase.kind).indexOf(purchase);
+  return `buy-${purchase.kind}-${encodeURIComponent(purchase.region) || position}`;
 }
 
 function renderUnitPrice(purchase: Purchase, live: PlanRenderContext): ElementChild {

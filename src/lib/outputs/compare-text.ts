@@ -22,6 +22,7 @@ import {formatNumber, joinParagraphs, upperFirst} from "../common/text/format.js
 import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../common/text/terminal.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
 import {formatPlanHeadline} from "../notices/headline.js";
+import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 
 /**
  * The most scenarios that a terminal report compares in one table. With more scenarios, the differences between them
@@ -84,6 +85,8 @@ function summarize({name, plan, catalog, money}: NamedPlanToCompare, currency: C
     const notes = convertDollarAmountsInText(tco.notes.map(upperFirst).join(" "), currency);
     lines.push(`${tco.name}: ${formatUsdInCurrency(money.tco, currency)}. ${notes}`);
   }
+  const licenses = describeWorkloadLicenses(plan, currency);
+  if (licenses) lines.push(`${licenses}.`);
   return lines.join("\n");
 }
 

@@ -6,7 +6,6 @@ import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {getEtcdDiskTargets, listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {
   countNetworkEquipment,
-  getHypervisorName,
   type HardwarePurchase,
   isHardwarePurchase,
   type LicensePurchase,
@@ -47,6 +46,7 @@ import {
   sumObjectStorageOnHostsTB
 } from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
+import {getHypervisorName} from "../model/cost/licenses.js";
 import {type CostCategory, createPricingContext, getCostItemLabel, getRegionCatalog} from "../model/cost/pricing.js";
 import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
 import {findNumericPerformanceTarget} from "../model/demand/targets.js";

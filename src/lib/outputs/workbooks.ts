@@ -139,7 +139,8 @@ function buildAssumptionRows({scenario, dataVersion, cost}: Plan, forecast: Grow
 
 /** Builds a request-for-quote workbook in which a vendor enters prices. It reveals no expected price or budget. */
 export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): Promise<Blob> {
-  const terms = renderItemText(orderArgs[2], "quote/terms", {});
+  const [{cost}, , texts] = orderArgs;
+  const terms = renderItemText(texts, "quote/terms", {buysServers: Boolean(cost?.hosts.length)});
   const data: Row[] = [
     ...buildExcelRows(purchaseOrderSheetDefinition, buildQuoteRequestRows(...orderArgs)),
     [],

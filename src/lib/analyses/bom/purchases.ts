@@ -11,7 +11,6 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {getOptionLabel} from "../../inputs/scenario/link.js";
 import {resolvePlatformId} from "../../inputs/scenario/platform.js";
-import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {countFleetMachines, createSizingContext} from "../../model/base/context.js";
 import type {CostLineItem} from "../../model/cost/cost.js";
@@ -19,8 +18,10 @@ import {isControlPlaneOrEtcdBomRole} from "../../model/cost/host-packing.js";
 import type {ServersToBuyInRegion} from "../../model/cost/hosts.js";
 import {
   countLicenseUnits,
+  getHypervisorName,
   getLicenseCostLineId,
   getLicenseUnitName,
+  HYPERVISOR_LICENSE_NAME,
   HYPERVISOR_LICENSE_PRICE_ID,
   hasHypervisorLicensePrice,
   type LicenseUnit,
@@ -151,13 +152,6 @@ function measureWithOneServerDown(region: string, count: number, withDrives: num
     )
   });
 }
-
-/** Names the hypervisor of a region's new servers. Returns "" if the provider does not determine it. */
-export function getHypervisorName(region: string, scenario: Scenario, catalog: Catalog): string {
-  return formatMessage(catalog, "purchase/hypervisor", {[getRegionProvider(region, scenario)]: true});
-}
-
-export const HYPERVISOR_LICENSE_NAME = "Hypervisor license";
 
 /** Lists one license per hypervisor product. It covers every physical core of the new servers. */
 function listHypervisorLicenses(
@@ -307,7 +301,10 @@ export function formatPurchaseQuantity(purchase: Purchase): string {
 
 /** Lists what a reader must know to reconcile a purchase with the BOM, as sentences without a final period. */
 export function listPurchaseNotes({kind, quantity, forGrowth, monthly}: Purchase): string[] {
-  const parts = `${formatNumber(quantity - forGrowth)} required today, ${formatNumber(forGrowth)} for growth`;
+  const parts =
+    forGrowth === quantity
+      ? "For growth"
+      : `${formatNumber(quantity - forGrowth)} required today, ${formatNumber(forGrowth)} for growth`;
   return [
     forGrowth > 0 && (monthly ? `${parts} (charged once in use)` : parts),
     kind === "workload-license" && "Not part of the management plane's cost"

@@ -1,13 +1,15 @@
-// Counts and prices platform licenses. Those of the management clusters are part of a plan's cost. Those of the workload
+// Names, counts and prices licenses. Those of the management plane are part of a plan's cost. Those of the workload
 // clusters are a separate total, because the plan covers only the management plane.
 
 import {createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
 import {createValueCitingScenarioField, figure, type ModelValue, toLowPlanHigh} from "../../common/engine/value.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {PriceBook} from "../../inputs/catalog/price-books.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {licenseUnits} from "../../inputs/scenario/price-fields.js";
+import {getRegionProvider} from "../../inputs/scenario/region-providers.js";
 import {countFleetMachines, createSizingContext, getWorkloadWorkerVcpu} from "../base/context.js";
 import {
   attributeCostToRegion,
@@ -100,6 +102,13 @@ function priceLicenses(
     return createCostLine(identity, createExactLowPlanHigh(price), quantity, userEnteredProvenance, context);
   });
 }
+
+/** Names the hypervisor of a region's new servers. Returns "" if the provider does not determine it. */
+export function getHypervisorName(region: string, scenario: Scenario, catalog: Catalog): string {
+  return formatMessage(catalog, "purchase/hypervisor", {[getRegionProvider(region, scenario)]: true});
+}
+
+export const HYPERVISOR_LICENSE_NAME = "Hypervisor license";
 
 /** Returns whether the user or the price book sets a hypervisor license price. An entered price of 0 counts. */
 export function hasHypervisorLicensePrice({prices}: Scenario, book: PriceBook | undefined): boolean {

@@ -3,8 +3,8 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
+import {getHypervisorName, HYPERVISOR_LICENSE_NAME} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
-import {getHypervisorName, HYPERVISOR_LICENSE_NAME} from "../../bom/purchases.js";
 import {roundToNearestCent} from "../prepayments.js";
 import type {UndatedItem} from "./item.js";
 
