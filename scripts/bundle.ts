@@ -111,7 +111,7 @@ const commonModelModules = [
   "lib/notices/summary",
   "lib/notices/tier-quote",
   "lib/notices/tiers",
-  "lib/outputs/bom"
+  "lib/notices/workload-licenses"
 ];
 
 const commonComponents = [

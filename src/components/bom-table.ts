@@ -92,15 +92,14 @@ export function createBomExportButton(
  * the growth forecast in order to list that cost.
  */
 export async function downloadBomCsv(live: PlanRenderContext): Promise<void> {
-  const [{listPurchases}, {formatBomAsCsv}, forecast] = await Promise.all([
-    import("../lib/analyses/bom/purchases.js"),
-    import("../lib/outputs/bom.js"),
+  const [{formatBomWithPurchases}, forecast] = await Promise.all([
+    import("./bill/csv.js"),
     mayPrepurchaseHardwareForGrowth(live) ? requestGrowthForecastForExport(live.input) : undefined
   ]);
   const bom = buildBomInCurrency(live, live.currency, forecast?.addedPurchase);
   downloadFile(
     formatDownloadFileName("bom", live.plan.scenario, "csv"),
-    formatBomAsCsv(bom, listPurchases(live.plan, live.catalog, forecast?.firstOrder)),
+    formatBomWithPurchases(bom, live, forecast?.firstOrder),
     "text/csv"
   );
 }

@@ -1,10 +1,8 @@
 // Renders the BOM page's export button and the menu of its other files. The code for those files is loaded on demand.
 
-import {listPurchases} from "../../lib/analyses/bom/purchases.js";
 import type {P10P50P90} from "../../lib/analyses/risk/summary.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {formatBomAsCsv} from "../../lib/outputs/bom.js";
 import {downloadBomCsv} from "../bom-table.js";
 import {createButton} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
@@ -14,6 +12,7 @@ import {createWorkbookDownloadButton} from "../plan-workbook.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {requestGrowthForecastForExport} from "../workers/worker-queries.js";
+import {formatBomWithPurchases} from "./csv.js";
 import {computePlanWithGrowthReserve, type DisplayedBom} from "./selection.js";
 
 export function createDisplayedBomExportButton({scope, today: live}: DisplayedBom): HTMLElement {
@@ -37,7 +36,7 @@ async function exportReservedBom(live: PlanRenderContext): Promise<void> {
   const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
   downloadFile(
     formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"),
-    formatBomAsCsv({...bom, scope}, listPurchases(reserved.plan, reserved.catalog, forecast.firstOrder)),
+    formatBomWithPurchases({...bom, scope}, reserved, forecast.firstOrder),
     "text/csv"
   );
 }
