@@ -60,6 +60,7 @@ export function formatDesignReport(
     formatUsd(design.amortizedMonthly),
     formatMinutes(design.recoveryMinutes),
     formatPercent(design.blastRadius),
+    formatPercent(design.regionBlastRadius),
     design.isRecommended ? "Recommended" : design.meetsRequirements ? "Yes" : "No"
   ]);
   const headings = [
@@ -67,7 +68,8 @@ export function formatDesignReport(
     formatTcoLabel(months).toUpperCase(),
     "AMORTIZED\nMONTHLY",
     "RTO",
-    "BLAST\nRADIUS",
+    "CLUSTER\nBLAST\nRADIUS",
+    "REGION\nBLAST\nRADIUS",
     "MEETS\nREQUIREMENTS"
   ];
 
@@ -133,7 +135,9 @@ function toDesignRow(design: RankedDesign, index: number, given: ScenarioInput) 
     tco_usd: design.tco,
     rto_minutes: Math.round(design.recoveryMinutes),
     blast_radius_percent: Math.round(1_000 * design.blastRadius) / 10,
-    flags: listFlags(design.changes, given).join(" ")
+    flags: listFlags(design.changes, given).join(" "),
+    region_blast_radius_percent: Math.round(1_000 * design.regionBlastRadius) / 10,
+    lowest_cost: design.isLowestCost
   };
 }
 

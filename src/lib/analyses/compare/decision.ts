@@ -9,7 +9,7 @@ import {buildActionPlan} from "../growth/actions.js";
 import {addMonths, formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {assessDesign} from "../search/assess.js";
-import {automaticPlacement} from "../search/space.js";
+import {automaticPlacement} from "../search/trade-offs.js";
 
 /** States what the memo's readers are asked to approve: the design, and the hardware that it requires at the start. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {

@@ -1,7 +1,7 @@
 // Measures a plan's worst recovery time and blast radius. Unlike the full failure analysis, it plans no survivors, so it
 // is fast enough for every month of many forecasts.
 
-import {greatest, groups, max} from "d3-array";
+import {greatest, groups, max, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -82,6 +82,16 @@ export const findSlowestRecovery = memoize(
       return greatest(recoveries, ({minutes}) => minutes) as SlowestRecovery;
     })
 );
+
+/** Returns the most workload clusters that go down or become unmanaged when one region is lost. */
+export function countLargestRegionShare({management}: Plan): number {
+  const regions = listRegionsAcrossEnvironments(management);
+  const countAffected = (lost: string) =>
+    sum(regions, ({name, managedFrom, workloadClusters}) =>
+      name === lost || managedFrom === lost ? workloadClusters : 0
+    );
+  return max(management.regions, ({name}) => countAffected(name)) ?? 0;
+}
 
 /** Returns the most workload clusters that one management cluster manages. */
 export function countLargestShare({demand}: Plan): number {

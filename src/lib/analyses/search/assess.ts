@@ -15,7 +15,7 @@ import {type FailoverReserve, resolveFailoverReserve} from "../../model/placemen
 import type {ManagementClusterLayoutId} from "../../model/placement/placement.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {isOnExistingHosts} from "../../notices/headline.js";
-import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
+import {countLargestRegionShare, countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {computeDeliveryDate} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
@@ -32,6 +32,7 @@ import {
   getBudgetedUsd,
   type RequirementMiss
 } from "./requirements.js";
+import {describeTradeOff, hasOnlyControlPlaneNodes} from "./trade-offs.js";
 
 /** What a scenario costs over its forecast, how resilient it is today, and which requirements it misses. */
 export interface DesignAssessment {
@@ -63,6 +64,8 @@ export interface DesignAssessment {
   readonly recoveryMinutes: number;
   /** The largest fraction of today's fleet under one management cluster. */
   readonly blastRadius: number;
+  /** The largest fraction of today's fleet that goes down or becomes unmanaged when one region is lost. */
+  readonly regionBlastRadius: number;
 
   /** Whether the design works and meets every requirement in every month. */
   readonly meetsRequirements: boolean;
@@ -71,6 +74,8 @@ export interface DesignAssessment {
   readonly fault: string;
   /** Why Headroom does not recommend a design that works, or "". */
   readonly drawback: string;
+  /** What the design gives up compared with the automatic plan, such as "Manages eu remotely", or "". */
+  readonly tradeOff: string;
 }
 
 /** Returns a scenario with changes applied. Settings that return to their defaults are left out. */
@@ -82,8 +87,8 @@ export function applyChanges(input: ScenarioInput, changes: ScenarioInput): Scen
 }
 
 /** Says why a design is not recommended, in a few words. Returns "" for a design that qualifies. */
-export function describeDesignVerdict({fault, misses, drawback}: DesignAssessment): string {
-  const problems = [...misses.map(({summary}) => summary), drawback].filter(Boolean);
+export function describeDesignVerdict({fault, misses, drawback, tradeOff}: DesignAssessment): string {
+  const problems = [...misses.map(({summary}) => summary), drawback, tradeOff].filter(Boolean);
   return fault || problems.map((problem, index) => (index ? lowerFirst(problem) : problem)).join("; ");
 }
 
@@ -129,20 +134,18 @@ function assessForecast(forecast: GrowthForecast): DesignAssessment {
     tco: money.tco,
     recoveryMinutes: findSlowestRecovery(plan, catalog).minutes,
     blastRadius: countLargestShare(plan) / plan.scenario.clusters,
+    regionBlastRadius: countLargestRegionShare(plan) / plan.scenario.clusters,
     meetsRequirements: !misses.length && !fault,
     misses,
     fault,
-    drawback: fault ? "" : findDrawback(months, catalog) || findEarlyShortage(forecast)
+    drawback: fault ? "" : findDrawback(months, catalog) || findEarlyShortage(forecast),
+    tradeOff: describeTradeOff(months, catalog)
   };
 }
 
 /** Returns the reserve that a plan really has. A single management cluster has none, whatever the scenario asks for. */
 export const getKeptReserve = ({management, scenario}: Plan): FailoverReserve =>
   management.clusters > (management.environments?.length ?? 1) ? resolveFailoverReserve(scenario) : "none";
-
-/** Returns whether no management cluster of a plan has workers or dedicated nodes. */
-export const hasOnlyControlPlaneNodes = ({design}: Plan): boolean =>
-  design.subfleets.every(({clusters}) => clusters.every(({pools}) => pools.length === 1));
 
 function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog) {
   const {management, scenario} = plan;

@@ -1,13 +1,20 @@
 // Combines the design search and the ways to save into the one result that the site and the CLI show.
 
-import {formatUsd} from "../../common/text/format.js";
+import {least} from "d3-array";
+import {formatUsd, lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {countClustersWithinBudget} from "./budget.js";
 import {findWaysToSave, type WaysToSave} from "./savings.js";
-import {type DesignSearchResult, type RankedDesign, type SearchOptions, searchDesignsInSteps} from "./search.js";
+import {
+  type DesignSearchResult,
+  qualifies,
+  type RankedDesign,
+  type SearchOptions,
+  searchDesignsInSteps
+} from "./search.js";
 import {runPart, runSteps, type Steps} from "./steps.js";
 
 /** The ranked designs and savings for a scenario. It holds only plain data. */
@@ -37,10 +44,13 @@ export function* buildDesignReportInSteps(
   const search = yield* runPart(searchDesignsInSteps(input, catalog, today, options), 0, 0.65);
 
   // A design that misses only the budget is still worth combining with other savings.
-  const cheapest = search.designs.find(
+  const affordable = search.designs.filter(
     ({misses, fault, drawback}) => !fault && !drawback && misses.every(({requirement}) => requirement === "budget")
   );
-  const waysToSave = yield* runPart(findWaysToSave(input, catalog, today, cheapest), 0.65, 1);
+  const cheaper = [affordable.find(({tradeOff}) => !tradeOff), least(affordable, ({tco}) => Math.round(tco))].flatMap(
+    (design) => design ?? []
+  );
+  const waysToSave = yield* runPart(findWaysToSave(input, catalog, today, ...new Set(cheaper)), 0.65, 1);
 
   return {
     headline: formatHeadline(search, waysToSave, catalog),
@@ -73,5 +83,6 @@ function formatHeadline(search: DesignSearchResult, {withinBudget}: WaysToSave, 
     more: change > 0 && formatUsd(change),
     less: change < 0 && formatUsd(-change)
   };
+  if (change > 0 && qualifies(current)) return text("trade-off", {...params, tradeOff: lowerFirst(current.tradeOff)});
   return text(change < 0 && current.meetsRequirements ? "save" : "fix", params);
 }

@@ -15,8 +15,8 @@ import {applyChanges, assessDesign, type DesignAssessment} from "./assess.js";
 import {formatMinutes} from "./requirements.js";
 import {planSample, type SampledFleet, sampleFleet} from "./screen.js";
 import type {RankedDesign} from "./search.js";
-import {hasChosenPools} from "./space.js";
 import {mapInSteps, runPart, type Steps} from "./steps.js";
+import {hasChosenPools} from "./trade-offs.js";
 
 /** A change of settings that lowers the TCO, and misses no requirement that the scenario meets. */
 export interface Saving {
@@ -64,13 +64,13 @@ const drasticIds: readonly string[] = ["no-metrics", "no-platform", "single-node
 /**
  * Lists the ways to save, ranked by TCO.
  *
- * @param cheaperDesign the search's recommendation, which is ranked with the other savings if it costs less
+ * @param designs the search's recommended and lowest-cost designs, which are ranked with the other savings if they cost less
  */
 export function* findWaysToSave(
   input: ScenarioInput,
   catalog: Catalog,
   today: string,
-  cheaperDesign?: RankedDesign
+  ...designs: readonly RankedDesign[]
 ): Steps<WaysToSave> {
   const fleet = sampleFleet(input, catalog, today);
   const assess = (changes: ScenarioInput) => assessDesign(applyChanges(input, changes), catalog, today);
@@ -95,8 +95,7 @@ export function* findWaysToSave(
 
   const priceIfPromising = (option: SavingOption) => (mayCostLess(option.changes, fleet) ? toSaving(option) : []);
   const priced = yield* runPart(mapInSteps(options, priceIfPromising), 0, 0.8);
-  const design =
-    cheaperDesign && !cheaperDesign.isCurrent ? toSaving(describeDesignOption(cheaperDesign, current)) : [];
+  const design = designs.flatMap((other) => (other.isCurrent ? [] : toSaving(describeDesignOption(other, current))));
   const savings = sort([...design, ...priced.flat()], ({tco}) => tco);
 
   const withinBudget = exceedsBudget(current) ? yield* runPart(fitBudget(savings, assess, current), 0.8, 1) : null;
@@ -165,15 +164,16 @@ function describeDesignOption(design: RankedDesign, current: DesignAssessment): 
   const params = {
     name: !isSameName && design.name,
     details: isSameName ? design.details : lowerFirst(design.details),
-    isCompact: design.changes.managementTopology === "compact",
+    tradeOff: design.tradeOff !== current.tradeOff && lowerFirst(design.tradeOff),
     recovery: isSlower && formatMinutes(design.recoveryMinutes),
     currentRecovery: formatMinutes(current.recoveryMinutes),
     share: design.blastRadius > current.blastRadius && formatPercent(design.blastRadius),
     currentShare: formatPercent(current.blastRadius),
-    isMore: design.managementClusters > current.managementClusters,
-    isCentralized: design.layout === "multi" && ["regional", "hierarchical"].includes(current.layout)
+    regionShare: design.regionBlastRadius > current.regionBlastRadius && formatPercent(design.regionBlastRadius),
+    currentRegionShare: formatPercent(current.regionBlastRadius),
+    isMore: design.managementClusters > current.managementClusters
   };
-  return {id: "design", changes: design.changes, params};
+  return {id: design.tradeOff ? "lowest-cost-design" : "design", tradeOffId: "design", changes: design.changes, params};
 }
 
 /** Returns a list with the option if it applies, and otherwise an empty list. */

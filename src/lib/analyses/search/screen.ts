@@ -11,6 +11,7 @@ import {type MonthlyFleetSize, projectFleetAtMonth, resolveForecastInputs, withF
 import {getServerModel} from "../growth/steps.js";
 import {explainRejection, findDrawback, getKeptReserve} from "./assess.js";
 import {findRequirementMisses, type RequirementMiss} from "./requirements.js";
+import {describeTradeOff} from "./trade-offs.js";
 
 /** A scenario with the months of its forecast at which candidates are sampled. */
 export interface SampledFleet {
@@ -56,6 +57,7 @@ export interface ScreenedCandidate {
   readonly misses: readonly RequirementMiss[];
   readonly fault: string;
   readonly drawback: string;
+  readonly tradeOff: string;
 }
 
 /** Creates a function that screens candidates. Candidates that agree in a sample month share that month's plan. */
@@ -94,7 +96,8 @@ export function createScreener(fleet: SampledFleet): (changes: ScenarioInput) =>
       blastRadius: countLargestShare(first.plan) / first.plan.scenario.clusters,
       misses: findRequirementMisses(months, catalog),
       fault: explainRejection(months, catalog),
-      drawback: findDrawback(months, catalog)
+      drawback: findDrawback(months, catalog),
+      tradeOff: describeTradeOff(months, catalog)
     };
     screenedByKey.set(key, screened);
     return {...screened, changes};

@@ -21,6 +21,8 @@ export interface RankedDesign extends DesignAssessment {
   readonly scenario: ScenarioInput;
   readonly isCurrent: boolean;
   readonly isRecommended: boolean;
+  /** Whether the design has the lowest TCO of those that qualify. Unlike the recommendation, it can have a trade-off. */
+  readonly isLowestCost: boolean;
 }
 
 /** A change to one requirement with which a design qualifies. */
@@ -37,8 +39,8 @@ export interface Relaxation {
 
 export interface DesignSearchResult {
   /**
-   * The designs that qualify, from the lowest TCO to the highest, and then the others, closest first. The current design
-   * is always among them.
+   * The designs that qualify, from the lowest TCO to the highest and with trade-offs last, and then the others, closest
+   * first. The current design is always among them.
    */
   readonly designs: readonly RankedDesign[];
   /** The ways to relax one requirement. The list is empty if a design is recommended. */
@@ -111,12 +113,16 @@ export function* searchDesignsInSteps(
   const reserves = listRequiredReserves(scenario);
   const placements = yield* runPart(screenSeries(listPlacements(reserves, fleet), screen, fleet), 0.05, 0.3);
   const distinct = rank(placements.filter(isNew), scenario);
-  const resized = rank([current, ...distinct], scenario)
-    .slice(0, SERVER_SIZE_FINALISTS)
-    .flatMap(({changes}) => listServerSizes(changes, scenario).slice(1));
+  const leaders = [compareDesigns, compareIgnoringTradeOffs].flatMap((compare) =>
+    rank([current, ...distinct], scenario, compare).slice(0, SERVER_SIZE_FINALISTS)
+  );
+  const resized = [...new Set(leaders)].flatMap(({changes}) => listServerSizes(changes, scenario).slice(1));
   const candidates = [...distinct, ...(yield* runPart(mapInSteps(resized, screen), 0.3, 0.4)).filter(isNew)];
 
-  yield* runPart(forecastFinalists(rank(candidates, scenario), forecast, forecasts, scenario), 0.4, 0.7);
+  // Find the recommendation, and then any design that costs less by giving something up.
+  const withTradeOffs = candidates.filter(({tradeOff}) => tradeOff);
+  yield* runPart(forecastFinalists(candidates, compareDesigns, forecast, forecasts, scenario), 0.4, 0.6);
+  yield* runPart(forecastFinalists(withTradeOffs, compareIgnoringTradeOffs, forecast, forecasts, scenario), 0.6, 0.7);
   const [best = current] = sort(forecasts.keys(), (a, b) =>
     compareDesigns(forecasts.get(a) ?? a, forecasts.get(b) ?? b, scenario)
   );
@@ -148,12 +154,13 @@ export function* searchDesignsInSteps(
   };
 }
 
-type Outcome = Pick<DesignAssessment, "tco" | "misses" | "fault" | "drawback">;
+type Outcome = Pick<DesignAssessment, "tco" | "misses" | "fault" | "drawback" | "tradeOff">;
+type Comparator = (a: Outcome, b: Outcome, scenario: Scenario) => number;
 
 /** Returns whether a design can be recommended. */
 export const qualifies = ({misses, fault, drawback}: Outcome): boolean => !misses.length && !fault && !drawback;
 
-/** Orders designs that qualify by TCO, and the others by how close they come. */
+/** Orders designs that qualify by TCO, with trade-offs last, and the others by how close they come. */
 function compareDesigns(a: Outcome, b: Outcome, scenario: Scenario): number {
   const countProblems = ({misses, drawback}: Outcome) => misses.length + Number(Boolean(drawback));
   // The TCO already orders the designs that are over budget.
@@ -166,9 +173,13 @@ function compareDesigns(a: Outcome, b: Outcome, scenario: Scenario): number {
     Number(Boolean(a.fault)) - Number(Boolean(b.fault)) ||
     countProblems(a) - countProblems(b) ||
     sumExcess(a) - sumExcess(b) ||
+    Number(Boolean(a.tradeOff)) - Number(Boolean(b.tradeOff)) ||
     a.tco - b.tco
   );
 }
+
+const compareIgnoringTradeOffs: Comparator = (a, b, scenario) =>
+  compareDesigns({...a, tradeOff: ""}, {...b, tradeOff: ""}, scenario);
 
 /** Returns a candidate's likely outcome, giving it the benefit of the doubt if it is only just over budget. */
 function forgiveEstimate(candidate: ScreenedCandidate, {budget}: Scenario): Outcome {
@@ -178,10 +189,12 @@ function forgiveEstimate(candidate: ScreenedCandidate, {budget}: Scenario): Outc
   return {...candidate, misses};
 }
 
-function rank(candidates: readonly ScreenedCandidate[], scenario: Scenario): ScreenedCandidate[] {
-  return candidates.toSorted((a, b) =>
-    compareDesigns(forgiveEstimate(a, scenario), forgiveEstimate(b, scenario), scenario)
-  );
+function rank(
+  candidates: readonly ScreenedCandidate[],
+  scenario: Scenario,
+  compare: Comparator = compareDesigns
+): ScreenedCandidate[] {
+  return candidates.toSorted((a, b) => compare(forgiveEstimate(a, scenario), forgiveEstimate(b, scenario), scenario));
 }
 
 /** Screens each series from its lowest count upward, in every topology, until more management clusters only add cost. */
@@ -191,7 +204,9 @@ function* screenSeries(
   fleet: SampledFleet
 ): Steps<ScreenedCandidate[]> {
   const screened: ScreenedCandidate[] = [];
-  let lowestTco = Number.POSITIVE_INFINITY;
+  // A design with a trade-off competes only for the lowest cost, and does not rule out a design without one.
+  const isTooCostly = ({tco, tradeOff}: ScreenedCandidate) =>
+    screened.some((other) => qualifies(other) && (tradeOff || !other.tradeOff) && tco > MAX_COST_RATIO * other.tco);
 
   for (const [index, series] of allSeries.entries())
     for (const placement of series) {
@@ -199,8 +214,7 @@ function* screenSeries(
       screened.push(...candidates);
       yield index / allSeries.length;
 
-      lowestTco = Math.min(lowestTco, ...candidates.filter(qualifies).map(({tco}) => tco));
-      if (candidates.every(({tco}) => tco > MAX_COST_RATIO * lowestTco)) break;
+      if (candidates.every(isTooCostly)) break;
     }
 
   return screened;
@@ -208,18 +222,19 @@ function* screenSeries(
 
 /** Forecasts candidates in order of their estimates, until none of the rest is likely to beat the best so far. */
 function* forecastFinalists(
-  ranked: readonly ScreenedCandidate[],
+  candidates: readonly ScreenedCandidate[],
+  compare: Comparator,
   forecast: (candidate: ScreenedCandidate) => DesignAssessment,
   forecasts: ReadonlyMap<ScreenedCandidate, DesignAssessment>,
   scenario: Scenario
 ): Steps<void> {
-  for (const [index, candidate] of ranked.slice(0, MAX_FINALISTS).entries()) {
-    const best = least(forecasts.values(), (a, b) => compareDesigns(a, b, scenario)) as DesignAssessment;
+  for (const [index, candidate] of rank(candidates, scenario, compare).slice(0, MAX_FINALISTS).entries()) {
+    const best = least(forecasts.values(), (a, b) => compare(a, b, scenario)) as DesignAssessment;
     const correction = min(forecasts, ([estimate, {tco}]) => tco - estimate.tco) ?? 0;
     const tco = candidate.tco + correction - ESTIMATE_MARGIN * best.tco;
-    if (index > 0 && compareDesigns({...forgiveEstimate(candidate, scenario), tco}, best, scenario) > 0) return;
+    if (index > 0 && compare({...forgiveEstimate(candidate, scenario), tco}, best, scenario) > 0) return;
 
-    forecast(candidate);
+    if (!forecasts.has(candidate)) forecast(candidate);
     yield (index + 1) / (index + 3);
   }
 }
@@ -259,7 +274,7 @@ function selectMoreResilient(candidates: readonly ScreenedCandidate[], best: Scr
     const isBetter =
       candidate.recoveryMinutes <= MIN_IMPROVEMENT * recoveryMinutes ||
       (candidate.blastRadius <= MIN_IMPROVEMENT * blastRadius && candidate.recoveryMinutes <= recoveryMinutes);
-    if (!isBetter || candidate.fault || candidate.drawback) continue;
+    if (!isBetter || candidate.fault || candidate.drawback || candidate.tradeOff) continue;
 
     selected.push(candidate);
     ({recoveryMinutes, blastRadius} = candidate);
@@ -274,19 +289,20 @@ function rankForecasts(
   input: ScenarioInput,
   scenario: Scenario
 ): RankedDesign[] {
-  const distinct = groups(forecasts, ([, {name, tco, failoverReserve, misses}]) =>
-    [name, tco, failoverReserve, misses.length].join()
+  const distinct = groups(forecasts, ([, {name, tco, failoverReserve, misses, tradeOff}]) =>
+    [name, tco, failoverReserve, misses.length, tradeOff].join()
   ).flatMap(([, [first]]) => (first && (first[0] === current || !first[1].fault) ? [first] : []));
 
-  return distinct
-    .sort(([, a], [, b]) => compareDesigns(a, b, scenario))
-    .map(([candidate, assessment], index) => ({
-      ...assessment,
-      changes: omitUnchanged(candidate.changes, scenario),
-      scenario: applyChanges(input, candidate.changes),
-      isCurrent: candidate === current,
-      isRecommended: index === 0 && qualifies(assessment)
-    }));
+  const ranked = distinct.sort(([, a], [, b]) => compareDesigns(a, b, scenario));
+  const lowestCost = least(ranked.map(([, assessment]) => assessment).filter(qualifies), ({tco}) => Math.round(tco));
+  return ranked.map(([candidate, assessment], index) => ({
+    ...assessment,
+    changes: omitUnchanged(candidate.changes, scenario),
+    scenario: applyChanges(input, candidate.changes),
+    isCurrent: candidate === current,
+    isRecommended: index === 0 && qualifies(assessment),
+    isLowestCost: assessment === lowestCost
+  }));
 }
 
 /** Removes the settings that the scenario already has, so that a design's flags show only what differs. */

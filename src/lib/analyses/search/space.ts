@@ -10,17 +10,9 @@ import {type FailoverReserve, requiresFailover, resolveFailoverReserve} from "..
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../../model/placement/recovery-time.js";
 import {type MonthlyFleetSize, withFleetSize} from "../growth/fleet.js";
-import {hasOnlyControlPlaneNodes} from "./assess.js";
 import {meetsBlastRadius} from "./requirements.js";
 import {planSample, type SampledFleet} from "./screen.js";
-
-/** The settings that let Headroom place the fewest management clusters that the fleet needs. */
-export const automaticPlacement = {
-  layout: "auto",
-  managementClusters: "auto",
-  minManagementClusters: "none",
-  scaleOutAt: "none"
-} as const satisfies ScenarioInput;
+import {automaticPlacement, hasChosenPools, hasOnlyControlPlaneNodes} from "./trade-offs.js";
 
 /** The most consecutive starting counts to try. A longer range is thinned out evenly. */
 const MAX_COUNTS = 8;
@@ -67,8 +59,6 @@ export function listPlacements(reserves: readonly FailoverReserve[], fleet: Samp
     return [...policies.map((policy) => listStartingCounts(policy, fleet)), ...sharded];
   });
 }
-
-export const hasChosenPools = ({pools, lockHardware}: Scenario): boolean => lockHardware || pools.length > 0;
 
 /** Lists the scale-out thresholds that keep a restore within the RTO, with and without rebuilding a cluster first. */
 function listThresholds(fleet: SampledFleet): Scenario["scaleOutAt"][] {
