@@ -33,6 +33,7 @@ const layersByGroup = {
     ["layout"],
     ["growth", "sweep", "whatif", "workload"],
     ["risk", "search"],
+    ["offers"],
     ["compare", "queries"]
   ]
 } as const satisfies Record<string, Layers>;

@@ -2,7 +2,7 @@
 
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import {describeSelfHostedVsManagedMetricsCost} from "../src/lib/analyses/whatif/alternatives.js";
+import {offerOtherMetricsStore} from "../src/lib/analyses/offers/components.js";
 import type {LowPlanHighKey} from "../src/lib/common/engine/estimates.js";
 import type {PriceBook} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
@@ -147,16 +147,17 @@ describe("managed service pricing", () => {
     expect(cost.unpriced.map(({field}) => field)).toEqual(["managedMetrics"]);
   });
 
-  test("applies volume price tiers to managed metrics and compares the cost with self-hosting", () => {
+  test("applies volume price tiers to managed metrics and offers self-hosting", () => {
     const input = {...justice, clusters: 10, seriesPerCluster: 300_000} as const;
     const {planned, usd} = priced({...input, managedMetrics: true});
     // Of 262,800 million samples, 2,000 cost $0.09, 250,000 cost $0.035 and the rest cost $0.016 per million.
     expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
     expect(listExpenses(planned.cost).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
-    expect(describeSelfHostedVsManagedMetricsCost(planned, catalogs.aws)).toContain(
-      "or $9,103/month with the AWS managed service"
-    );
-    expect(describeSelfHostedVsManagedMetricsCost(priced(input).planned, catalogs.aws)).toBeUndefined();
+    expect(offerOtherMetricsStore(planned.scenario, catalogs.aws, "2026-11-22")?.changes).toEqual({
+      managedMetrics: false,
+      centraliseMetrics: true
+    });
+    expect(offerOtherMetricsStore(input, catalogs.aws, "2026-11-22")).toBeUndefined();
   });
 
   test.each<[ScenarioInput, number]>([

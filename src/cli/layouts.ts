@@ -1,13 +1,13 @@
 // Formats the output of `headroom layouts`.
 
 import {countMaxClustersDown} from "../lib/analyses/failure/messages.js";
-import {answerLayoutQuestions, describeAdvisedLayout} from "../lib/analyses/layout/advice.js";
 import {
   buildLayoutCostTable,
   describeAmortizedVsPaidCost,
   getLayoutNameAndDescription
 } from "../lib/analyses/layout/compare.js";
 import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../lib/analyses/layout/layouts.js";
+import {answerLayoutQuestions, describeAdvisedLayout, describePayments} from "../lib/analyses/offers/layout-advice.js";
 import {searchDesigns} from "../lib/analyses/search/search.js";
 import {
   formatCount,
@@ -44,8 +44,8 @@ export function formatLayoutsCommandOutput(
   const current = options.find(({isCurrent}) => isCurrent)?.plan;
   const [best] = searchDesigns(input, catalog, today).designs;
   const advice = {
-    ...describeAdvisedLayout(input, best?.changes ?? {}, catalog),
-    ...answerLayoutQuestions(input, catalog)
+    ...describeAdvisedLayout(input, best?.changes ?? {}, catalog, today),
+    ...answerLayoutQuestions(input, catalog, today)
   };
   const upgrades = current ? scheduleUpgradeStages(current, catalog) : [];
   const costs = buildLayoutCostTable(options, catalog);
@@ -117,6 +117,10 @@ export function formatLayoutsCommandOutput(
         ? `${advice.sentence} To use it, add ${formatFlagsForText(advice.changes, given)}.`
         : advice.sentence
     ),
+    advice.changes !== null &&
+      wrapText(
+        `This plan costs ${describePayments(input, catalog, today)}. Each alternative below is compared with this plan.`
+      ),
     ...sites,
     ...questions,
     advice.rule && wrapText(advice.rule),

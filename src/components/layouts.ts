@@ -1,13 +1,8 @@
 // Compares the regional layouts in a table, with bars for each layout's TCO and blast radius.
 
 import {max} from "d3-array";
-import type {
-  BlastRadiusAndRecoveryTime,
-  ClusterLayoutComparison,
-  LayoutCostAndBlastRadius
-} from "../lib/analyses/queries/layout-forecast.js";
-import type {OverviewPageDetails} from "../lib/analyses/queries/overview-details.js";
-import {isSameData} from "../lib/common/engine/memoize-by-value.js";
+import type {BlastRadiusAndRecoveryTime} from "../lib/analyses/failure/largest.js";
+import type {ClusterLayoutComparison, LayoutCostAndBlastRadius} from "../lib/analyses/queries/layout-forecast.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../lib/common/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/common/text/format.js";
 import {formatTcoLabel} from "../lib/model/cost/cost.js";
@@ -23,20 +18,14 @@ const ICON_LIMITS = {regions: 4, clusters: 6};
 
 const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};
 
-/**
- * Renders one table row per layout, with its TCO, its blast radius and a button that switches to it. A summary omits
- * the hardware, the footnote and any layout whose figures equal the plan's.
- */
-export function renderLayoutComparison(
-  {value: layouts, currency}: BackgroundCalculationResult<ClusterLayoutComparison>,
-  {isSummary = false} = {}
-): HTMLElement {
+/** Renders one table row per layout, with its TCO, its blast radius and a button that switches to it. */
+export function renderLayoutComparison({
+  value: layouts,
+  currency
+}: BackgroundCalculationResult<ClusterLayoutComparison>): HTMLElement {
   const {columns, otherSizing, caption, infeasibleReasons, clusters, months} = layouts;
   const current = columns.find(({isCurrent}) => isCurrent);
-  const listed = isSummary
-    ? columns.filter((layout) => layout === current || !hasSameFigures(layout, current))
-    : columns;
-  const all = otherSizing ? [...listed, otherSizing] : listed;
+  const all = otherSizing ? [...columns, otherSizing] : columns;
   const currentUsd = current?.usd;
   const highestUsd =
     max(all, ({usd, infeasibleReason, isCurrent}) => (infeasibleReason && !isCurrent ? undefined : usd)) ?? 1;
@@ -64,7 +53,7 @@ export function renderLayoutComparison(
         : renderInlineStackedBar([
             {share: usd / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}
           ]),
-      !isSummary && el("small", "", [monthly, hardware].filter(Boolean).join(" · ")),
+      el("small", "", [monthly, hardware].filter(Boolean).join(" · ")),
       !infeasibleReason && misses.map((miss) => el("small", "warning", convertDollarAmountsInText(miss, currency)))
     ];
   };
@@ -75,7 +64,12 @@ export function renderLayoutComparison(
       renderBlastRadius(layout.clusterFailure, clusters),
       renderBlastRadius(layout.regionFailure, clusters)
     ];
-    const name = el("span", "", el("b", "", layout.name), el("small", "", upperFirst(layout.description)));
+    const name = el(
+      "span",
+      "",
+      el("b", "", [layout.name, ...layout.sameAs].join(" or ")),
+      el("small", "", upperFirst(layout.description))
+    );
     return el(
       "tr",
       layout.isCurrent ? "chosen" : "",
@@ -103,32 +97,8 @@ export function renderLayoutComparison(
       makeFocusableWhenScrollable(
         el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)
       ),
-      !isSummary && el("p", "footnote", `${caption} Blast radius is for today's fleet. ${infeasibleReasons}`)
+      el("p", "footnote", `${caption} Blast radius is for today's fleet. ${infeasibleReasons}`)
     )
-  );
-}
-
-/**
- * Creates a button that adds a canary management cluster (one that is upgraded first) and shows its price. Returns ""
- * if the plan already has a canary or the user chose an upgrade strategy.
- */
-export function createAddCanaryClusterButton({
-  value: {canary},
-  currency
-}: BackgroundCalculationResult<OverviewPageDetails>): HTMLElement | string {
-  if (!canary) return "";
-  return dimElementWhenStale(
-    createScenarioChangeButton(
-      convertDollarAmountsInText(canary.text, currency),
-      canary.input,
-      "Added a canary management cluster."
-    )
-  );
-}
-
-function hasSameFigures(a: LayoutCostAndBlastRadius, b: LayoutCostAndBlastRadius | undefined): boolean {
-  return (
-    b !== undefined && (["usd", "clusterFailure", "regionFailure"] as const).every((key) => isSameData(a[key], b[key]))
   );
 }
 

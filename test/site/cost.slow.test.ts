@@ -93,6 +93,18 @@ describe("the Cost page", () => {
     }
   );
 
+  test("moves a hybrid fleet's hub to Azure at the TCO that the provider comparison shows", async () => {
+    const {page, problems} = await visit(
+      "pages/cost?clusters=180&regions=dc1,dc2,eastus&regionProviders=eastus:azure&hybridManagement=hub&provider=vsphere&centraliseMetrics=true&basis=demand&v=12",
+      {folded: true}
+    );
+    const use = page.getByRole("button", {name: "Use: One hub on Azure, 3-year"});
+    const shown = await page.locator("#books tr", {has: use}).locator("td").nth(3).textContent({timeout: 60_000});
+    await use.click();
+    await expect.poll(async () => (await moneyFigures(page))[3], {timeout: 60_000}).toBe(amountIn(String(shown)));
+    expect(problems).toEqual([]);
+  }, 150_000);
+
   test("converts a license cost entered in USD to the display currency", async () => {
     const {page, problems} = await visit(
       "pages/cost?clusters=350&machines=8750&currency=EUR:0.5&vmManagerScope=management-cluster",

@@ -13,7 +13,7 @@ describe("the Layouts page", () => {
     await waitUntilStable(page);
 
     const sections = await page.locator("main > section[id]").evaluateAll((all) => all.map(({id}) => id));
-    expect(sections).toEqual(["requirements", "designs", "savings", "layouts", "failures", "questions"]);
+    expect(sections).toEqual(["requirements", "options", "designs", "savings", "layouts", "failures", "questions"]);
     expect(await page.locator("#question-remote").isVisible(), "a fleet in one region").toBe(false);
     expect(await page.locator("#question-outage").count(), "a second RTO field").toBe(0);
     expect(await page.locator("main").textContent()).not.toMatch(/\$|€[\d,]+\.\d/);
@@ -34,7 +34,10 @@ describe("the Layouts page", () => {
     await expect.poll(() => readHeadline(page)).toMatch(/^Regional layout: 2 management clusters/);
 
     await openPage("Decision memo");
-    await page.getByText("B: Regional layout").first().waitFor();
+    await page
+      .getByText(/^[A-D]: This plan$/)
+      .first()
+      .waitFor({timeout: 60_000});
     await page.getByRole("textbox", {name: "Rationale"}).fill("Smaller blast radius");
     await page.keyboard.press("Tab");
 

@@ -27,7 +27,7 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 
 describe("scenario comparison in the decision memo", () => {
   test("shows what-if and saved scenarios and their differences from the baseline, without a reload", async () => {
-    const {page, problems} = await visit(`pages/memo?${rancher}`);
+    const {page, problems} = await visit(`pages/memo?${rancher}&d.layouts=false`);
     await page.getByRole("heading", {name: "Failure impact"}).waitFor();
     expect(await options(page).count()).toBe(0);
     expect(await page.locator(".memo-summary").textContent()).toMatch(/^No failover capacity\. If /);
@@ -56,6 +56,35 @@ describe("scenario comparison in the decision memo", () => {
     await page.getByText("Option B is selected").waitFor();
     expect(await optionNames(page)).toEqual(["A: 100 clusters", "B: 200 clusters"]);
     expect(await page.getByRole("textbox", {name: "Rationale"}).inputValue()).toBe("Growth");
+  });
+});
+
+describe("the ready-made options", () => {
+  const eks =
+    "clusters=180&regions=region-1,region-2,region-3&controlPlaneMachines=0&workersIn=managed-pools&provider=aws&managedControlPlane=true&basis=demand&v=12";
+  const names = ["A: Lowest cost", "B: Recommended", "C: Survives a region"];
+
+  test("keep their names and prices when one is selected and the link is reopened", async () => {
+    const {page, problems} = await visit(`pages/memo?${eks}`);
+    await expect.poll(() => optionNames(page), slow).toEqual(names);
+    expect(await page.locator(".memo-summary").textContent()).toContain("$13,140/month");
+    const readTcos = async () => (await readRowCells(page, "3-year TCO")).map((cell) => cell.split(" ")[0]);
+    const tcos = await readTcos();
+
+    await page.getByRole("button", {name: "Select option C"}).click();
+    await page.getByText("Option C is selected").waitFor(slow);
+    await waitUntilStable(page);
+    await page.reload();
+    await page.getByText("Option C is selected").waitFor(slow);
+    expect([await optionNames(page), await readTcos()]).toEqual([names, tcos]);
+    expect(await page.locator(".key-figures").textContent()).toContain(tcos[2]);
+    expect(problems).toEqual([]);
+  }, 120_000);
+
+  test("do not replace the baseline comparison of an older link", async () => {
+    const baseline = encodeURIComponent("clusters=100&basis=demand&v=10");
+    const {page} = await visit(`pages/memo?clusters=200&basis=demand&v=10&p.baseline=${baseline}`);
+    await expect.poll(() => optionNames(page), slow).toEqual(["A: 100 clusters", "B: 200 clusters"]);
   });
 });
 

@@ -40,7 +40,7 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
     ".key-figures",
     ".utilization tbody tr",
     "ol.do",
-    CURRENT_LAYOUT,
+    ".design-options .tco .chosen",
     "h1"
   );
   const [bomHeading = "", pools = ""] = await readPage("pages/bill", "h1", ".pool-table");

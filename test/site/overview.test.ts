@@ -46,7 +46,7 @@ describe("the Overview page", () => {
 
   test("offers the NKP guide as a sizing method, but not as a layout, on another platform", async () => {
     const {page} = await visit("?clusters=300&platform=rancher");
-    await page.locator(".layouts").waitFor();
+    await page.locator(".design-options").waitFor();
 
     expect(await page.getByText(/guide/).filter({visible: true}).allTextContents()).toEqual(["NKP guide"]);
   });
@@ -84,7 +84,7 @@ describe("the Overview page", () => {
 
   test("shows BOM tier costs and a layout TCO that match the summary at the top", async () => {
     const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
-    await page.locator(".layouts").waitFor();
+    await page.locator(".design-options").waitFor();
     await waitForCurrentResults(page);
     const headings = await page.locator(".bom thead th").allTextContents();
     const column = async (heading: string) => {
@@ -94,7 +94,7 @@ describe("the Overview page", () => {
     expect(sum(await column("Upfront"))).toBeGreaterThan(0);
     expectRoundedSum(await column("Upfront"), amount(await keyFigure(page, "Upfront")));
     expectRoundedSum(await column("Monthly"), amount(await keyFigure(page, "Monthly")));
-    expect(await textOf(page, ".layouts .chosen")).toContain(await keyFigure(page, "TCO"));
+    expect(await textOf(page, ".design-options .tco .chosen")).toContain(await keyFigure(page, "TCO"));
     expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
 
     // Figures lead to their sources.

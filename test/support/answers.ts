@@ -2,15 +2,15 @@
 
 import {stringify} from "yaml";
 import {compare} from "../../src/evidence/compare.js";
-import {shortlistLayoutScenarios} from "../../src/lib/analyses/compare/compare.js";
 import {summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../src/lib/analyses/compare/memo.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../src/lib/analyses/failure/failure.js";
 import {describeFailureTolerance, formatFailureSummary} from "../../src/lib/analyses/failure/messages.js";
 import {describeWorstRegionFailure} from "../../src/lib/analyses/layout/compare.js";
 import {planAllLayouts} from "../../src/lib/analyses/layout/layouts.js";
+import {findDesignOptions} from "../../src/lib/analyses/offers/options.js";
+import {listHostingChoices} from "../../src/lib/analyses/offers/providers.js";
 import {compareClusterLayoutsOverForecast} from "../../src/lib/analyses/queries/layout-forecast.js";
-import {comparePriceBooks} from "../../src/lib/analyses/whatif/alternatives.js";
 import {
   listUntestedScaleWarnings,
   sizeWorkloadCluster,
@@ -68,13 +68,15 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const layouts = planAllLayouts(input, priced);
   const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
   const letters = "abcdef";
-  const options = shortlistLayoutScenarios(input, priced).map((each, index) => ({
+  const offered = findDesignOptions(input, priced, "2026-11-22").options;
+  const options = offered.map(({label, changes}, index) => ({
     letter: letters[index] ?? "",
-    name: "",
-    plan: plan(each, priced),
+    name: label,
+    plan: plan({...input, ...changes}, priced),
     catalog: priced
   }));
-  const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"));
+  const selected = offered.findIndex(({isCurrent}) => isCurrent);
+  const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"), selected);
   const [steps, checks] = buildScalingChecklists(planned, operations, priced);
   const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
@@ -87,7 +89,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       ...decided,
       options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...summary}) => summary),
       dataVersion: undefined,
-      recommendation: summarizeSelectedPlan(decided.options, decided.fleet, priced)
+      recommendation: summarizeSelectedPlan(decided.options, decided.fleet, priced, selected)
     },
     failure: [
       describeFailureTolerance(failure, priced),
@@ -103,7 +105,11 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
     limits: checkProviderLimits(planned, selectOperationsPageTables(library), priced).map(
       ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
     ),
-    books: comparePriceBooks(input, catalogs).map(toJsonLine),
+    books: listHostingChoices(
+      input,
+      Object.values(catalogs).flatMap(({prices}) => prices ?? []),
+      priced
+    ).map(toJsonLine),
     next: countNextManagementClusters(planned),
     workload: summarizeWorkloadCluster(today, listUntestedScaleWarnings(today, {catalog, reference}), catalog)
   };

@@ -5,7 +5,6 @@ import {describeVmManagers} from "../../lib/analyses/bom/vm-managers.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
-import {describeNkpClusterGuidance} from "../../lib/notices/nkp-guidance.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";
 import {createSegmentedControl, el} from "../dom.js";
@@ -39,8 +38,7 @@ export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
     existingHosts && convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, catalog), currency),
     plan.cost && describeRegionsUsingDefaultPrices(plan.cost, catalog),
     isSeriesCountEstimated && "Thanos sizing uses an estimated series count; measure yours before you order.",
-    describeVmManagers(plan),
-    describeNkpClusterGuidance(plan, catalog)
+    describeVmManagers(plan)
   ].flatMap((note) => note || []);
 
   const footnote = renderBomFootnote(view.live, notes, scope === "today");

@@ -22,7 +22,8 @@ export function renderMoneyTable(
   name: string,
   headings: readonly string[],
   rows: readonly MoneyTableRow[],
-  footer: readonly MoneyTableRow[] = []
+  footer: readonly MoneyTableRow[] = [],
+  initialRows = INITIAL_ROW_COUNT
 ): HTMLElement {
   const getColumnClass = (column: number) => column > 0 && (headings[column] ? "numeric" : "extra");
   const head = headings.map((text, column) =>
@@ -45,7 +46,7 @@ export function renderMoneyTable(
     footer.length > 0 && el("tfoot", "", footer.map(render))
   );
   const attributes = {class: "table amount-table", role: "region", "aria-label": name};
-  return makeFocusableWhenScrollable(el("div", attributes, table, collapseWithShowAllButton(body, INITIAL_ROW_COUNT)));
+  return makeFocusableWhenScrollable(el("div", attributes, table, collapseWithShowAllButton(body, initialRows)));
 }
 
 /** Formats an amount that is already converted to the display currency. Returns a dash if the amount rounds to zero. */

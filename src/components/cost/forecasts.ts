@@ -1,13 +1,15 @@
 // Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
 import type {CostForecast} from "../../lib/analyses/growth/annual-cost.js";
-import {comparePriceBooks, switchScenarioPriceBook} from "../../lib/analyses/whatif/alternatives.js";
+import type {ComponentOffer} from "../../lib/analyses/offers/components.js";
+import {type HostingChoice, listHostingChoices} from "../../lib/analyses/offers/providers.js";
+import type {HostingCost} from "../../lib/analyses/queries/hosting-cost.js";
 import type {CostOfAddingClusters} from "../../lib/analyses/whatif/marginal-cost.js";
-import {type PriceBook, type PriceBookId, priceBookIds} from "../../lib/inputs/catalog/price-books.js";
+import {priceBookIds} from "../../lib/inputs/catalog/price-books.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {type CommitmentTerm, commitmentTerms} from "../../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {resolvePriceBookId, resolvePriceBookIds} from "../../lib/inputs/scenario/scenario.js";
+import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../state/prices.js";
 import {getTodayIsoDate} from "../state/today.js";
@@ -82,70 +84,37 @@ export async function forecastCostPerCommitmentTerm(
   return (await Promise.all(options)).flat();
 }
 
-export interface ProviderCostForecast extends CostForecast {
-  readonly book: PriceBookId;
-  /** The name of the cheaper terms that this row assumes, such as "3-year", or "" for the scenario's own terms. */
-  readonly variant: string;
-  readonly servers: string;
-  /**
-   * The commitment term that the prices assume: the scenario's term if this provider offers it, otherwise "on-demand".
-   */
-  readonly commitment: CommitmentTerm;
-  /** The amortized monthly cost of one CPU thread in USD. */
-  readonly perThread: number;
-  /** Whether each region has its own provider's prices, of which `book` is the main one. */
-  readonly isHybrid?: boolean;
-  /** The number of BOM lines that this provider's price book has no price for. */
-  readonly unpriced: number;
+/** One row of the provider comparison. */
+export interface ProviderCostForecast extends HostingChoice, HostingCost {
+  readonly isCurrent: boolean;
 }
 
 /**
- * Forecasts the management plane's cost on-premises and in each cloud. Returns an empty list if `input` is no longer
+ * Forecasts the management plane's cost in each place where it could run. Returns an empty list if `input` is no longer
  * the page's current scenario.
  */
 export async function forecastCostPerProvider(tables: Catalog, input: ScenarioInput): Promise<ProviderCostForecast[]> {
-  const currentBook = resolvePriceBookId(input);
-  const currentCatalog = await loadCatalogWithPrices(tables, input);
-  const books = await Promise.all(
-    priceBookIds.map((id) => (id === currentBook && currentCatalog.prices) || fetchPriceBook(id))
-  );
+  const {prices} = await loadCatalogWithPrices(tables, input);
+  const books = await Promise.all(priceBookIds.map((id) => (id === prices?.id ? prices : fetchPriceBook(id))));
   if (!isCurrentScenario(input)) return [];
 
-  const options = books.flatMap((prices) => {
-    const catalog = prices.id === currentBook ? {...currentCatalog, prices} : {...tables, prices};
-    const repriced = prices.id === currentBook ? input : switchScenarioPriceBook(input, prices, books);
-    const canCommit = input.commitment !== "3yr" && prices.instances.some(({term}) => term === "3yr");
-    return [
-      forecastProvider(repriced, catalog, "", repriced === input),
-      ...(canCommit ? [forecastProvider({...repriced, commitment: "3yr"}, catalog, "3-year")] : [])
-    ];
+  const question = {type: "hosting", today: getTodayIsoDate()} as const;
+  const requests = listHostingChoices(input, books, tables).map(async (choice, index) => {
+    const isCurrent = !Object.keys(choice.changes).length;
+    const queue = isCurrent ? currentPlanQueue : comparisonQueue;
+    const cost = await sendWebWorkerQuery(queue, `hosting/${index}`, {...input, ...choice.changes}, question);
+    return cost ? [{...choice, ...cost, isCurrent}] : [];
   });
-  const isHybrid = resolvePriceBookIds(input).length > 1;
-  const rows = (await Promise.all(options))
-    .flat()
-    .map((row) => (isHybrid && row.book === currentBook ? {...row, isHybrid} : row));
+  const rows = (await Promise.all(requests)).flat();
 
-  // Terms that are cheaper today can cost more as the fleet changes.
+  // A commitment that is cheaper today can cost more as the fleet changes.
   return rows.filter(
-    ({book, variant, money}) => !variant || rows.some((row) => row.book === book && row.money.tco > money.tco)
+    ({name, changes, design}) =>
+      !changes.commitment || rows.some((row) => row.name === name && row.design.tco > design.tco)
   );
 }
 
-/** Forecasts one row of the provider comparison. The list is empty if the scenario cannot be priced. */
-async function forecastProvider(
-  input: ScenarioInput,
-  catalog: Catalog & {readonly prices: PriceBook},
-  variant: string,
-  isCurrent = false
-): Promise<ProviderCostForecast[]> {
-  const {id: book, instances} = catalog.prices;
-  const [cost] = comparePriceBooks(input, {[book]: catalog});
-  const forecast = await (isCurrent
-    ? requestPlanCostForecast(input)
-    : requestCostForecast(comparisonQueue, `${book}/${variant}`, input));
-  if (!cost || !forecast) return [];
-
-  const commitment = instances.find(({term}) => term === input.commitment)?.term ?? "on-demand";
-  const {perThread, unpriced, servers} = cost;
-  return [{...forecast, book, variant, commitment, perThread, unpriced, servers}];
+/** Requests the price of storing workload cluster metrics in the cloud's managed service instead of Thanos, or back. */
+export function requestMetricsStoreOffer(input: ScenarioInput): Promise<ComponentOffer | undefined> {
+  return sendWebWorkerQuery(comparisonQueue, "metrics-store", input, {type: "metricsStore", today: getTodayIsoDate()});
 }

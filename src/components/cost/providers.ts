@@ -1,81 +1,111 @@
-// Compares the TCO of the same management plane on-premises and in each cloud.
+// Compares the TCO of each place where the management plane could run, and lets the user move it there.
 
 import * as Plot from "@observablehq/plot";
-import {sort} from "d3-array";
+import {least, sort} from "d3-array";
 import {roundAnnualCosts, tcoComponentIds} from "../../lib/analyses/growth/annual-cost.js";
-import {describeSelfHostedVsManagedMetricsCost} from "../../lib/analyses/whatif/alternatives.js";
+import type {ComponentOffer} from "../../lib/analyses/offers/components.js";
 import {
   type Currency,
   convertDollarAmountsInText,
-  formatCurrencyWithDecimals,
+  formatCurrencyAmount,
   formatUsdInCurrency
 } from "../../lib/common/text/currency.js";
 import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/common/text/format.js";
-import {cloudCommitmentTermLabels, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
+import {cloudCommitmentTermLabels, type PriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
+import {listFleetPriceBookIds} from "../../lib/inputs/scenario/region-providers.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {renderChart} from "../chart.js";
-import {el} from "../dom.js";
+import {renderMoneyDeltaFromBaseline} from "../delta.js";
+import {createApplyButton} from "../designs/apply-button.js";
+import {dimElementWhenStale, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
-import {createScenarioChangeButton} from "../page-scenario.js";
-import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
 import {renderTcoComponentLegendLabel, tcoComponentColors} from "./tco-parts.js";
 
-export function renderProviderCostComparison(
-  result: BackgroundCalculationResult<readonly ProviderCostForecast[]>
-): HTMLElement {
+type ProviderComparison = BackgroundCalculationResult<readonly ProviderCostForecast[]>;
+
+export function renderProviderCostComparison(result: ProviderComparison): HTMLElement {
   const {plan, currency, value} = result;
-  const current = value.find(({book}) => book === plan.scenario.priceBook);
+  const current = value.find(({isCurrent}) => isCurrent);
   if (!current) return el("div", "");
 
-  // A provider with missing prices only looks cheap, so it comes last.
+  // The user's own providers come first. A choice that does not work only looks cheap, so it comes last.
+  const own: readonly (PriceBookId | undefined)[] = [undefined, ...listFleetPriceBookIds(plan.scenario)];
   const options = sort(
     value,
-    ({unpriced}) => Number(unpriced > 0),
-    ({money}) => money.tco
+    ({book}) => Number(!own.includes(book)),
+    (option) => Number(!isUsable(option)),
+    ({design}) => design.tco
   );
+  const leading = options.filter(({isLeading}) => isLeading);
+  const others = options.filter(({isLeading}) => !isLeading);
+
   const label = formatTcoLabel(current.money.months);
-  const rows = options.map((option): MoneyTableRow => {
-    const {money, perThread} = option;
-    const amounts = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco];
-    return {
-      label: [
-        option.isHybrid ? "Hybrid" : upperFirst(priceBookLabels[option.book]),
-        el("small", "", describeTerms(option, current))
-      ],
-      cells: [
-        ...amounts.map((usd) => formatMoneyOrDash(usd * currency.rate, currency)),
-        formatCurrencyWithDecimals(perThread * currency.rate, currency)
-      ],
-      kind: option === current ? "selected" : undefined
-    };
-  });
-  const headings = [
-    "Provider",
-    "Upfront",
-    "Monthly",
-    "Amortized monthly",
-    label,
-    "Amortized monthly cost per CPU thread"
-  ];
+  const headings = ["Management plane", "Upfront", "Monthly", "Amortized monthly", label, "vs. this plan", ""];
+  const renderTable = (name: string, listed: readonly ProviderCostForecast[]) =>
+    renderMoneyTable(
+      name,
+      headings,
+      listed.map((option) => buildRow(option, current, result)),
+      [],
+      listed.length
+    );
+
+  const more = el(
+    "details",
+    {id: "other-clouds"},
+    el("summary", "", formatList([...new Set(others.flatMap(({book}) => (book ? priceBookLabels[book] : [])))])),
+    renderTable("Cost on other clouds", others)
+  );
+  more.open = document.querySelector<HTMLDetailsElement>("#other-clouds")?.open ?? false;
 
   return el(
     "div",
     "",
-    el("p", "", el("b", "", compareCloudWithOnPremises(options, current, currency)), " ", renderLicenseNote(plan)),
-    el("div", "pair", tcoChart(label, options, currency), renderMoneyTable("Cost by provider", headings, rows)),
-    el("p", "footnote", describeAssumptions(result)),
-    managedServiceNotes(result)
+    el("p", "", el("b", "", compareCloudWithOnPremises(leading, current, result)), " ", renderLicenseNote(plan)),
+    renderTable("Cost by provider", leading),
+    others.length > 0 && more,
+    tcoChart(label, leading, currency),
+    el("p", "footnote", describeAssumptions({...result, value: leading})),
+    listNotices(plan)
+      .filter(({code}) => code.startsWith("control-plane-"))
+      .map(({message}) => el("p", "", convertDollarAmountsInText(message, currency)))
   );
 }
 
-function describeAssumptions({
-  plan: {scenario},
-  currency,
-  value
-}: BackgroundCalculationResult<readonly ProviderCostForecast[]>): string {
+const isUsable = ({design}: ProviderCostForecast): boolean => !design.fault;
+
+function buildRow(
+  option: ProviderCostForecast,
+  current: ProviderCostForecast,
+  {currency, input}: ProviderComparison
+): MoneyTableRow {
+  const {name, moves, changes, design, isCurrent} = option;
+  const amounts = [design.upfront, design.monthly, design.amortizedMonthly, design.tco];
+  const problem = design.fault || design.misses.map(({summary}) => summary).join(". ");
+  const use = createApplyButton("Use", getProviderName(option), changes, input);
+  use.ariaLabel = `Use: ${getProviderName(option)}`;
+
+  return {
+    label: [
+      name,
+      el("small", "", [describeTerms(option, current), moves].filter(Boolean).join(". ")),
+      problem && el("small", "warning", convertDollarAmountsInText(problem, currency))
+    ],
+    cells: [
+      ...amounts.map((usd) => formatMoneyOrDash(usd * currency.rate, currency)),
+      renderMoneyDeltaFromBaseline(design.tco * currency.rate, current.design.tco * currency.rate, currency)
+        .textContent || "–",
+      isCurrent ? el("span", "tag", "This plan") : use
+    ],
+    kind: isCurrent ? "selected" : undefined
+  };
+}
+
+function describeAssumptions({plan: {scenario}, currency, value}: ProviderComparison): string {
   const residuals = value
     .filter(({residualValue}) => residualValue > 1)
     .map((option) => {
@@ -87,8 +117,7 @@ function describeAssumptions({
         : `${tco} includes ${amount} prepaid for usage after the planning horizon.`;
     });
   const notes = [
-    "All rows assume this plan's fleet, growth and Cluster API provider. On-premises costs include hardware, but not its networking.",
-    "The last column is the amortized monthly cost per hardware thread, which is not always one vCPU. It excludes licenses and any costs that you entered.",
+    "All rows assume this plan's fleet and growth, and exclude the cost of migrating. On-premises costs include hardware, but not its networking.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
     value.some(({unpriced}) => unpriced) && "An amount that ends in + is a minimum, because some items are not priced."
@@ -96,37 +125,44 @@ function describeAssumptions({
   return notes.filter(Boolean).join(" ");
 }
 
-const getProviderName = ({book, variant, isHybrid}: ProviderCostForecast): string =>
-  (isHybrid ? "Hybrid" : upperFirst(priceBookLabels[book])) + (variant && `, ${variant}`);
+const getProviderName = ({name, changes}: ProviderCostForecast): string =>
+  changes.commitment ? `${name}, 3-year` : name;
 
 /**
- * Compares the lowest on-premises TCO with the lowest TCO in the plan's cloud or, for an on-premises plan, in any cloud.
- *
- * @param options the rows of the comparison, from the lowest TCO to the highest
+ * Compares the on-premises TCO with the lowest TCO in the fleet's own clouds or, if it uses none, in any listed cloud.
+ * Returns "" if either is unusable.
  */
 function compareCloudWithOnPremises(
   options: readonly ProviderCostForecast[],
   current: ProviderCostForecast,
-  currency: Currency
+  {plan, currency}: ProviderComparison
 ): string {
-  const comparable = options.filter(({unpriced, money}) => !unpriced && money.months === current.money.months);
+  const comparable = options.filter((option) => isUsable(option) && option.money.months === current.money.months);
+  const ownClouds: readonly PriceBookId[] = listFleetPriceBookIds(plan.scenario).filter((id) => id !== "onprem");
   const onPremises = comparable.find(({book}) => book === "onprem");
-  const cloud = comparable.find(({book}) => (current.book === "onprem" ? book !== "onprem" : book === current.book));
-  if (!onPremises || !cloud || current.isHybrid) return "";
+  const cloud = least(
+    comparable.filter(({book}) => book && book !== "onprem" && (!ownClouds.length || ownClouds.includes(book))),
+    ({design}) => design.tco
+  );
+  if (!onPremises || !cloud?.book) return "";
 
-  const [cheaper, costlier] = sort([cloud, onPremises], ({money}) => money.tco).map((option) => {
-    const place = option === cloud ? `on ${priceBookLabels[option.book]}` : "on-premises";
-    return `${formatUsdInCurrency(option.money.tco, currency)} ${place} (${lowerFirst(describeTerms(option, current))})`;
-  });
-  return `${priceBookLabels[cloud.book]} vs. on-premises: the ${formatTcoLabel(current.money.months)} can be as low as ${cheaper}, compared with ${costlier}.`;
+  const [cloudTco = 0, onPremisesTco = 0] = [cloud, onPremises].map(({design}) =>
+    Math.round(design.tco * currency.rate)
+  );
+  const format = (amount: number) => formatCurrencyAmount(amount, currency);
+  const difference = `${format(Math.abs(cloudTco - onPremisesTco))} ${cloudTco < onPremisesTco ? "less" : "more"}`;
+  const terms = lowerFirst(describeTerms(cloud, current));
+  const label = formatTcoLabel(current.money.months);
+  return `Running the management plane on ${priceBookLabels[cloud.book]} costs ${difference} than on-premises: a ${label} of ${format(cloudTco)} (${terms}), compared with ${format(onPremisesTco)}.`;
 }
 
-function describeTerms(option: ProviderCostForecast, current: ProviderCostForecast): string {
-  const {book, commitment, unpriced, money} = option;
-  const hosts = money.depreciation > 0 ? "existing hosts" : option.servers || "new servers";
+function describeTerms(
+  {book, commitment, unpriced, money, design}: ProviderCostForecast,
+  current: ProviderCostForecast
+): string {
   const terms = [
-    option === current && "this plan",
-    book === "onprem" ? hosts : cloudCommitmentTermLabels[commitment],
+    commitment && cloudCommitmentTermLabels[commitment],
+    book === "onprem" && design.hardware,
     money.months !== current.money.months && formatTcoLabel(money.months),
     unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
   ];
@@ -143,8 +179,8 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,
-    height: 44 * options.length,
-    marginLeft: 140,
+    height: 28 * options.length,
+    marginLeft: Math.min(width / 2, 7 * Math.max(...options.map((option) => getProviderName(option).length)) + 10),
     marginRight: 80,
     x: {axis: null},
     y: {label: null, tickSize: 0, domain: options.map(getProviderName), padding: 0.35},
@@ -171,23 +207,14 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
   return figure;
 }
 
-/**
- * Renders notes on a cloud's managed services. One compares the cost of self-hosted and managed metrics, with a button
- * to switch. The others are the plan's notices about managed control planes.
- */
-function managedServiceNotes({plan, catalog, currency}: PlanRenderContext): HTMLElement[] {
-  const {managedMetrics} = plan.scenario;
-  const comparison = describeSelfHostedVsManagedMetricsCost(plan, catalog);
-  const destination = managedMetrics ? "on the management cluster" : "in the managed service";
-  const switchMetrics = createScenarioChangeButton(
-    `Store metrics ${destination}`,
-    {managedMetrics: !managedMetrics, centraliseMetrics: managedMetrics},
-    `Metrics are now stored ${destination}.`
-  );
+/** Renders the price of the other metrics store with a button that switches to it, or "" if there is none. */
+export function renderMetricsStoreOffer(
+  result: BackgroundCalculationResult<ComponentOffer | undefined> | undefined
+): HTMLElement | string {
+  if (!result?.value) return "";
 
-  const fees = listNotices(plan).filter(({code}) => code.startsWith("control-plane-"));
-  return [
-    ...(comparison ? [el("p", "", `${convertDollarAmountsInText(comparison, currency)}. `, switchMetrics)] : []),
-    ...fees.map(({message}) => el("p", "", convertDollarAmountsInText(message, currency)))
-  ];
+  const {text, changes} = result.value;
+  const destination = changes.managedMetrics ? "in the managed service" : "on the management cluster";
+  const button = createApplyButton(`Store metrics ${destination}`, `metrics ${destination}`, changes, result.input);
+  return dimElementWhenStale(el("p", "", `${convertDollarAmountsInText(text, result.currency)}. `, button));
 }

@@ -1,36 +1,32 @@
 // Renders the requirement questions that determine the layout. Questions that cannot change the plan are collapsed.
 
-import {
-  answerLayoutQuestions,
-  doesLayoutAnswerAffectPlan,
-  type LayoutQuestionnaire
-} from "../../lib/analyses/layout/advice.js";
+import type {LayoutQuestionnaire} from "../../lib/analyses/offers/layout-advice.js";
 import {type Currency, convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {formatTruncatedList} from "../../lib/common/text/message-template.js";
 import {insertNonBreakingCharacters} from "../../lib/common/text/unbroken.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
-import {createButton, dimElementWhenStale, el} from "../dom.js";
+import {createApplyButton} from "../designs/apply-button.js";
+import {createButton, el} from "../dom.js";
 import {createScenarioChangeButton, openFieldEditor} from "../page-scenario.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 type Question = LayoutQuestionnaire["questions"][number];
 
-export function renderLayoutQuestionnaire(live: PlanRenderContext): HTMLElement {
-  const {input, plan, catalog, currency} = live;
-  // Without a display currency the advice states each amount once, in USD, which is converted below.
-  const advice = answerLayoutQuestions({...input, currency: {}}, catalog);
+export function renderLayoutQuestionnaire(result: BackgroundCalculationResult<LayoutQuestionnaire>): HTMLElement {
+  const {input, plan, currency, value: advice} = result;
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const list = (questions: readonly Question[]) =>
     el(
       "ol",
       "questions",
-      questions.map((question) => questionItem(question, currency))
+      questions.map((question) => questionItem(question, input, currency))
     );
 
   // The RTO field replaces the question on outages, which remains for the scenarios that answer it.
   const asked = advice.questions.filter(({id}) => id !== "outage" || plan.scenario.outageMinutes !== "none");
-  const decisive = asked.filter((question) => doesLayoutAnswerAffectPlan(question));
+  const decisive = asked.filter(({answers}) => answers.some(({instead}) => instead?.changesPlan));
   const others = asked.filter((question) => !decisive.includes(question));
   const sites = advice.sites.map(({name, pull, reach}) => ({
     Aspect: name,
@@ -43,11 +39,7 @@ export function renderLayoutQuestionnaire(live: PlanRenderContext): HTMLElement 
     "",
     decisive.length
       ? list(decisive)
-      : el(
-          "p",
-          "",
-          "For today's fleet, none of the questions below changes the number of management clusters or the cost."
-        ),
+      : el("p", "", "None of the questions below changes the number of management clusters or the cost."),
     others.length > 0 &&
       collapsibleSection(
         "unchanged-questions",
@@ -69,10 +61,14 @@ export function renderLayoutQuestionnaire(live: PlanRenderContext): HTMLElement 
     environmentTable(plan)
   );
   keepFocusOnQuestion(root);
-  return dimElementWhenStale(root);
+  return root;
 }
 
-function questionItem({id, question, reason, answers}: Question, currency: Currency): HTMLElement {
+function questionItem(
+  {id, question, reason, answers}: Question,
+  input: ScenarioInput,
+  currency: Currency
+): HTMLElement {
   return el(
     "li",
     {id: `question-${id}`, tabindex: "-1"},
@@ -80,20 +76,19 @@ function questionItem({id, question, reason, answers}: Question, currency: Curre
     el(
       "ul",
       "",
-      answers.map((answer) => answerItem(answer, currency))
+      answers.map((answer) => answerItem(answer, input, currency))
     )
   );
 }
 
-function answerItem({answer, instead}: Question["answers"][number], currency: Currency): HTMLElement {
+function answerItem(
+  {answer, instead}: Question["answers"][number],
+  input: ScenarioInput,
+  currency: Currency
+): HTMLElement {
   if (!instead) return el("li", "", el("b", {"aria-current": "true"}, answer), el("small", "", "Selected"));
   const outcome = insertNonBreakingCharacters(convertDollarAmountsInText(instead.outcome, currency));
-  return el(
-    "li",
-    "",
-    createScenarioChangeButton(answer, instead.changes, `Selected: ${answer}.`),
-    el("small", "", outcome)
-  );
+  return el("li", "", createApplyButton(answer, answer, instead.changes, input), el("small", "", outcome));
 }
 
 /** Creates a `<details>` element. If it replaces an open element with the same ID, it starts open. */

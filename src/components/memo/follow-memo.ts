@@ -1,6 +1,5 @@
 // Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change.
 
-import {shortlistLayoutScenarios} from "../../lib/analyses/compare/compare.js";
 import {comparedScenarioLetters} from "../../lib/analyses/compare/comparison.js";
 import {type AnalyzedCandidatePlan, buildDecisionMemo, type DecisionMemo} from "../../lib/analyses/compare/memo.js";
 import {namePlansByDifferingSettings, orderDecisionMemoScenarios} from "../../lib/analyses/compare/options.js";
@@ -15,7 +14,14 @@ import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} 
 import {type BackgroundCalculationResult, loadPricesAndComputePlan} from "../state/live-plan.js";
 import type {ScenarioStore} from "../state/store.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {setUrlParameter} from "../state/url-parameters.js";
+import {cancelDesignSearch} from "../workers/worker-queries.js";
+import {
+  findMemoDesignOptions,
+  keepDesignOptionsOf,
+  type MemoDesignOptions,
+  setShowsDesignOptions,
+  showsDesignOptions
+} from "./design-options.js";
 
 export interface DecisionMemoState {
   readonly memo: DecisionMemo;
@@ -26,14 +32,14 @@ export interface DecisionMemoState {
   readonly forecast: BackgroundCalculationResult<OverviewPageGrowthForecast>;
   /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
-  /**
-   * Whether to offer a comparison with other management cluster layouts. It is true if the user has only one scenario
-   * and an alternative layout exists.
-   */
-  readonly canCompareLayouts: boolean;
+  /** Whether the user has saved no options, so that the memo can show the ready-made ones. */
+  readonly canShowDesignOptions: boolean;
+  /** The ready-made options, or `undefined` if the memo compares the user's own scenarios. */
+  readonly designOptions: MemoDesignOptions | undefined;
+  /** Whether the memo shows only the current plan because the ready-made options are still being searched for. */
+  readonly isSearching: boolean;
 }
 
-const LAYOUTS_PARAMETER = "d.layouts";
 const MAX_CACHED_PLANS = 20;
 
 let rebuild = (): unknown => undefined;
@@ -50,6 +56,12 @@ export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefi
       await afterNextPaint();
       if (run !== latestRun) return;
       try {
+        // The rest of the memo need not wait for the first search.
+        if (run === 1 && needsDesignOptions(store.catalog)) {
+          const preview = await buildState(store, true);
+          if (run !== latestRun) return;
+          notify(preview);
+        }
         const state = await buildState(store);
         if (run === latestRun) notify(state);
       } catch (error) {
@@ -58,6 +70,7 @@ export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefi
     };
 
     rebuild = update;
+    store.on("change", cancelDesignSearch);
     store.on("settle", update);
     store.on("baseline", update);
     onComparedScenariosChange(update);
@@ -66,12 +79,8 @@ export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefi
   });
 }
 
-export function isLayoutComparisonEnabled(): boolean {
-  return new URLSearchParams(location.search).get(LAYOUTS_PARAMETER) !== "false";
-}
-
-export function setLayoutComparisonEnabled(isOn: boolean): void {
-  setUrlParameter(LAYOUTS_PARAMETER, isOn ? "" : "false");
+export function toggleDesignOptions(isOn: boolean): void {
+  setShowsDesignOptions(isOn);
   rebuild();
 }
 
@@ -79,12 +88,17 @@ export function setLayoutComparisonEnabled(isOn: boolean): void {
  * Makes the compared scenario at `index` the one that the user is editing, keeping the display currency. The other
  * scenarios stay in the comparison, in the same order.
  */
-export function switchToComparedScenario({memo: {options}, inputs, forecast}: DecisionMemoState, index: number): void {
+export function switchToComparedScenario(state: DecisionMemoState, index: number): void {
+  const {
+    memo: {options},
+    inputs,
+    forecast,
+    designOptions
+  } = state;
   const {catalog} = forecast;
-  setComparedScenarios(
-    inputs.slice(1).map((input) => withExplicitStartDate(input, catalog, getTodayIsoDate())),
-    catalog
-  );
+  const withStartDate = (input: ScenarioInput) => withExplicitStartDate(input, catalog, getTodayIsoDate());
+  if (designOptions) keepDesignOptionsOf(designOptions.origin, catalog);
+  else setComparedScenarios(inputs.slice(1).map(withStartDate), catalog);
 
   const resets = Object.fromEntries(Object.keys(forecast.input).map((key) => [key, undefined]));
   changeScenario(
@@ -106,20 +120,32 @@ const planAlternative = (tables: Catalog, input: ScenarioInput) =>
   loadPricesAndComputePlan(tables, getFirstEqualInput(input));
 const getFirstEqualInput = memoizeByValue((input: ScenarioInput) => input, MAX_CACHED_PLANS);
 
-async function buildState({catalog: tables, value: current, baseline}: ScenarioStore): Promise<DecisionMemoState> {
+const needsDesignOptions = (tables: Catalog): boolean =>
+  showsDesignOptions() && !readComparedScenarios(tables).comparison.scenarios.length;
+
+/** @param isPreview whether to show the current plan alone, instead of waiting for the ready-made options */
+async function buildState(
+  {catalog: tables, value: current, baseline}: ScenarioStore,
+  isPreview = false
+): Promise<DecisionMemoState> {
   const alternatives = readComparedScenarios(tables).comparison.scenarios;
   const arranged = orderDecisionMemoScenarios({baseline, alternatives, current}, tables, getTodayIsoDate());
-  const live = await loadPricesAndComputePlan(tables, current);
-  const layouts = arranged.inputs.length === 1 ? shortlistLayoutScenarios(current, live.catalog) : [];
-  const inputs = layouts.length && isLayoutComparisonEnabled() ? layouts : arranged.inputs;
+  const [live, designOptions] = await Promise.all([
+    loadPricesAndComputePlan(tables, current),
+    needsDesignOptions(tables) && !isPreview ? findMemoDesignOptions(current, tables) : undefined
+  ]);
+  const compared = designOptions ?? (isPreview ? {inputs: [current], selected: 0} : arranged);
+  const {inputs} = compared;
 
   const livePlans = await Promise.all(
     inputs.map((input) => (input === current ? live : planAlternative(tables, input)))
   );
-  const names = namePlansByDifferingSettings(
-    livePlans.map(({plan}) => plan),
-    tables
-  );
+  const names =
+    designOptions?.names ??
+    namePlansByDifferingSettings(
+      livePlans.map(({plan}) => plan),
+      tables
+    );
   const options = livePlans.map(({plan, catalog}, index) => ({
     letter: comparedScenarioLetters[index] ?? "",
     name: names[index] ?? "",
@@ -127,7 +153,7 @@ async function buildState({catalog: tables, value: current, baseline}: ScenarioS
     catalog
   }));
 
-  const memo = buildDecisionMemo(options, tables, new Date(), arranged.selected);
+  const memo = buildDecisionMemo(options, tables, new Date(), compared.selected);
   const selected = memo.options[memo.selected] as AnalyzedCandidatePlan;
   return {
     memo,
@@ -135,6 +161,8 @@ async function buildState({catalog: tables, value: current, baseline}: ScenarioS
     selected,
     forecast: {...live, value: buildOverviewPageGrowthForecast(selected.forecast)},
     omitted: arranged.omitted,
-    canCompareLayouts: layouts.length > 1
+    canShowDesignOptions: !alternatives.length,
+    designOptions,
+    isSearching: isPreview
   };
 }

@@ -8,7 +8,7 @@ import {
   compareBomTierCosts,
   type DecisionMemoTableRow
 } from "../../lib/analyses/compare/option-rows.js";
-import {type Currency, formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {createButton, dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {registerReadOnlyPlan} from "../explain.js";
@@ -21,12 +21,18 @@ import {type DecisionMemoState, switchToComparedScenario} from "./follow-memo.js
  * failures on that scenario instead.
  */
 export function renderScenarioComparisonSection(state: DecisionMemoState): HTMLElement {
-  const {memo, forecast} = state;
+  const {memo, forecast, designOptions, isSearching} = state;
+  if (isSearching) return el("p", {class: "aside", "aria-busy": "true"}, "Searching designs…");
+
+  const notes = designOptions?.notes.join(" ");
   const content =
     memo.options.length > 1
       ? [el("h2", "", "Options"), optionsTable(state)]
       : [el("h2", "", "Failure impact"), failureList(state)];
-  return dimElementWhenStale(el("div", "", content), isCurrentScenario(forecast.input));
+  return dimElementWhenStale(
+    el("div", "", content, notes && el("p", "footnote", notes)),
+    isCurrentScenario(forecast.input)
+  );
 }
 
 function failureList({memo}: DecisionMemoState): HTMLElement {
@@ -76,7 +82,7 @@ export function renderBomTierCostComparison(state: DecisionMemoState): HTMLEleme
 
 function comparisonTable(
   label: string,
-  {memo}: DecisionMemoState,
+  {memo, designOptions}: DecisionMemoState,
   bodies: ElementChild,
   selection?: (index: number, letter: string) => ElementChild
 ): HTMLElement {
@@ -85,7 +91,7 @@ function comparisonTable(
       "th",
       {scope: "col", class: index === memo.selected && "chosen"},
       el("b", "", `${letter.toUpperCase()}: ${name}`),
-      index === 0 && " (baseline)",
+      index === 0 && !designOptions && " (baseline)",
       " ",
       selection?.(index, letter)
     )
@@ -97,26 +103,31 @@ function comparisonTable(
   );
 }
 
-function optionRow(row: DecisionMemoTableRow, {memo, forecast}: DecisionMemoState): HTMLElement {
+function optionRow(row: DecisionMemoTableRow, state: DecisionMemoState): HTMLElement {
+  const {memo} = state;
   const cells = memo.options.map(({letter}, index) =>
-    el(
-      "td",
-      {class: index === memo.selected && "chosen", "data-plan": letter},
-      cellContent(row, index, forecast.currency)
-    )
+    el("td", {class: index === memo.selected && "chosen", "data-plan": letter}, cellContent(row, index, state))
   );
   return el("tr", "", el("th", {scope: "row"}, row.name), cells);
 }
 
-function cellContent({values, isMoney, path}: DecisionMemoTableRow, index: number, currency: Currency): ElementChild {
+/** Renders a value with its difference from the baseline or, among the ready-made options, from the selected one. */
+function cellContent(
+  {values, isMoney, path}: DecisionMemoTableRow,
+  index: number,
+  {forecast: {currency}, designOptions}: DecisionMemoState
+): ElementChild {
   const value = values[index];
   if (typeof value !== "number") return value;
 
   const format = isMoney ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
-  const baseline = Number(values[0]);
+  const baseline = Number(values[designOptions?.selected ?? 0]);
   const change = formatDeltaWithPercent(value - baseline, baseline, format);
   return [
     path && value ? renderExplainableNumber(value, path, format) : format(value),
-    change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
+    change && [
+      " ",
+      el("span", {class: "delta", title: `Change from the ${designOptions ? "selected option" : "baseline"}`}, change)
+    ]
   ];
 }

@@ -16,7 +16,8 @@ import {createButton, type ElementChild, el} from "../dom.js";
 import {readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import {readBrowserStorage, readSavedScenarios, writeBrowserStorage, writeSavedScenarios} from "../state/storage.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {type DecisionMemoState, isLayoutComparisonEnabled, setLayoutComparisonEnabled} from "./follow-memo.js";
+import {showsDesignOptions} from "./design-options.js";
+import {type DecisionMemoState, toggleDesignOptions} from "./follow-memo.js";
 
 /** A scenario from browser storage or from the URL that the user can add to the decision memo's comparison. */
 interface ComparableScenario {
@@ -35,7 +36,7 @@ interface ComparableScenario {
 const OLD_BASELINE_KEY = "today";
 
 export function createComparedScenarioPicker(
-  {memo, inputs, omitted, canCompareLayouts}: DecisionMemoState,
+  {memo, inputs, omitted, canShowDesignOptions}: DecisionMemoState,
   catalog: Catalog
 ): HTMLElement {
   const compared = readComparedScenarios(catalog).comparison.scenarios;
@@ -73,8 +74,15 @@ export function createComparedScenarioPicker(
 
   const rows = [
     ...listEntries(catalog).map(entryRow),
-    ...(canCompareLayouts
-      ? [el("li", "", checkbox("Compare with other layouts", isLayoutComparisonEnabled(), setLayoutComparisonEnabled))]
+    ...(canShowDesignOptions
+      ? [
+          el(
+            "li",
+            "",
+            checkbox("Compare the design options", showsDesignOptions(), toggleDesignOptions),
+            el("small", "", "Clear this to compare the plan with its baseline")
+          )
+        ]
       : [])
   ];
   const overflow = `The memo compares up to ${MAX_COMPARED_SCENARIOS} options, and leaves out ${formatCount(omitted, "older options")}.`;
@@ -86,7 +94,7 @@ export function createComparedScenarioPicker(
     el(
       "p",
       "footnote",
-      "To add an option to this memo, edit the plan and click Save for comparison.",
+      "To compare your own options, edit the plan and click Save for comparison.",
       memo.options.length > 1 && " Selecting an option applies it throughout Headroom."
     )
   );

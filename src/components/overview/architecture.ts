@@ -15,7 +15,7 @@ import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} f
 import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
 import {planOnExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
-import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
+import type {PlannerQueryResults} from "../../lib/analyses/queries/protocol.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
@@ -39,19 +39,19 @@ import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderCon
 
 /**
  * The inputs of the architecture diagram: the plan to draw (`live`), the plan to highlight changes against
- * (`baseline`), and the cost of enabling optional components such as Thanos (`details`).
+ * (`baseline`), and the cost of enabling optional components such as Thanos (`offers`).
  */
 export interface ArchitectureDiagramInputPlans {
   readonly live: PlanRenderContext;
   readonly baseline: PlanRenderContext;
-  readonly details: BackgroundCalculationResult<OverviewPageDetails> | undefined;
+  readonly offers: BackgroundCalculationResult<PlannerQueryResults["components"]> | undefined;
 }
 
 interface Diagram {
   readonly live: PlanRenderContext;
   readonly bom: Bom;
   readonly before: Bom;
-  readonly details: BackgroundCalculationResult<OverviewPageDetails> | undefined;
+  readonly offers: BackgroundCalculationResult<PlannerQueryResults["components"]> | undefined;
   readonly blastRadius: RegionBlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }
@@ -74,7 +74,7 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
   let failedRegion: string | undefined;
 
   function show(state: ArchitectureDiagramInputPlans): void {
-    const {details} = state;
+    const {offers} = state;
     const live = withExistingNodes(state.live);
     const baseline = withExistingNodes(state.baseline);
     const bom = buildBomInCurrency(live, live.currency);
@@ -87,7 +87,7 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
       show(state);
     };
 
-    const diagram = {live, bom, before, details, blastRadius, onSelectRegion};
+    const diagram = {live, bom, before, offers, blastRadius, onSelectRegion};
     const regions = architecture.regions.map((region) => renderRegion(region, diagram));
     const isConnected = architecture.global.length > 0 && regions.length <= MAX_CONNECTED_REGIONS;
     const legend = clusterTiers.map((tier) => renderPoolLegend(tier, diagram));
@@ -329,7 +329,7 @@ function createTierSwitch(tier: BomTierId, {live, bom}: Diagram): HTMLElement {
 }
 
 /** Renders a BOM tier's cost if the plan includes the tier, and otherwise the cost of adding it. */
-function renderPriceNote(tier: BomTierId, {live, bom, details}: Diagram): HTMLElement {
+function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLElement {
   const lines = bom.lines.filter((line) => line.tier === tier);
   if (lines.length) {
     const {monthly, upfront, vms} = sumBomLines(lines);
@@ -341,11 +341,11 @@ function renderPriceNote(tier: BomTierId, {live, bom, details}: Diagram): HTMLEl
 
   const {lockedBecause} = getBomTierToggleState(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);
-  const price = details?.value.tierPrices[tier];
+  const price = offers?.value.tiers[tier]?.text;
   const poolLabel = tier === "etcd" ? "Isolates disk I/O and node failures" : "Optional dedicated nodes";
   const label = clusterTiers.includes(tier) ? poolLabel : "Optional";
   const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);
-  return dimElementWhenStale(note, details?.input === live.input);
+  return dimElementWhenStale(note, offers?.input === live.input);
 }
 
 /** Names the plan's tiers that the NKP installer does not build. Returns "" if there are none. */

@@ -7,7 +7,7 @@ import {getPoolKey, groupPoolRows, listPoolRows} from "../../lib/analyses/hardwa
 import {listNodeSizeOptions} from "../../lib/analyses/hardware/size-options.js";
 import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
-import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {upperFirst} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {GLOBAL_REGION, parseFieldText} from "../../lib/inputs/scenario/parse.js";
@@ -134,7 +134,7 @@ function renderActions({live: {plan, catalog, currency, input}, outlook}: PoolTa
   const highButton =
     high &&
     createButton(
-      `Size for the high estimate (+${formatCurrencyAmount(Math.max(0, high.usdPerMonth) * currency.rate, currency)}/month)`,
+      `Size for the high estimate (${convertDollarAmountsInText(high.price, currency)})`,
       () => outlook.input === input && changeScenario(high.changes, "Sized for the high estimate.")
     );
   const reset = (text: string) =>

@@ -46,7 +46,7 @@ export const requestBaselineGrowthForecast = (input: ScenarioInput): Promise<Pla
 export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   sendWebWorkerQuery(forecaster, "export", input, {type: "forecast", today: getTodayIsoDate()});
 
-/** Requests resource utilization, failure tolerance and the cost of optional components from a Web Worker. */
+/** Requests resource utilization and failure tolerance from a Web Worker. */
 export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
@@ -62,6 +62,14 @@ export const requestIneffectiveOverrides = (input: ScenarioInput): Promise<reado
 export const requestLayoutComparison = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
   sendWebWorkerQuery(comparer, "layouts", input, {type: "layouts", today: getTodayIsoDate()});
 
+/** Requests the layout questions, with the price of each other answer. Amounts are in USD only, for the page to convert. */
+export const requestLayoutQuestions = (input: ScenarioInput): Promise<PlannerQueryResults["questions"]> =>
+  sendWebWorkerQuery(forecaster, "questions", {...input, currency: {}}, {type: "questions", today: getTodayIsoDate()});
+
+/** Requests the prices of the BOM tiers that are off, and of a canary management cluster. */
+export const requestComponentOffers = (input: ScenarioInput): Promise<PlannerQueryResults["components"]> =>
+  sendWebWorkerQuery(comparer, "components", input, {type: "components", today: getTodayIsoDate()});
+
 /** Requests the ranked designs and ways to save. `onProgress` receives the fraction of the search that is done. */
 export function requestDesignReport(
   input: ScenarioInput,
@@ -73,7 +81,14 @@ export function requestDesignReport(
   return searcher.request("designs", message, onProgress) as Promise<PlannerQueryResults["designs"]>;
 }
 
-export const cancelDesignSearch = (): void => searcher.cancel("designs");
+/** Requests the lowest-cost design, the recommended design and the design that survives a region. */
+export const requestDesignOptions = (input: ScenarioInput): Promise<PlannerQueryResults["options"]> =>
+  sendWebWorkerQuery(searcher, "options", input, {type: "options", today: getTodayIsoDate()});
+
+export function cancelDesignSearch(): void {
+  searcher.cancel("designs");
+  searcher.cancel("options");
+}
 
 /** Requests the forecast cost of a scenario with some savings applied. */
 export const requestCombinedSavings = (input: ScenarioInput): Promise<PlannerQueryResults["assessment"]> =>

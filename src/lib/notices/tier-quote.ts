@@ -34,20 +34,3 @@ export function describeTierCostIfFreeOrCheaper(
   const servers = getPurchasedServerCount(provisioned)?.plan;
   return formatMessage(catalog, servers ? "added-fits" : "added-same-cost", {servers});
 }
-
-/**
- * Describes the added cost or the saving from enabling a BOM tier. If the cost does not change, the text also gives the
- * hardware that the tier would use.
- */
-export function describeCostOfEnablingBomTier(
-  added: HardwareChange & {readonly month: number | undefined; readonly price: string},
-  planned: Plan,
-  catalog: Catalog
-): string {
-  const outcome = describeTierCostIfFreeOrCheaper(added.month, planned, catalog) ?? added.price;
-  if (added.month !== 0) return outcome;
-  return formatMessage(catalog, "added-using", {
-    outcome,
-    hardware: describeHardwareChange({...added, nodes: 0}, catalog)
-  });
-}

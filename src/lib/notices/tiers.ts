@@ -2,7 +2,7 @@
 
 import {greatest, min} from "d3-array";
 import {roundToCents} from "../common/engine/formula-compiler.js";
-import {formatPercent, formatUsdDelta} from "../common/text/format.js";
+import {formatPercent} from "../common/text/format.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
@@ -25,8 +25,6 @@ export interface HardwareAndCostDifference {
   readonly objectTB: number;
   /** The change in amortized monthly cost in USD, or `undefined` if either plan has no prices. */
   readonly month: number | undefined;
-  /** The change in upfront and monthly payments, formatted as text. */
-  readonly price: string;
 }
 
 /** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
@@ -85,7 +83,7 @@ function estimateCostOfEnablingTier(
   catalog: Catalog
 ): Map<BomTierId, HardwareAndCostDifference> {
   const enabled = plan({...planned.scenario, ...input}, catalog);
-  let rest = diffPlans(planned, enabled, catalog);
+  let rest = diffPlans(planned, enabled);
   const quotes = new Map<BomTierId, HardwareAndCostDifference>();
 
   // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no cost to split.
@@ -94,7 +92,7 @@ function estimateCostOfEnablingTier(
   for (const bucket of isAlreadySet ? [] : buckets) {
     const storage = sumBomForTier(enabled, bucket);
     const month = storage.month && Math.max(0, Math.min(storage.month.plan, rest.month ?? 0));
-    quotes.set(bucket.id, {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""});
+    quotes.set(bucket.id, {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month});
     rest = {
       ...rest,
       objectTB: 0,
@@ -109,25 +107,6 @@ export const listDisabledOptionalBomTiers = (planned: Plan, catalog: Catalog): D
   summarizeBomTiers(planned, catalog).flatMap(({added, input, ...row}) =>
     added && input ? [{...row, added, input}] : []
   );
-
-/** The scenario change that adds a canary (a small management cluster that is upgraded first), and its cost as text. */
-export interface CanaryClusterCostEstimate {
-  readonly input: {readonly upgradeFirst: "canary"};
-  readonly text: string;
-}
-
-/**
- * Estimates the cost of adding a canary management cluster. Returns `undefined` if the plan already has a canary, the
- * plan has no prices, or the user has chosen an upgrade order.
- */
-export function estimateCanaryClusterCost(planned: Plan, catalog: Catalog): CanaryClusterCostEstimate | undefined {
-  if (!planned.cost || planned.management.canary !== undefined || planned.scenario.upgradeFirst !== "auto")
-    return undefined;
-
-  const input = {upgradeFirst: "canary"} satisfies ScenarioInput;
-  const {price} = diffPlans(planned, plan({...planned.scenario, ...input}, catalog), catalog);
-  return {input, text: formatMessage(catalog, "canary-offer", {price})};
-}
 
 /**
  * Describes the platform that Headroom assumed by default, and the percentage of the cost that it causes. Returns
@@ -144,7 +123,7 @@ export function describeDefaultPlatformCostShare(planned: Plan, catalog: Catalog
   return formatMessage(catalog, "platform-assumed", params);
 }
 
-export function diffPlans(before: Plan, after: Plan, catalog: Catalog): HardwareAndCostDifference {
+export function diffPlans(before: Plan, after: Plan): HardwareAndCostDifference {
   const hardwareBefore = getPlanHardwareTotals(before);
   const hardwareAfter = getPlanHardwareTotals(after);
   return {
@@ -152,20 +131,6 @@ export function diffPlans(before: Plan, after: Plan, catalog: Catalog): Hardware
     vcpu: hardwareAfter.vcpu.plan - hardwareBefore.vcpu.plan,
     memoryGiB: hardwareAfter.memoryGiB.plan - hardwareBefore.memoryGiB.plan,
     objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
-    month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan),
-    price: describePriceChange(before, after, catalog)
+    month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan)
   };
-}
-
-/** Describes the change in upfront and monthly cost between two plans, such as "+$37/month". */
-export function describePriceChange(before: Plan, after: Plan, catalog: Catalog): string {
-  const paid = (key: "upfront" | "eachMonth") =>
-    Math.round((after.cost?.[key].plan ?? 0) - (before.cost?.[key].plan ?? 0));
-  const signed = (usd: number) => usd !== 0 && formatUsdDelta(usd);
-  const params = {
-    atStart: signed(paid("upfront")),
-    eachMonth: signed(paid("eachMonth")),
-    isBought: paid("upfront") !== 0 && before.scenario.priceBook === "onprem"
-  };
-  return formatMessage(catalog, "added-price", params) || formatMessage(catalog, "added-nothing");
 }

@@ -19,8 +19,9 @@ import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {getRunway} from "../analyses/growth/runway.js";
 import type {NodeUtilization} from "../analyses/hardware/pool-rows.js";
 import {formatPoolCapacity, getPoolKey, listPoolRows} from "../analyses/hardware/pool-rows.js";
+import {offerCanary, offerOtherMetricsStore} from "../analyses/offers/components.js";
+import {describeNkpClusterGuidance} from "../analyses/offers/nkp-guidance.js";
 import {findRequirementMisses} from "../analyses/search/requirements.js";
-import {describeSelfHostedVsManagedMetricsCost} from "../analyses/whatif/alternatives.js";
 import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
 import {
   formatCount,
@@ -42,7 +43,6 @@ import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../inputs/scenario/fields.js";
-import {formatFlag} from "../inputs/scenario/flag-names.js";
 import {describeOverrides} from "../inputs/scenario/overrides/describe.js";
 import {getSizingMethodTraits} from "../model/base/basis-traits.js";
 import type {PlanBomLine} from "../model/base/bill.js";
@@ -63,11 +63,10 @@ import {
   formatPlanHeadline,
   hasAnyPricedItem
 } from "../notices/headline.js";
-import {describeNkpClusterGuidance} from "../notices/nkp-guidance.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../notices/open-quotas.js";
 import {listNotices} from "../notices/plan-notices.js";
 import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notices/tier-quote.js";
-import {estimateCanaryClusterCost, listDisabledOptionalBomTiers} from "../notices/tiers.js";
+import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {formatMissedRequirements} from "./designs.js";
 import {formatFlagsForText} from "./flags-to-add.js";
 import {
@@ -182,7 +181,7 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
     servers && `Servers required today: ${formatNumber(servers.plan)}`,
     reserve && wrapText(reserve),
     wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
-    wrapText(describeNkpClusterGuidance(plan, catalog))
+    wrapText(describeNkpClusterGuidance(plan, catalog, forecast?.growth.today))
   );
 }
 
@@ -236,7 +235,11 @@ function formatDetails(
       ),
     requirementsSection(plan),
     optionalTiersSection(plan, catalog, bom.currency, given),
-    formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog).map(convert))),
+    forecast &&
+      formatTitledSection(
+        "Other options",
+        formatBulletList(listOtherOptions(plan, catalog, forecast.growth.today, given).map(convert))
+      ),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
     nodeUtilizationSection(plan, catalog, forecast),
@@ -298,15 +301,10 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency, 
   );
 }
 
-function listOtherOptions(plan: Plan, catalog: Catalog): string[] {
-  if (!plan.cost) return [];
-
-  const metrics = describeSelfHostedVsManagedMetricsCost(plan, catalog);
-  const canary = estimateCanaryClusterCost(plan, catalog);
-  return [
-    metrics && `${metrics} (--managed-metrics true --centralize-metrics false).`,
-    canary && `${canary.text} (${formatFlag("upgradeFirst", "canary")}).`
-  ].flatMap((option) => option || []);
+function listOtherOptions({scenario}: Plan, catalog: Catalog, today: string, given: ScenarioInput): string[] {
+  return [offerOtherMetricsStore(scenario, catalog, today), offerCanary(scenario, catalog, today)].flatMap((offer) =>
+    offer ? `${offer.text} (${formatFlagsForText(offer.changes, given)}).` : []
+  );
 }
 
 function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catalog): string {

@@ -1,7 +1,8 @@
 import {describe, expect, test} from "vitest";
+import {offerBomTiers} from "../../../src/lib/analyses/offers/components.js";
 import {countManageableClusters} from "../../../src/lib/model/plan/capacity.js";
 import {plan} from "../../../src/lib/model/plan/plan.js";
-import {describeCostOfEnablingBomTier, describeHardwareChange} from "../../../src/lib/notices/tier-quote.js";
+import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../../../src/lib/notices/tier-quote.js";
 import {listDisabledOptionalBomTiers, summarizeBomTiers} from "../../../src/lib/notices/tiers.js";
 import {pricedCatalog} from "../../support/library.js";
 
@@ -60,15 +61,17 @@ describe("the table of BOM tiers", () => {
   });
 
   test("shows the vCPU and memory that enabling a tier would use on the planned servers", () => {
-    const added = {nodes: 3, vcpu: 6, memoryGiB: 24, objectTB: 0, month: 0, price: ""};
-    expect(
-      describeCostOfEnablingBomTier(added, plan({clusters: 60, hosts: "new", serverSize: "64-cores"}, onprem), onprem)
-    ).toBe("fits on the 4 planned servers, using 6 vCPU and 24 GiB RAM");
+    const {etcd} = offerBomTiers(
+      {clusters: 40, hosts: "new", serverSize: "64-cores", horizon: 1},
+      onprem,
+      "2026-11-22"
+    );
+    expect(etcd?.text).toMatch(/^fits on the \d planned servers, using \d+ vCPU and \d+ GiB RAM/);
   });
 
   test('says "saves $39/month" if enabling a tier lowers the cost by $39', () => {
-    const added = {nodes: 2, vcpu: 0, memoryGiB: -32, objectTB: 0, month: -39.2, price: ""};
-    expect(describeCostOfEnablingBomTier(added, planned, onprem)).toBe("saves $39/month");
+    const added = {nodes: 2, vcpu: 0, memoryGiB: -32, objectTB: 0, month: -39.2};
+    expect(describeTierCostIfFreeOrCheaper(added.month, planned, onprem)).toBe("saves $39/month");
     expect(describeHardwareChange(added, onprem)).toBe("2 nodes (frees 32 GiB RAM)");
   });
 

@@ -6,7 +6,7 @@ import {formatTruncatedList} from "../../common/text/message-template.js";
 import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {bomLineRoleIds} from "../../inputs/catalog/vocabulary.js";
-import {type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {scenarioFields} from "../../inputs/scenario/fields.js";
 import {getOptionLabel} from "../../inputs/scenario/link.js";
 import type {HardwareResourceName, Notice} from "../../model/base/bill.js";
 import {hardwareResourceNames} from "../../model/base/bill.js";
@@ -23,12 +23,6 @@ import {failureScopes} from "../failure/losses.js";
 import {type FailureAnalysisRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
 import type {ExportedGrowthForecast} from "../growth/exported-forecast.js";
 import {computeDepreciationInWholeUsd, type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
-import {
-  type EvaluatedManagementLayout,
-  explainWhyLayoutIsRuledOut,
-  isLayoutNoBetterThan,
-  planLayoutsWithVariants
-} from "../layout/layouts.js";
 
 /** A named plan to compare, with its forecast if it has one. */
 export interface NamedPlanToCompare {
@@ -312,38 +306,4 @@ const bookName = ({ownBook, priceBook, priceBooks = [priceBook]}: PlanCostBreakd
 export function describePriceSource(cost: PlanCostBreakdown): string {
   if (cost.priceBook === "onprem" && !cost.fits.length) return bookName(cost);
   return `${bookName(cost)} (${formatTruncatedList(listPurchaseRegions(cost))}), ${cloudCommitmentTermLabels[cost.commitment]}`;
-}
-
-/**
- * The maximum number of layouts to offer for comparison, including the scenario's own layout. A layout is an
- * arrangement of management clusters, such as one per region.
- */
-const MAX_LAYOUT_OPTIONS = 3;
-
-/**
- * Returns the given scenario, followed by up to two copies that use the best alternative management cluster layouts. A
- * layout is skipped if another is at least as good in both cost and blast radius.
- */
-export function shortlistLayoutScenarios(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
-  const options = planLayoutsWithVariants(input, catalog);
-  const others = options.filter(
-    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !explainWhyLayoutIsRuledOut(plan)
-  );
-  const current = options.find(({isCurrent}) => isCurrent);
-  const undominated = others.filter((option, index) => {
-    const isBeaten = (other: EvaluatedManagementLayout, otherIndex: number) =>
-      other !== option &&
-      isLayoutNoBetterThan(option, other) &&
-      (otherIndex < index || !isLayoutNoBetterThan(other, option));
-    return !others.some(isBeaten) && !(current && isLayoutNoBetterThan(option, current));
-  });
-  const better = undominated.filter((option) => current && isLayoutNoBetterThan(current, option));
-  const variants = undominated.filter(({id}) => id === current?.id);
-  const chosen = [...new Set([...better, ...variants, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
-  return [input, ...chosen.map((option) => withLayoutInName(input, option))];
-}
-
-function withLayoutInName({name}: ScenarioInput, {id, input}: EvaluatedManagementLayout): ScenarioInput {
-  const suffix = `, ${getOptionLabel(scenarioFields.layout, id)}`;
-  return name ? {...input, name: name.slice(0, scenarioFields.name.maxLength - suffix.length) + suffix} : input;
 }

@@ -1,14 +1,13 @@
 // Writes the parts of a decision memo that call for action: what to approve, and how to add failover capacity.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
-import {formatUsdDelta, lowerFirst} from "../../common/text/format.js";
+import {lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
-import {formatTcoLabel} from "../../model/cost/cost.js";
 import {buildActionPlan} from "../growth/actions.js";
 import {addMonths, formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {assessDesign} from "../search/assess.js";
+import {priceOffer} from "../offers/offer.js";
 import {automaticPlacement} from "../search/trade-offs.js";
 
 /** States what the memo's readers are asked to approve: the design, and the hardware that it requires at the start. */
@@ -44,14 +43,9 @@ export function offerFailover({growth, money, catalog}: GrowthForecast): Failove
     failoverReserve: "auto",
     ...(isFixed && !scenario.lockHardware && automaticPlacement)
   };
-  const design = assessDesign({...scenario, ...changes}, catalog, today);
+  const {design, priceWithTco: price} = priceOffer(scenario, changes, catalog, today);
   if (design.fault || design.misses.some(({requirement}) => requirement === "survive")) return undefined;
 
-  const change = Math.round(design.tco) - Math.round(money.tco);
-  const params = {
-    clusters: design.managementClusters,
-    label: formatTcoLabel(money.months),
-    price: change !== 0 && formatUsdDelta(change)
-  };
+  const params = {clusters: design.managementClusters, price};
   return {text: formatMessage(catalog, "memo-failover", params), changes};
 }

@@ -13,6 +13,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {Notice} from "../../model/base/bill.js";
 import {listUnmodeledCosts} from "../../model/cost/cost.js";
+import {estimateWorkloadControlPlaneFees} from "../../model/cost/workload-fees.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {countManageableClusters, countNextManagementClusters} from "../../model/plan/capacity.js";
@@ -287,9 +288,18 @@ export function summarizeSelectedPlan(
     isLowest((each) => convertTco(each, currency)) && formatMessage(catalog, "memo-cheapest", params),
     isLowest(({plan}) => getPlanHardwareTotals(plan).nodes.plan) && formatMessage(catalog, "memo-fewest-nodes"),
     !hasSameForecast(baseline, chosen) && compareWithBaseline(chosen, baseline, currency, catalog),
-    ...comparable.map((other) => compareAlternative(other, chosen, currency, catalog))
+    ...comparable.map((other) => compareAlternative(other, chosen, currency, catalog)),
+    describeExcludedFees(chosen, currency)
   ];
   return summary.filter(Boolean).join(" ");
+}
+
+/** States the workload clusters' managed control plane fees, which can exceed the whole plan. Returns "" without any. */
+function describeExcludedFees({plan, catalog}: AnalyzedCandidatePlan, currency: Currency): string {
+  const fees = catalog.prices && estimateWorkloadControlPlaneFees(plan.scenario, catalog.prices);
+  if (!fees) return "";
+  const amount = formatCurrencyAmount(fees.monthly * currency.rate, currency);
+  return formatMessage(catalog, "memo-excluded-fees", {amount, clusters: fees.clusters});
 }
 
 function buildOptionParams(option: AnalyzedCandidatePlan, currency: Currency, catalog: Catalog): MessageParams {

@@ -41,7 +41,7 @@ export interface OrderedDecisionMemoScenarios {
 /**
  * Returns a key that is equal for scenarios with the same plan and forecast. It ignores the name and display currency.
  */
-function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
+export function getScenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
   return formatScenarioQuery({...withExplicitStartDate(input, catalog, today), name: "", currency: {}}, catalog);
 }
 
@@ -55,7 +55,7 @@ export function orderDecisionMemoScenarios(
   catalog: Catalog,
   today: string
 ): OrderedDecisionMemoScenarios {
-  const toKey = (input: ScenarioInput) => scenarioKey(input, catalog, today);
+  const toKey = (input: ScenarioInput) => getScenarioKey(input, catalog, today);
 
   // A saving against the example that the site opens with would be a saving against a fleet that does not exist.
   if (!alternatives.length && toKey(baseline) === toKey(initialExampleScenario))

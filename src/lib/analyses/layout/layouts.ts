@@ -15,7 +15,6 @@ import {isSingleRegionLayout, type ManagementClusterLayoutId} from "../../model/
 import {getPlanOrigin, type Plan, plan, type TraceablePlan} from "../../model/plan/plan.js";
 import {listInfeasibilityReasons, listWarnings} from "../../notices/plan-notices.js";
 import {computeBlastRadiusPerFailureDomain, type TraceableFailureBlastRadius} from "../failure/losses.js";
-import {findLargestBlastRadius} from "../failure/messages.js";
 import {
   type CrossRegionConnection,
   describeStretchedEtcdRisk,
@@ -196,24 +195,4 @@ function findRejectionMessage(plan: Plan): string | undefined {
   return pool
     ? formatMessage(catalog, "design/pool", {pool: lowerFirst(getBomRoleDisplayName(pool.role))})
     : formatMessage(catalog, "design/unpriced");
-}
-
-type ScoredLayout = Pick<EvaluatedManagementLayout, "plan" | "losses">;
-
-/**
- * Returns whether a layout is no better than `other` on all of three measures: cost, the blast radius of a management
- * cluster failure, and the blast radius of a region failure.
- */
-export function isLayoutNoBetterThan(option: ScoredLayout, other: ScoredLayout): boolean {
-  const priced = option.plan.cost !== undefined && other.plan.cost !== undefined;
-  const otherScores = scoreLayout(other, priced);
-  return scoreLayout(option, priced).every((value, index) => value >= (otherScores[index] ?? 0));
-}
-
-function scoreLayout({plan, losses}: ScoredLayout, priced: boolean): number[] {
-  return [
-    priced && plan.cost ? plan.cost.month.plan : plan.totals.vcpu.plan,
-    findLargestBlastRadius(losses, "management-cluster").clusterShare,
-    findLargestBlastRadius(losses, "region").clusterShare
-  ];
 }

@@ -1,7 +1,6 @@
 // Forecasts the fleet under each possible layout, so that the layouts can be compared by cost and blast radius.
 
-import {group} from "d3-array";
-import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {group, groups} from "d3-array";
 import {formatList} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -10,9 +9,7 @@ import {resolvePlatformId} from "../../inputs/scenario/platform.js";
 import {isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {plan} from "../../model/plan/plan.js";
-import {analyzeOutageImpactAndRecovery} from "../failure/failure.js";
-import {computeBlastRadiusPerFailureDomain, type FailureScope} from "../failure/losses.js";
-import {type FailureAnalysisRow, findLargestBlastRadius} from "../failure/messages.js";
+import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {resolveForecastInputs} from "../growth/fleet.js";
 import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
@@ -22,12 +19,16 @@ import {
   explainWhyLayoutIsRuledOut,
   planLayoutsWithVariants
 } from "../layout/layouts.js";
-import {assessDesign, type DesignAssessment} from "../search/assess.js";
+import {applyChanges, assessDesign, type DesignAssessment} from "../search/assess.js";
 import {sampleFleet} from "../search/screen.js";
 
 /** The cost and blast radius of one management cluster layout, such as one per region, for comparison with others. */
-export interface LayoutCostAndBlastRadius extends Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical"> {
+export interface LayoutCostAndBlastRadius
+  extends Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical">,
+    LargestFailures {
   readonly name: string;
+  /** The names of the other layouts that give this fleet the same management clusters and cost. */
+  readonly sameAs: readonly string[];
   /** A short description of the layout's management clusters. */
   readonly description: string;
   /** The number of management clusters in each region. */
@@ -44,8 +45,6 @@ export interface LayoutCostAndBlastRadius extends Pick<EvaluatedManagementLayout
   readonly usd: number;
   /** The recurring monthly payment in USD. */
   readonly monthlyUsd: number;
-  readonly clusterFailure: BlastRadiusAndRecoveryTime;
-  readonly regionFailure: BlastRadiusAndRecoveryTime;
 }
 
 /** The comparison of a fleet's layouts up to the planning horizon. */
@@ -87,9 +86,11 @@ export function compareClusterLayoutsOverForecast(
     const fault = option.isCurrent ? "" : findLayoutFault(option, catalog, today);
     if (fault) return {name, infeasibleReason: fault};
 
+    const changes = option.isCurrent ? {} : listLayoutChanges(option);
     const column = buildColumn(
       option,
-      assessDesign(option.isCurrent ? input : option.input, catalog, today),
+      changes,
+      assessDesign(applyChanges(input, changes), catalog, today),
       date,
       catalog
     );
@@ -115,7 +116,7 @@ export function compareClusterLayoutsOverForecast(
   );
 
   return {
-    columns,
+    columns: mergeIdenticalLayouts(columns),
     otherSizing: otherSizing?.infeasibleReason ? undefined : otherSizing,
     clusters: scenario.clusters,
     months,
@@ -123,6 +124,24 @@ export function compareClusterLayoutsOverForecast(
     caption: formatMessage(catalog, `layouts/${viable.length ? "work" : "none"}`, params),
     infeasibleReasons: faults.filter(Boolean).join(" ")
   };
+}
+
+function listLayoutChanges({input, plan}: EvaluatedManagementLayout): ScenarioInput {
+  const {layout = "auto", managementClusters = "auto", regions} = input;
+  return {
+    layout,
+    managementClusters,
+    ...(regions && {regions}),
+    ...(isHybridFleet(plan.scenario) && {hybridManagement: plan.scenario.hybridManagement})
+  };
+}
+
+/** Keeps the first of the layouts that have the same figures, and lists the others in its `sameAs`. */
+function mergeIdenticalLayouts(layouts: readonly LayoutCostAndBlastRadius[]): LayoutCostAndBlastRadius[] {
+  const identical = groups(layouts, ({regions, usd, monthlyUsd, clusterFailure, regionFailure, infeasibleReason}) =>
+    JSON.stringify([regions, usd, monthlyUsd, clusterFailure, regionFailure, infeasibleReason])
+  );
+  return identical.flatMap(([, [first, ...others]]) => (first ? {...first, sameAs: others.map(({name}) => name)} : []));
 }
 
 /** Returns why a layout is not viable, either now or at the planning horizon, or "" if it is viable. */
@@ -147,47 +166,30 @@ function otherSizingColumn(
   } as const;
   const other = {...input, ...changes};
   const planned = plan(other, catalog);
-  const losses = evaluateAsNumbers(() => computeBlastRadiusPerFailureDomain(planned, catalog));
-  const option = {
-    id: planned.management.layout,
-    isCurrent: false,
-    hypothetical: false,
-    input: other,
-    plan: planned,
-    losses
-  };
+  const option = {id: planned.management.layout, isCurrent: false, hypothetical: false, plan: planned};
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label;
   const name = changes.basis === "guide" ? `NKP scaling guide design (${tier})` : "Calculated design";
-  return {...buildColumn(option, assessDesign(other, catalog, today), until, catalog), name, changes};
+  return {...buildColumn(option, changes, assessDesign(other, catalog, today), until, catalog), name};
 }
 
 function buildColumn(
-  option: Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
+  option: Pick<EvaluatedManagementLayout, "id" | "isCurrent" | "hypothetical" | "plan">,
+  changes: ScenarioInput,
   assessment: DesignAssessment,
   until: string,
   catalog: Catalog
 ): LayoutCostAndBlastRadius {
-  const {id, isCurrent, hypothetical, input, plan, losses} = option;
+  const {id, isCurrent, hypothetical, plan} = option;
   const finalCount =
     assessment.finalManagementClusters > plan.management.clusters && assessment.finalManagementClusters;
-  const describeWorstFailure = (scope: FailureScope) =>
-    evaluateAsNumbers(() => analyzeOutageImpactAndRecovery(findLargestBlastRadius(losses, scope), plan, catalog));
-  const clusterFailure = describeWorstFailure("management-cluster");
-  const regionFailure = describeWorstFailure("region");
   const {name, description} = getLayoutNameAndDescription(plan, catalog);
-  const {layout = "auto", managementClusters = "auto", regions} = input;
-  const changes: ScenarioInput = {
-    layout,
-    managementClusters,
-    ...(regions && {regions}),
-    ...(isHybridFleet(plan.scenario) && {hybridManagement: plan.scenario.hybridManagement})
-  };
 
   return {
     id,
     isCurrent,
     hypothetical,
     name,
+    sameAs: [],
     description: formatMessage(catalog, "layouts/what", {
       what: description,
       hypothetical,
@@ -201,19 +203,6 @@ function buildColumn(
     hardware: assessment.hardware,
     usd: assessment.tco,
     monthlyUsd: assessment.monthly,
-    clusterFailure: summarizeFailure(clusterFailure),
-    regionFailure: summarizeFailure(regionFailure)
+    ...summarizeLargestFailures(plan, catalog)
   };
-}
-
-/** The number of workload clusters that one failure affects, and the time to recover from that failure. */
-export interface BlastRadiusAndRecoveryTime {
-  readonly down: number;
-  readonly unmanaged: number;
-  /** The minutes until all running workload clusters are managed again, or 0 if none become unmanaged. */
-  readonly recoveryMinutes: number;
-}
-
-function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureAnalysisRow): BlastRadiusAndRecoveryTime {
-  return {down: down.clusters, unmanaged: unmanaged.clusters, recoveryMinutes: recoveryMinutes.likely};
 }

@@ -7,6 +7,9 @@ import type {FleetSizeSliderMode, ManagementClusterCountBreakpoint} from "../../
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitUtilizationForecast} from "../growth/limits-forecast.js";
+import type {ComponentOffer} from "../offers/components.js";
+import type {LayoutQuestionnaire} from "../offers/layout-advice.js";
+import type {DesignOptions} from "../offers/options.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
 import type {MonteCarloReport} from "../risk/risk.js";
 import type {OutcomeSensitivity, SimulationOutcomeId} from "../risk/sensitivity.js";
@@ -15,6 +18,7 @@ import type {DesignReport} from "../search/report.js";
 import type {SearchOptions} from "../search/search.js";
 import type {FleetSizeWithClusterProfiles, ScaleMapPlanSummary} from "../sweep/fleet-summary.js";
 import type {CostOfAddingClusters} from "../whatif/marginal-cost.js";
+import type {HostingCost} from "./hosting-cost.js";
 import type {ClusterLayoutComparison} from "./layout-forecast.js";
 import type {OverviewPageGrowthForecast} from "./overview.js";
 import type {OverviewPageDetails} from "./overview-details.js";
@@ -42,7 +46,8 @@ export type PlannerQuery =
   | ({readonly type: "growth"} & DatedQuery)
   | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
   | ({readonly type: "forecast" | "overview" | "money"} & DatedQuery)
-  | ({readonly type: "layouts" | "assessment"} & DatedQuery)
+  | ({readonly type: "layouts" | "assessment" | "options" | "questions"} & DatedQuery)
+  | ({readonly type: "components" | "metricsStore" | "hosting"} & DatedQuery)
   | ({readonly type: "designs"} & DatedQuery & SearchOptions)
   | {readonly type: "budgetClusters"}
   | BudgetQuery;
@@ -74,6 +79,14 @@ export interface PlannerQueryResults {
   readonly designs: DesignReport;
   readonly assessment: DesignAssessment;
   readonly budgetClusters: number | undefined;
+  readonly options: DesignOptions;
+  readonly questions: LayoutQuestionnaire;
+  readonly components: {
+    readonly tiers: Readonly<Record<string, ComponentOffer>>;
+    readonly canary: ComponentOffer | undefined;
+  };
+  readonly metricsStore: ComponentOffer | undefined;
+  readonly hosting: HostingCost | undefined;
   readonly layouts: ClusterLayoutComparison;
   readonly money: GrowthForecast["money"];
   readonly budget: number | undefined;

@@ -77,6 +77,18 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       const steps = (await import("../search/report.js")).buildDesignReportInSteps(input, catalog, query.today, query);
       return runStepsAsync(steps, onProgress);
     }
+    if (query.type === "options") {
+      const steps = (await import("../offers/options.js")).findDesignOptionsInSteps(input, catalog, query.today);
+      return runStepsAsync(steps, onProgress);
+    }
+    if (query.type === "questions")
+      return (await import("../offers/layout-advice.js")).answerLayoutQuestions(input, catalog, query.today);
+    if (query.type === "components") {
+      const {offerBomTiers, offerCanary} = await import("../offers/components.js");
+      return {tiers: offerBomTiers(input, catalog, query.today), canary: offerCanary(input, catalog, query.today)};
+    }
+    if (query.type === "metricsStore")
+      return (await import("../offers/components.js")).offerOtherMetricsStore(input, catalog, query.today);
     if (query.type === "budget") {
       const growth = resolveForecastInputs(completeScenario(input, catalog), query.today);
       const money = query.money ?? getForecaster(catalog)(input, query.today).money;
@@ -86,6 +98,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     const forecast = getForecaster(catalog)(input, query.today);
     if (query.type === "pools") return (await import("./pool-outlook.js")).computePoolOutlook(forecast);
     if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
+    if (query.type === "hosting") return (await import("./hosting-cost.js")).computeHostingCost(forecast);
     if (query.type === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
     if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);

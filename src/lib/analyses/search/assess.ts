@@ -111,7 +111,8 @@ const getAssessor = memoize((catalog: Catalog) =>
   )
 );
 
-function assessForecast(forecast: GrowthForecast): DesignAssessment {
+/** Assesses a forecast that the caller already has. */
+export function assessForecast(forecast: GrowthForecast): DesignAssessment {
   const {months, money, catalog} = forecast;
   if (!money) throw new Error("designs cannot be compared without a price book");
 

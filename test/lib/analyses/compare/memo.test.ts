@@ -1,6 +1,5 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {shortlistLayoutScenarios} from "../../../../src/lib/analyses/compare/compare.js";
 import {comparedScenarioLetters} from "../../../../src/lib/analyses/compare/comparison.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
 import {buildScaleOutThresholdRow} from "../../../../src/lib/analyses/compare/option-rows.js";
@@ -97,34 +96,6 @@ describe("decision memo", () => {
   });
 });
 
-describe("the management cluster layouts that a decision memo compares", () => {
-  test("are the selected layout and up to two that beat it on a measure such as cost or redundancy", () => {
-    const layoutsFor = (input: ScenarioInput) =>
-      shortlistLayoutScenarios(input, cloud).map((each) => plan(each, cloud).management.layout);
-    const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
-    expect(layoutsFor({clusters: 300})).toEqual(["single", "multi"]);
-    // Several management clusters in one region require as much hardware as the regional layout.
-    expect(layoutsFor({clusters: 300, regions})).toEqual(["single", "regional"]);
-    // AWS is more expensive in Europe.
-    expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]);
-    // The regional layout has no global tier.
-    expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual([
-      "hierarchical",
-      "regional",
-      "single"
-    ]);
-    // A single management cluster would exceed its limits.
-    expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single");
-  });
-
-  test('are named after the plan and the layout, as in "Q3, Centralized"', () => {
-    expect(shortlistLayoutScenarios({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
-      "Q3",
-      "Q3, Centralized"
-    ]);
-  });
-});
-
 describe("the capacity row in the decision memo's comparison table", () => {
   test('is labeled "Next management cluster", or "Capacity exceeded" if no compared layout can add one', () => {
     const buildRow = (...inputs: ScenarioInput[]) => {
@@ -176,13 +147,21 @@ describe("the decision that a memo requests", () => {
 });
 
 describe("the options of a memo", () => {
-  // 18,000 Machines require two management clusters, so one of the three regions is managed remotely.
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 
-  test("include one management cluster per region, with its smaller blast radius", () => {
-    const options = shortlistLayoutScenarios({clusters: 900, regions}, priced);
-    expect(options).toContainEqual(expect.objectContaining({layout: "regional"}));
-    expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 67%");
+  test("are compared by the blast radius of a region", () => {
+    const options: ScenarioInput[] = [
+      {clusters: 900, regions, layout: "multi"},
+      {clusters: 900, regions, layout: "regional"}
+    ];
+    expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 100%");
+  });
+
+  test("state the workload clusters' control plane fees that they exclude", () => {
+    // 180 EKS clusters × $0.10 per hour × 730 hours.
+    const eks = {clusters: 180, provider: "aws", priceBook: "aws", controlPlaneMachines: 0} as const;
+    expect(summarize([eks])).toContain("$13,140/month");
+    expect(summarize([{clusters: 180}])).not.toContain("fees");
   });
 
   test("are compared directly if only the server delivery date separates their forecasts", () => {

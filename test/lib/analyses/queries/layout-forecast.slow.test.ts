@@ -2,6 +2,7 @@ import {describe, expect, test} from "vitest";
 import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, onprem} from "../../../support/priced.js";
 
@@ -51,6 +52,11 @@ describe("layout comparison for the forecast fleet", () => {
     expect(columns({...threeRegions, managementClusters: 4})[0]?.description).toMatch(
       /^4 management clusters in 3 regions/
     );
+  });
+
+  test("merges Regional and Hierarchical for XL, whose fleet controller makes them identical", () => {
+    const [current] = compareClusterLayoutsOverForecast({...initialExampleScenario, horizon: 2}, onprem, today).columns;
+    expect([current?.name, ...(current?.sameAs ?? [])].sort()).toEqual(["Hierarchical", "Regional"]);
   });
 
   test("omits the NKP scaling guide's design when it exceeds a limit", () => {

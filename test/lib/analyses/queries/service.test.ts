@@ -79,7 +79,6 @@ describe("the Web Worker's query service", () => {
     const {capacity, actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
     const {enough, months, shortages} = forecast;
     expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
-    expect(Object.keys(answer.tierPrices)).toContain("etcd");
     expect(structuredClone(forecast)).toEqual(forecast);
     expect(structuredClone(answer)).toEqual(answer);
   });

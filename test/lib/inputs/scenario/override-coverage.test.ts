@@ -4,8 +4,8 @@ import {describe, expect, test} from "vitest";
 import {listNetworkRows} from "../../../../src/lib/analyses/bom/network.js";
 import {listStorageRows} from "../../../../src/lib/analyses/bom/storage.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
-import {answerLayoutQuestions} from "../../../../src/lib/analyses/layout/advice.js";
 import {listRegionPairRtts} from "../../../../src/lib/analyses/layout/latency.js";
+import {answerLayoutQuestions} from "../../../../src/lib/analyses/offers/layout-advice.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/search/report.js";
 import {listUntestedScaleWarnings, sizeWorkloadCluster} from "../../../../src/lib/analyses/workload/workload.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
@@ -115,7 +115,7 @@ function computeAllResults(tracked: Catalog): void {
     if (!input.regions) continue;
 
     evaluateAsNumbers(() => listRegionPairRtts(planned.scenario, priced));
-    JSON.stringify(answerLayoutQuestions(input, priced));
+    JSON.stringify(answerLayoutQuestions({...input, horizon: 1}, priced, "2026-12-28"));
   }
 
   const tables = {catalog: {...catalogs.aws, ...tracked}, reference};

@@ -2,32 +2,31 @@ import {describe, expect, test} from "vitest";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {countMaxClustersDown, findWorstFailure} from "../../../../src/lib/analyses/failure/messages.js";
 import {
-  answerLayoutQuestions,
-  describeAdvisedLayout,
-  doesLayoutAnswerAffectPlan
-} from "../../../../src/lib/analyses/layout/advice.js";
-import {
   buildLayoutCostTable,
   describeAmortizedVsPaidCost,
   roundLayoutCostColumn
 } from "../../../../src/lib/analyses/layout/compare.js";
 import {explainPlanValueInAnyLayout} from "../../../../src/lib/analyses/layout/explain.js";
 import {explainWhyLayoutIsRuledOut, planAllLayouts} from "../../../../src/lib/analyses/layout/layouts.js";
+import {answerLayoutQuestions, describeAdvisedLayout} from "../../../../src/lib/analyses/offers/layout-advice.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {scheduleUpgradeStages} from "../../../../src/lib/model/rollout/upgrade-order.js";
-import {catalog, pricedCatalog} from "../../../support/library.js";
-import {aws} from "../../../support/price-books.js";
+import {catalog} from "../../../support/library.js";
+import {aws, onprem} from "../../../support/price-books.js";
 
 const onAws = {...catalog, prices: aws};
 
+const onHosts = {...catalog, prices: onprem};
+const today = "2026-11-22";
+
 /** Describes the automatic layout, which follows from the answers without a search. */
-const recommendLayout = (input: ScenarioInput, tables: typeof catalog) => ({
-  ...describeAdvisedLayout(input, {layout: "auto", managementClusters: "auto"}, tables),
-  ...answerLayoutQuestions(input, tables)
-});
+const recommendLayout = (input: ScenarioInput) =>
+  describeAdvisedLayout({...input, horizon: 1}, {}, input.provider === "aws" ? onAws : onHosts, today);
+const askQuestions = (input: ScenarioInput) =>
+  answerLayoutQuestions({...input, horizon: 1}, input.provider === "aws" ? onAws : onHosts, today);
 
 function fleet(link: string, regions = 0): ScenarioInput {
   const {input, problems} = parseScenarioQuery(`?${link.replaceAll("%", "%25")}&v=5`, catalog);
@@ -45,10 +44,7 @@ const hosted =
 describe("layout advice for published architectures", () => {
   // Source: github.com/openshift-online/rosa-regional-platform
   test("recommends regional hosted control planes with a canary for a fleet like Red Hat ROSA's", () => {
-    const {layout, management} = recommendLayout(
-      fleet(`${hosted}&remoteManagement=false&upgradeFirst=canary`, 10),
-      catalog
-    );
+    const {layout, management} = recommendLayout(fleet(`${hosted}&remoteManagement=false&upgradeFirst=canary`, 10));
     expect([layout, inRegions(management), management.canary]).toEqual(["regional", Array(10).fill(1), "region-1"]);
   });
 
@@ -56,8 +52,7 @@ describe("layout advice for published architectures", () => {
   test("recommends a management cluster per region and environment for a telco fleet like Das Schiff's", () => {
     const link = "clusters=2000&machines=12000&provider=metal3&platform=flux&applicationsPerCluster=1";
     const {layout, management} = recommendLayout(
-      fleet(`${link}&environments=production:80%,reference:20%&remoteManagement=false`, 3),
-      catalog
+      fleet(`${link}&environments=production:80%,reference:20%&remoteManagement=false`, 3)
     );
     expect(layout).toBe("regional");
     expect(management.environments?.map(inRegions)).toEqual([
@@ -69,8 +64,8 @@ describe("layout advice for published architectures", () => {
   // Source: docs.giantswarm.io/overview/architecture/aws
   test("recommends a management cluster per region or environment for a fleet like Giant Swarm's", () => {
     const link = "clusters=40&provider=aws&platform=flux";
-    expect(inRegions(recommendLayout(fleet(`${link}&remoteManagement=false`, 2), catalog).management)).toEqual([1, 1]);
-    const {environments} = recommendLayout(fleet(`${link}&environments=production,development`), catalog).management;
+    expect(inRegions(recommendLayout(fleet(`${link}&remoteManagement=false`, 2)).management)).toEqual([1, 1]);
+    const {environments} = recommendLayout(fleet(`${link}&environments=production,development`)).management;
     expect(environments?.map(({name, ids}) => [name, ids])).toEqual([
       ["production", ["mc1"]],
       ["development", ["mc2"]]
@@ -79,21 +74,19 @@ describe("layout advice for published architectures", () => {
 
   // Source: github.com/k0rdent/docs, regional clusters
   test("recommends the Regional layout for a fleet like k0rdent's, and says why no central fleet controller is needed", () => {
-    const advice = recommendLayout(
-      fleet("clusters=150&provider=aws&platform=flux&remoteManagement=false&outageMinutes=0", 3),
-      onAws
-    );
+    const input = fleet("clusters=150&provider=aws&platform=flux&remoteManagement=false&outageMinutes=0", 3);
+    const advice = {...recommendLayout(input), ...askQuestions(input)};
     expect([advice.layout, inRegions(advice.management)]).toEqual(["regional", [1, 1, 1]]);
     expect(advice.fleetController).toMatch(
-      /^These requirements do not call for a fleet controller, .*\(\+\$[\d,]+\/month\)/
+      /^These requirements do not call for a fleet controller, .*\(\+\$[\d,]+\/month; /
     );
   });
 
   // Source: Gardener's blog, April 17, 2025. Cross-region traffic offsets part of the saving from consolidation.
   test("recommends one management cluster for a fleet like Gardener's, unless data residency applies", () => {
     const link = "clusters=300&provider=aws&regions=us@us-east-1,eu@eu-central-1&centraliseMetrics=true";
-    expect(recommendLayout(fleet(link), onAws).management.clusters).toBe(1);
-    expect(inRegions(recommendLayout(fleet(`${link}&residency=eu`), onAws).management)).toEqual([1, 1]);
+    expect(recommendLayout(fleet(link)).management.clusters).toBe(1);
+    expect(inRegions(recommendLayout(fleet(`${link}&residency=eu`)).management)).toEqual([1, 1]);
     const options = planAllLayouts(fleet(link), onAws).filter(({id}) => id === "single" || id === "regional");
     const [single, regional] =
       buildLayoutCostTable(options, onAws).find(({name}) => name === "Cross-region remote write")?.cells ?? [];
@@ -104,18 +97,18 @@ describe("layout advice for published architectures", () => {
   // Source: medium.com/chick-fil-atech. Each of the 2,800 restaurants pulls its configuration from Git.
   test("recommends no management cluster for poorly connected sites, like Chick-fil-A's", () => {
     const link = "clusters=2800&machines=8400&provider=metal3&platform=argo-cd";
-    const {layout, sentence, sites} = recommendLayout(fleet(`${link}&connection=unsteady`), catalog);
+    const {layout, sentence} = recommendLayout(fleet(`${link}&connection=unsteady`));
+    const {sites} = askQuestions(fleet(`${link}&connection=unsteady`));
     expect([layout, sentence]).toEqual(["none", expect.stringMatching(/^Your sites do not need a management cluster/)]);
     expect(sites.map(({name}) => name)).toContain("Network requirements");
-    expect(recommendLayout(fleet(link), catalog).layout).toBe("multi");
-    expect(recommendLayout(fleet("clusters=12&connection=unsteady"), catalog).layout).toBe("single");
+    expect(recommendLayout(fleet(link)).layout).toBe("multi");
+    expect(recommendLayout(fleet("clusters=12&connection=unsteady")).layout).toBe("single");
   });
 
   // Source: marcofabbri.com/nkp-starter-vs-ultimate
   test("gives production its own management cluster while test and edge share one, as in an NKP design", () => {
     const {environments} = recommendLayout(
-      fleet("environments=production:10,test:8,edge:12=test&upgradeFirst=part"),
-      catalog
+      fleet("environments=production:10,test:8,edge:12=test&upgradeFirst=part")
     ).management;
     expect(environments?.map(({name, workloadClusters, ids}) => [name, workloadClusters, ids.length])).toEqual([
       ["production", 10, 1],
@@ -142,15 +135,23 @@ describe("layout advice", () => {
   test("predicts how the monthly cost would change with each alternative answer in the layout questionnaire", () => {
     const input = fleet("clusters=120&provider=aws", 2);
     const before = plan(input, onAws).cost?.month.plan ?? 0;
-    const {questions} = recommendLayout(input, onAws);
+    const {questions} = askQuestions(input);
     expect(questions.map(({answers}) => answers.filter(({instead}) => !instead).length)).toEqual([1, 1, 1, 1, 1]);
     for (const [questionIndex, {answers}] of questions.entries())
       for (const [index, {instead}] of answers.entries()) {
         if (!instead) continue;
         const changed = {...input, ...instead.changes};
-        expect(recommendLayout(changed, onAws).questions[questionIndex]?.answers[index]?.instead).toBeNull();
+        expect(askQuestions(changed).questions[questionIndex]?.answers[index]?.instead).toBeNull();
         expect((plan(changed, onAws).cost?.month.plan ?? 0) - before).toBeCloseTo(instead.month ?? Number.NaN, 2);
       }
+  });
+
+  test("keeps the user's layout for an answer that it can follow, and releases it for one that it cannot", () => {
+    const {questions} = askQuestions(fleet("clusters=120&provider=aws&layout=multi&managementClusters=3", 2));
+    const findChanges = (question: string, answer: string) =>
+      questions.find(({id}) => id === question)?.answers.find(({id}) => id === answer)?.instead?.changes;
+    expect(findChanges("upgrades", "canary")).toEqual({upgradeFirst: "canary"});
+    expect(findChanges("remote", "no")).toEqual({layout: "auto", managementClusters: "auto", remoteManagement: false});
   });
 
   test("recommends two management clusters when a restore would take longer than the RTO", () => {
@@ -224,7 +225,8 @@ describe("layout advice", () => {
     // With 20 machines per cluster, Machines are the binding limit. The benchmark had 20,000, and 20% is headroom.
     for (const machines of [16_000, 16_020, 30_000, 77_000]) {
       const input = {clusters: Math.round(machines / 20), machines, platform: "cluster-api", provider: "aws"} as const;
-      const {management, rule} = recommendLayout(input, catalog);
+      const {management} = recommendLayout(input);
+      const {rule} = askQuestions(input);
       expect(management.clusters).toBe(Math.ceil(machines / 16_000));
       expect(rule).toContain(
         machines > 16_000
@@ -234,19 +236,18 @@ describe("layout advice", () => {
     }
   });
 
-  test("states how much of the amortized on-premises cost is OpEx", async () => {
-    const onHosts = await pricedCatalog("onprem");
+  test("states how much of the amortized on-premises cost is OpEx", () => {
     const input = fleet("clusters=400");
     const cloudPlan = plan(fleet("clusters=400&provider=aws"), onAws);
-    const [, paid] = /at (\$[\d,]+)\/month/.exec(recommendLayout(input, onHosts).sentence) ?? [];
+    const [, paid] = /at (\$[\d,]+)\/month/.exec(recommendLayout(input).sentence) ?? [];
     expect(describeAmortizedVsPaidCost(plan(input, onHosts), onHosts)).toContain(`includes ${paid}/month in OpEx`);
     expect(describeAmortizedVsPaidCost(cloudPlan, onAws)).toBe("");
   });
 
   test("treats the question about managing clusters from another region as irrelevant for a one-region fleet", () => {
     const decisive = (link: string) =>
-      recommendLayout(fleet(link), onAws).questions.flatMap((question) =>
-        doesLayoutAnswerAffectPlan(question) ? question.id : []
+      askQuestions(fleet(link)).questions.flatMap((question) =>
+        question.answers.some(({instead}) => instead?.changesPlan) ? question.id : []
       );
     expect(decisive("clusters=60&provider=aws")).not.toContain("remote");
     expect(decisive("clusters=60&provider=aws&regions=us-east-1,eu-west-1")).toContain("remote");
