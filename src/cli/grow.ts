@@ -5,19 +5,21 @@ import {type GrowthForecastInputs, specifiesGrowth} from "../lib/analyses/growth
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {addIdleCostToPercentiles} from "../lib/analyses/growth/limit-timelines.js";
 import {buildOrderSchedule} from "../lib/analyses/growth/orders/schedule.js";
+import {findEarlyScaleOut} from "../lib/analyses/growth/rebalancing.js";
 import {simulateP90Budget} from "../lib/analyses/risk/budget.js";
 import {listGrowthRateParameters, simulateGrowthRisk} from "../lib/analyses/risk/growth-risk.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
+import {offerLargerStart} from "../lib/analyses/search/offers.js";
 import {findRequirementMisses} from "../lib/analyses/search/requirements.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatList} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
-import {toFlagName} from "../lib/inputs/scenario/fields.js";
+import {type ScenarioInput, toFlagName} from "../lib/inputs/scenario/fields.js";
 import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.js";
 import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
-import {formatMissedRequirements} from "../lib/outputs/designs.js";
+import {formatLargerStart, formatMissedRequirements} from "../lib/outputs/designs.js";
 import {
   buildForecastJson,
   formatForecastCsv,
@@ -48,13 +50,18 @@ export async function runGrowCommand(call: CliInvocation): Promise<PartialComman
 
   const link = formatScenarioQuery(input, catalog);
   return {
-    output: formatGrowOutput(command, forecast, link),
+    output: formatGrowOutput(command, input, forecast, link),
     over: describeTriggeredFailOnConditions(forecast.months, catalog, call)
   };
 }
 
 /** Formats the output of `headroom grow`, with Monte Carlo results if --uncertain, --draws or --seed is set. */
-function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link: string): string {
+function formatGrowOutput(
+  command: ParsedCommand,
+  input: ScenarioInput,
+  forecast: GrowthForecast,
+  link: string
+): string {
   const {format, rows, uncertain, draws, seed} = command;
   const {growth, months, catalog} = forecast;
   const parameters = () => [
@@ -70,8 +77,16 @@ function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link
   const missed = formatMissedRequirements(missedRequirements, getDisplayCurrency(growth.scenario));
 
   if (format === "json") return formatJsonOutput({...buildForecastJson(forecast, catalog), risk, missedRequirements});
-  if (format === "table")
-    return `${missed && `${missed}\n\n`}${formatForecastReport(forecast, catalog, simulateP90Budget(forecast, uncertainty))}${risk ? `\n\n${formatForecastRiskReport(risk, forecast, catalog)}` : ""}\n`;
+  if (format === "table") {
+    const offer = forecast.money && findEarlyScaleOut(forecast) ? offerLargerStart(input, catalog, growth.today) : null;
+    const sections = [
+      missed,
+      formatForecastReport(forecast, catalog, simulateP90Budget(forecast, uncertainty)),
+      formatLargerStart(offer, getDisplayCurrency(growth.scenario), command.input),
+      risk && formatForecastRiskReport(risk, forecast, catalog)
+    ];
+    return `${sections.filter(Boolean).join("\n\n")}\n`;
+  }
   if (rows === "months") return formatForecastCsv(forecast, catalog, link, risk?.bands);
   if (rows === "schedule") return formatScheduleCsv(buildOrderSchedule(forecast), getDisplayCurrency(growth.scenario));
   return (rows === "purchases" ? formatPurchasesCsv : formatPaymentsCsv)(forecast, catalog, link);

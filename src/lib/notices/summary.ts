@@ -35,6 +35,7 @@ export function describeClusterCountReason(planned: Plan, catalog: Catalog): str
   const {scenario, management, limits, scaleOutLimitId} = planned;
   const deciding = limits.find(({id}) => id === scaleOutLimitId);
   if (deciding) return `The limit on ${deciding.noun} rules out fewer management clusters.`;
+  if (planned.design.hubCount) return "Fewer management clusters would need larger nodes and costlier servers.";
 
   // With existing nodes, the heading names what fills up first, which need not be one of these limits.
   const usage = hasOwnedPools(planned) ? "" : describeClosestLimit(planned);

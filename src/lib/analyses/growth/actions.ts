@@ -31,7 +31,7 @@ import type {HostCapacity} from "./orders/host-capacity.js";
 import type {OrderItem} from "./orders/item.js";
 import {computePurchaseDeadline} from "./orders/ledger.js";
 import {findLastCoveredMonth, getOrder, isPurchase} from "./orders/schedule.js";
-import {describeRebalancing} from "./rebalancing.js";
+import {countMovedClusters, describeRebalancing} from "./rebalancing.js";
 import {type CapacityShortage, getRunway} from "./runway.js";
 import {getServerModel} from "./steps.js";
 
@@ -215,6 +215,7 @@ function scaleOutTasks(month: number, forecast: GrowthForecast): Task[] {
   const params = {
     more: sumQuantity(added, "management-cluster"),
     places: growth.scenario.regions.length > 1 && added.map(({region}) => region),
+    moved: countMovedClusters(month, forecast),
     all: plan.management.clusters,
     now: months[0]?.plan.management.clusters
   };

@@ -70,7 +70,9 @@ export function findRelease(month: number, {month: since, peak}: Step, timeline:
 /** Returns whether more management clusters than `current` has would resolve a fleet's violations. */
 function needsScaleOut({limits}: Violations, current: Plan, fleet: Scenario, catalog: Catalog): boolean {
   if (!limits.length) return false;
-  return getPlacement(plan(fleet, catalog)).some(({name, clusters}) =>
+  // The servers are already chosen, so their price is no reason to add management clusters.
+  const {hubCount = 1} = current.design;
+  return getPlacement(plan(fleet, catalog, {hubCount})).some(({name, clusters}) =>
     matchClusters(
       clusters,
       current.design.subfleets.find((subfleet) => subfleet.name === name)

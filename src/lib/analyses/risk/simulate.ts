@@ -24,6 +24,7 @@ import {computeCostTotals} from "../../model/cost/cost.js";
 import {createPricingContext} from "../../model/cost/pricing.js";
 import type {DesignConstraints} from "../../model/design/design.js";
 import {sizeFleet, type TraceableUnpricedPlan} from "../../model/fleet/size-fleet.js";
+import {chooseHubCount} from "../../model/plan/hub-count.js";
 import {
   createMonteCarloInputReaders,
   type ScalarOrMonteCarloSamples,
@@ -111,7 +112,8 @@ export function simulateCosts(
 ): CostsPerSimulation {
   const empty = () => new Float64Array(draws.count);
   const costs = {month: empty(), upfront: empty(), eachMonth: empty()};
-  const evaluate = (scenario: Scenario) => computePlanCosts(sizeFleet(scenario, catalog), catalog, constraints);
+  const evaluate = (scenario: Scenario) =>
+    computePlanCosts(sizeFleet(scenario, catalog, chooseHubCount(scenario, catalog)), catalog, constraints);
   runSimulations(input, catalog, draws, evaluate, (usd, group, positions) => {
     for (const key of simulatedCostFieldNames) copyResults(costs[key], usd[key] ?? Number.NaN, group, positions);
   });
@@ -272,7 +274,7 @@ export interface FleetSizingWithCostTotals {
 
 /** Sizes and prices a scenario without formatting any text, for callers that evaluate many plans. */
 export function computeFleetSizingWithCostTotals(scenario: Scenario, catalog: Catalog): FleetSizingWithCostTotals {
-  const figures = sizeFleet(scenario, catalog);
+  const figures = sizeFleet(scenario, catalog, chooseHubCount(scenario, catalog));
   // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
   const {tier, management, totals, limits, needed} = figures;
   return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog)};

@@ -8,11 +8,14 @@ import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {lowerFirst, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {getRegionProvider, usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
-import type {ManagementClusterLayoutId} from "../../model/placement/placement.js";
+import {includesStandby, type ManagementClusterLayoutId} from "../../model/placement/placement.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {isOnExistingHosts} from "../../notices/headline.js";
 import {countLargestRegionShare, countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
@@ -21,6 +24,7 @@ import {computeDeliveryDate} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {sumQuantity} from "../growth/orders/describe.js";
+import {type EarlyScaleOut, findEarlyScaleOut} from "../growth/rebalancing.js";
 import {getServerModel} from "../growth/steps.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {listCrossRegionConnections, listRegionPairRtts} from "../layout/latency.js";
@@ -46,6 +50,8 @@ export interface DesignAssessment {
   /** The number of management clusters at the planning horizon. */
   readonly finalManagementClusters: number;
   readonly failoverReserve: FailoverReserve;
+  /** The scale-outs that move workload clusters within the first purchase period, or `null` if there are none. */
+  readonly earlyScaleOut: EarlyScaleOut | null;
   /** A description of the hardware to acquire upfront and by the planning horizon. */
   readonly hardware: string;
 
@@ -59,6 +65,8 @@ export interface DesignAssessment {
   readonly peakAmortizedMonthly: number;
   /** The TCO over the planning horizon, in USD. */
   readonly tco: number;
+  /** The number of months in the TCO. */
+  readonly months: number;
 
   /** The longest time that any running cluster is unmanaged after one failure, for today's fleet. */
   readonly recoveryMinutes: number;
@@ -126,12 +134,14 @@ function assessForecast(forecast: GrowthForecast): DesignAssessment {
     managementClusters: plan.management.clusters,
     finalManagementClusters: last.plan.management.clusters,
     failoverReserve: getKeptReserve(plan),
+    earlyScaleOut: findEarlyScaleOut(forecast),
     hardware: describePurchases(forecast),
     upfront: money.atStart,
     monthly: money.eachMonth,
     amortizedMonthly: money.amortizedMonthly,
     peakAmortizedMonthly: max(months, getBudgetedUsd) ?? 0,
     tco: money.tco,
+    months: money.months,
     recoveryMinutes: findSlowestRecovery(plan, catalog).minutes,
     blastRadius: countLargestShare(plan) / plan.scenario.clusters,
     regionBlastRadius: countLargestRegionShare(plan) / plan.scenario.clusters,
@@ -144,8 +154,10 @@ function assessForecast(forecast: GrowthForecast): DesignAssessment {
 }
 
 /** Returns the reserve that a plan really has. A single management cluster has none, whatever the scenario asks for. */
-export const getKeptReserve = ({management, scenario}: Plan): FailoverReserve =>
-  management.clusters > (management.environments?.length ?? 1) ? resolveFailoverReserve(scenario) : "none";
+export function getKeptReserve({management, scenario}: Plan): FailoverReserve {
+  if (includesStandby(management)) return "standby";
+  return management.clusters > (management.environments?.length ?? 1) ? resolveFailoverReserve(scenario) : "none";
+}
 
 function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog) {
   const {management, scenario} = plan;
@@ -153,6 +165,8 @@ function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog)
   const reserve = getKeptReserve(plan);
   const finalCount = last.plan.management.clusters;
   const hasLayoutName = management.clusters > 1 || management.layout === "sharded";
+  const hubProvider = usesHybridHub(scenario) && getProviderMetadata(getRegionProvider(GLOBAL_REGION, scenario));
+  const hub = hubProvider && text("hub", {provider: hubProvider.name});
 
   const details = [
     reserve !== "none" && text(reserve),
@@ -164,7 +178,7 @@ function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog)
   ];
   return {
     name: text("name", {
-      layout: hasLayoutName && getLayoutNameAndDescription(plan, catalog).name,
+      layout: hub || (hasLayoutName && getLayoutNameAndDescription(plan, catalog).name),
       count: management.clusters
     }),
     details: upperFirst(details.filter(Boolean).join(", "))

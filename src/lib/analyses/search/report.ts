@@ -7,6 +7,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {countClustersWithinBudget} from "./budget.js";
+import {type DesignOffer, offerCheaperDesign, offerLargerStart} from "./offers.js";
 import {findWaysToSave, type WaysToSave} from "./savings.js";
 import {
   type DesignSearchResult,
@@ -21,6 +22,10 @@ import {runPart, runSteps, type Steps} from "./steps.js";
 export interface DesignReport extends DesignSearchResult, WaysToSave {
   /** The finding in one line, such as "4 management clusters meet your requirements for $31,000 more". */
   readonly headline: string;
+  /** The recommended design, or `null` unless the current plan costs over 5% more. */
+  readonly cheaperDesign: DesignOffer | null;
+  /** The offer to avoid a scale-out within the first purchase period, or `null` if there is none. */
+  readonly largerStart: DesignOffer | null;
   /** The number of workload clusters that the budget covers with the current settings, or `null` without a budget. */
   readonly clustersWithinBudget: number | null;
 }
@@ -56,6 +61,8 @@ export function* buildDesignReportInSteps(
     headline: formatHeadline(search, waysToSave, catalog),
     ...search,
     ...waysToSave,
+    cheaperDesign: offerCheaperDesign(search, catalog),
+    largerStart: offerLargerStart(input, catalog, today),
     clustersWithinBudget: countClustersWithinBudget(completeScenario(input, catalog), catalog) ?? null
   };
 }
@@ -75,7 +82,7 @@ function formatHeadline(search: DesignSearchResult, {withinBudget}: WaysToSave, 
     if (designs.every(({fault}) => fault)) return text("unusable");
     return text(designs.some(({meetsRequirements}) => meetsRequirements) ? "drawbacks" : "none");
   }
-  if (recommended === current) return text("current");
+  if (recommended === current) return text(current.isLowestCost ? "current" : "recommended");
 
   const change = Math.round(recommended.tco) - Math.round(current.tco);
   const params = {

@@ -4,6 +4,7 @@
 import {greatest, max, pairs, range, sort, sum} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
+import {usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
@@ -114,6 +115,7 @@ function identifyDesign(planned: Plan): string {
   return [
     counts.join("/"),
     addsHardware && management.layout,
+    usesHybridHub(scenario) && scenario.regions[0]?.name,
     getKeptReserve(planned),
     scenario.managementTopology,
     scenario.serverSize

@@ -131,12 +131,16 @@ export function* searchDesignsInSteps(
   const otherSeries = skipsTradeOffs
     ? []
     : listPlacements(reserves.includes("none") ? ["spread", "standby"] : ["none"], fleet);
-  const others = otherSeries.flatMap((series) => series.slice(0, 2)).map((changes) => ({...best.changes, ...changes}));
+  const others = otherSeries
+    .flatMap((series) => series.slice(0, 2))
+    .filter(({hybridManagement}) => hybridManagement !== "hub")
+    .map((changes) => ({...best.changes, ...changes}));
   const [otherReserve] = rank((yield* runPart(mapInSteps(others, screen), 0.7, 0.75)).filter(isNew), scenario);
 
   const tradeOffs = [
     ...selectNearMisses(candidates, best, forecasts.get(best) ?? best, scenario),
     ...selectMoreResilient(candidates, best),
+    ...selectHubs(candidates, scenario),
     ...(otherReserve && !otherReserve.fault ? [otherReserve] : [])
   ];
   const remaining = [...new Set(tradeOffs)].filter((candidate) => !forecasts.has(candidate));
@@ -280,6 +284,16 @@ function selectMoreResilient(candidates: readonly ScreenedCandidate[], best: Scr
     ({recoveryMinutes, blastRadius} = candidate);
   }
   return selected.slice(0, MAX_TRADE_OFFS);
+}
+
+/** Selects the best candidate with one hub in each provider of a hybrid fleet. */
+function selectHubs(candidates: readonly ScreenedCandidate[], scenario: Scenario): ScreenedCandidate[] {
+  const hubs = candidates.filter(({changes, fault}) => changes.hybridManagement === "hub" && !fault);
+  // The topology is a separate trade-off, so each hub is shown with the scenario's own.
+  const comparable = hubs.filter(
+    ({changes}) => changes.managementTopology !== "compact" || scenario.managementTopology === "compact"
+  );
+  return groups(rank(comparable, scenario), ({changes}) => changes.globalRegion).flatMap(([, [first]]) => first ?? []);
 }
 
 /** Ranks the forecast designs, and drops those that do not work or turned out to be the same as an earlier one. */

@@ -1,9 +1,10 @@
 // Defines the designs that the search considers. A candidate is a set of scenario changes, so it keeps everything else
 // that the user chose, such as node pools and VM sizes.
 
-import {bisector, cross, greatest, range, sort} from "d3-array";
+import {bisector, cross, greatest, groups, range, sort} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {getRegionProvider, isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {createSizingContext} from "../../model/base/context.js";
 import {type FailoverReserve, requiresFailover, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
@@ -42,6 +43,7 @@ export function listRequiredReserves(scenario: Scenario): FailoverReserve[] {
 export function listPlacements(reserves: readonly FailoverReserve[], fleet: SampledFleet): CandidateSeries[] {
   const {scenario} = fleet;
   const layouts = scenario.regions.length > 1 ? (["auto", "regional", "multi"] as const) : (["auto"] as const);
+  const perProvider: ScenarioInput = isHybridFleet(scenario) ? {hybridManagement: "per-provider"} : {};
 
   return reserves.flatMap((reserve) => {
     const isImplied = resolveFailoverReserve({...scenario, failoverReserve: "auto"}) === reserve;
@@ -52,12 +54,29 @@ export function listPlacements(reserves: readonly FailoverReserve[], fleet: Samp
     // Within one region, a standby needs the same hardware as a spread reserve, and has a larger blast radius.
     const useful =
       reserve === "standby" ? layouts.filter((layout) => layouts.length > 1 && layout !== "multi") : layouts;
-    const policies = cross(useful, listThresholds(fleet), (layout, scaleOutAt): ScenarioInput => {
-      return {...automaticPlacement, layout, scaleOutAt, failoverReserve};
+    const arrangements = [
+      ...useful.map((layout): ScenarioInput => ({layout, ...perProvider})),
+      ...(reserve === "standby" ? [] : listHubs(scenario))
+    ];
+    const policies = cross(arrangements, listThresholds(fleet), (arrangement, scaleOutAt): ScenarioInput => {
+      return {...automaticPlacement, ...arrangement, scaleOutAt, failoverReserve};
     });
-    const sharded = reserve === "none" ? [[{...automaticPlacement, layout: "sharded", failoverReserve} as const]] : [];
+    const sharded =
+      reserve === "none"
+        ? [[{...automaticPlacement, ...perProvider, layout: "sharded", failoverReserve} as const]]
+        : [];
     return [...policies.map((policy) => listStartingCounts(policy, fleet)), ...sharded];
   });
+}
+
+/** Lists the settings for one hub in each provider of a hybrid fleet. A hub runs in its provider's first region. */
+export function listHubs(scenario: Scenario): ScenarioInput[] {
+  if (!isHybridFleet(scenario) || !scenario.remoteManagement) return [];
+
+  return groups(scenario.regions, ({name}) => getRegionProvider(name, scenario)).map(([, [region]], index) => ({
+    hybridManagement: "hub",
+    ...(index > 0 && region && {globalRegion: region.name})
+  }));
 }
 
 /** Lists the scale-out thresholds that keep a restore within the RTO, with and without rebuilding a cluster first. */

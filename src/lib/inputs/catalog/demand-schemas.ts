@@ -165,9 +165,6 @@ export const addonOperatorApiLoadSchema = createRowSchemaWithCitation({
 
 /**
  * A table row for the largest number of objects of one resource type that a published test ran in a single cluster.
- *
- * If `whole` is true, the count was tested on a complete management cluster or is vendor-supported, and a plan may use
- * all of it. If `whole` is false, only an API server was tested, and a plan keeps a safety margin below the count.
  */
 export const maxTestedObjectCountSchema = createRowSchemaWithCitation({
   id: enumCellSchema(["machine", ...addOnOperatorIds]),
@@ -177,7 +174,6 @@ export const maxTestedObjectCountSchema = createRowSchemaWithCitation({
   objects: integerCellSchema,
   by: textCellSchema,
   sentence: textCellSchema,
-  whole: yesNoCellSchema,
   date: dateCellSchema,
   reviewBy: dateCellSchema,
   why: textCellSchema

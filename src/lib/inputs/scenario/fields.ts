@@ -200,7 +200,7 @@ export const scenarioFields = {
   )`
     Method used to size the hardware. "Calculated" sizes for the expected load, based on benchmarks and published formulas. "NKP guide" uses the sizes in the unofficial NKP scaling guide. "Larger of the two" takes the higher result for each BOM line item.`,
   headroomPercent: defineField("Layout and sizing", "Headroom", defineDecimalConstraints(0, 90, "%"), 20)`
-    Percentage of node capacity, and of each scaling limit, kept in reserve for growth and failures.`,
+    Percentage of node capacity, and of each scaling limit, kept in reserve for growth and failures. It is not subtracted from a largest tested size or a vendor's supported maximum.`,
   platform: defineField(
     "Fleet",
     "Platform",

@@ -13,7 +13,12 @@ import type {Catalog} from "../catalog/tables.js";
 import type {EarlierReleaseResults} from "./earlier-release.js";
 import {type FieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
-import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION, getLegacyDefaults} from "./legacy-defaults.js";
+import {
+  applyLegacyDefaults,
+  CURRENT_DEFAULTS_VERSION,
+  getLegacyDefaults,
+  omitRedefinedDefaults
+} from "./legacy-defaults.js";
 import {
   applyVersion3DefaultsAndOfferVersion2,
   attachAlternativeInterpretations,
@@ -48,7 +53,10 @@ export function parseScenarioFile(text: string, catalog?: Catalog): ScenarioWith
   if (schema === planSchemaId || schema === firstPlanId) {
     // Plan files up to release 0.4.0 record no version.
     const isEarlier = typeof version !== "number" || version < CURRENT_DEFAULTS_VERSION;
-    return {input: extractPlanScenario(rest, catalog), ...(isEarlier && {earlierRelease: extractPlanResults(rest)})};
+    return {
+      input: extractPlanScenario(rest, typeof version === "number" ? version : 0, catalog),
+      ...(isEarlier && {earlierRelease: extractPlanResults(rest)})
+    };
   }
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
@@ -73,12 +81,19 @@ function checkVersion(version: unknown): number {
  * Extracts the scenario from a plan file, resetting the values that Headroom calculated to "auto". A plan file lists
  * every field that existed when it was written, so a missing field gets its legacy default.
  */
-function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
+function extractPlanScenario(
+  {scenario, auto}: Readonly<Record<string, unknown>>,
+  version: number,
+  catalog?: Catalog
+): ScenarioInput {
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
 
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
   const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)}, catalog);
-  const withDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
+  const withDefaults = applyLegacyDefaults(
+    version <= 11 ? omitRedefinedDefaults(planned) : planned,
+    planned.platform ? 3 : 1
+  );
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
 }
 

@@ -43,7 +43,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
   {}, // 10, release 0.4.0: see getVersion10FleetSize()
-  {} // 11
+  {failoverReserve: "spread", minManagementClusters: 1} // 11
 ];
 
 /**
@@ -118,6 +118,30 @@ function reliesOnRegionCount({layout, regions = [], managementTopology}: Scenari
   return layout === "multi" && regions.length > 1 && managementTopology === undefined;
 }
 
+/** Returns whether an automatic failover reserve could now be a standby. Up to version 11, it was always spread. */
+function mayGetStandby({survive, regions = [], regionClusters = {}}: ScenarioInput): boolean {
+  return survive === "management-cluster" && Math.max(regions.length, Object.keys(regionClusters).length) > 1;
+}
+
+/** Returns whether server prices could now raise the management cluster count. Up to version 11, it was the fewest. */
+function mayGetSeveralHubs(input: ScenarioInput): boolean {
+  const {basis = "demand", layout, managementClusters = "auto", pools = []} = input;
+  const isAutomatic = managementClusters === "auto" && layout !== "single" && layout !== "sharded" && !pools.length;
+  return isAutomatic && basis === "demand" && usesNewOnPremServers(input);
+}
+
+/**
+ * Removes the settings whose default value meant something else up to version 11. A plan file lists them, so they would
+ * not get their legacy defaults.
+ */
+export function omitRedefinedDefaults({failoverReserve, minManagementClusters, ...rest}: ScenarioInput): ScenarioInput {
+  return {
+    ...rest,
+    ...(failoverReserve && failoverReserve !== "auto" && {failoverReserve}),
+    ...(typeof minManagementClusters === "number" && {minManagementClusters})
+  };
+}
+
 /** Fills in omitted fields with an earlier version's defaults, where those defaults affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
   const retired = getLegacyDefaults(version);
@@ -131,6 +155,8 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     matchRegionCount,
     vmManagerScope,
     vmSizes,
+    failoverReserve,
+    minManagementClusters,
     ...defaults
   } = retired;
 
@@ -150,6 +176,8 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const count = matchRegionCount && reliesOnRegionCount(input) && {matchRegionCount};
   const {vmManager} = getProviderMetadata(input.provider ?? scenarioFields.provider.default);
   const scope = vmManagerScope && vmManager && {vmManagerScope};
+  const reserve = failoverReserve && mayGetStandby(input) && {failoverReserve};
+  const minimum = minManagementClusters && mayGetSeveralHubs({...defaults, ...input}) && {minManagementClusters};
   const merged = {
     ...defaults,
     ...retention,
@@ -160,6 +188,8 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...controlPlane,
     ...count,
     ...scope,
+    ...reserve,
+    ...minimum,
     ...fleetSize,
     ...input,
     ...prices,

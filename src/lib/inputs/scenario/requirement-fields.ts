@@ -48,7 +48,7 @@ export const growthPolicyFields = {
     defineIntegerConstraints(1, 200, "clusters"),
     "none"
   )`
-    Number of management clusters to start with, including any standby. More are added when the fleet needs them.`,
+    Number of management clusters to start with, including any standby. More are added when the fleet needs them. Without a minimum, the plan starts with the fewest, unless several smaller ones fit on cheaper servers.`,
   scaleOutAt: defineField(
     "Layout and sizing",
     "Scale-out threshold",
@@ -67,5 +67,5 @@ export const growthPolicyFields = {
     }),
     "auto"
   )`
-    Where to keep the capacity that takes over from a failed management cluster. Auto spreads it if the plan must survive the loss of a management cluster or a region. A standby serves all regions, so the reserve is spread instead if the plan must survive a region or keep management within a region.`
+    Where to keep the capacity that takes over from a failed management cluster. If the plan must survive the loss of a management cluster or a region, Auto spreads it, unless a standby needs fewer management clusters. A standby serves all regions, so the reserve is spread instead if the plan must survive a region or keep management within a region.`
 };

@@ -108,6 +108,8 @@ export interface ClusterContext extends FormulaContext<ClusterSettingKey> {
 export interface SizingContext extends ClusterContext {
   readonly scenario: Scenario;
   readonly input: (key: FieldKey) => ModelValue;
+  /** Whether Headroom set the minimum management cluster count, so that cheaper servers can be used. */
+  readonly splitsForServers?: boolean;
 }
 
 /** Returns the accessors for constants, rules and limits. */

@@ -26,12 +26,16 @@ export interface SubfleetDesign {
   readonly layout: ManagementClusterLayoutId;
   /** The management clusters, in the order of the scenario's regions. */
   readonly clusters: readonly ManagementClusterDesign[];
+  /** Whether one of the management clusters is a standby. */
+  readonly hasStandby?: boolean;
 }
 
 export interface TraceableDesign {
   readonly subfleets: readonly SubfleetDesign[];
   /** The management cluster that is upgraded first. It manages none of the fleet. */
   readonly canary?: ManagementClusterDesign;
+  /** The starting count of management clusters, if it exceeds the fewest so that cheaper servers can be used. */
+  readonly hubCount?: number;
   /** The services that all management clusters share, such as Thanos, its bucket and any priced vCenters. */
   readonly globalTier: readonly (TraceableBomLine & NodePool)[];
   /** The VMs that the on-premises pools run on. The list is empty in a cloud and without a price book. */
@@ -43,7 +47,7 @@ export interface TraceableDesign {
 export type Design = ModelValuesAsNumbers<TraceableDesign>;
 
 /** The layout of a subfleet and the region of each management cluster. */
-export interface SubfleetPlacement extends Pick<SubfleetDesign, "name" | "layout"> {
+export interface SubfleetPlacement extends Pick<SubfleetDesign, "name" | "layout" | "hasStandby"> {
   readonly clusters: readonly {readonly region: string}[];
 }
 
@@ -64,6 +68,8 @@ export interface DesignConstraints {
   readonly bucket?: BucketContents | undefined;
   /** The management clusters to plan for, even if the fleet needs more. */
   readonly placement?: readonly SubfleetPlacement[] | undefined;
+  /** The fewest management clusters to plan for. By default, it is that of `deployed`, or else the prices decide. */
+  readonly hubCount?: number | undefined;
   /** The hosts to evaluate the VMs against. By default, they are the fewest that carry them. Prices do not change. */
   readonly hosts?: readonly RegionHosts[] | undefined;
   /** The ID of the server model to buy. */

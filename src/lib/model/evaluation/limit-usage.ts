@@ -199,13 +199,10 @@ function checkPrometheusSeries({demand, context}: CapacityLimitCheckInput): Capa
 
 function checkNamespaces({demand, isSharded, shards, context}: CapacityLimitCheckInput): CapacityLimitUsage {
   const count = isSharded ? shards : demand.clusters;
-  return createCapacityLimitUsage(
-    "namespaces",
-    createExactLowLikelyHigh(count),
-    context.limit("namespaces"),
-    "namespaces",
-    context
-  );
+  const tested = context.limit("namespaces");
+  return createCapacityLimitUsage("namespaces", createExactLowLikelyHigh(count), tested, "namespaces", context, {
+    usable: tested
+  });
 }
 
 const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");

@@ -158,8 +158,9 @@ const findLargestBenchmark = (kind: string, {catalog}: ClusterContext) =>
   catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);
 
 /**
- * Compares an object count with the largest count that a benchmark has run successfully. Returns `undefined` if the
- * catalog has no benchmark for `kind`, such as "machine" or "argo-cd".
+ * Compares an object count with the largest count that a benchmark has run successfully. A tested size is not a
+ * resource, so no headroom is subtracted. Returns `undefined` if the catalog has no benchmark for `kind`, such as
+ * "machine" or "argo-cd".
  */
 export function checkObjectCountAgainstBenchmarkMax(
   kind: string,
@@ -170,7 +171,7 @@ export function checkObjectCountAgainstBenchmarkMax(
   const row = findLargestBenchmark(kind, context);
   if (!row) return undefined;
   const capacity = createValueCitingTableCell(LARGEST_RUNS_FILE, row, "objects");
-  const details = {of: subject, source: row.source, attribution: row, usable: row.whole ? capacity : undefined};
+  const details = {of: subject, source: row.source, attribution: row, usable: capacity};
   return createCapacityLimitUsage(
     "objects-per-type",
     createExactLowLikelyHigh(objects),
@@ -242,13 +243,11 @@ export function checkTotalCustomResourceSizeLimit({demand, context}: CapacityLim
 
 /** Compares the total number of custom resources, from all operators, with its limit. */
 export function checkTotalCustomResourceCountLimit({demand, context}: CapacityLimitCheckInput): CapacityLimitUsage {
-  return createCapacityLimitUsage(
-    "custom-resources",
-    demand.customResources,
-    context.limit("custom-resources"),
-    "objects",
-    context
-  );
+  const id = "custom-resources";
+  const largestReported = context.limit(id);
+  return createCapacityLimitUsage(id, demand.customResources, largestReported, "objects", context, {
+    usable: largestReported
+  });
 }
 
 /**
@@ -269,9 +268,11 @@ function checkClosestType(
 ): CapacityLimitUsage | undefined {
   const {scenario, catalog, limit} = context;
   const run = shards === undefined ? findLargestBenchmark("machine", context) : undefined;
+  // The recommendations keep headroom and the benchmark does not, so types are compared by their usable capacity.
+  const usableShare = 1 - scenario.headroomPercent / 100;
   const maximums = {
-    count: getCapacityLimitRow(id, catalog).value,
-    megabytes: getCapacityLimitRow(byBytes, catalog).value,
+    count: usableShare * getCapacityLimitRow(id, catalog).value,
+    megabytes: usableShare * getCapacityLimitRow(byBytes, catalog).value,
     ...(run && {maxMachines: context.ignoresMachineBenchmark ? Number.MAX_SAFE_INTEGER : run.objects})
   };
 

@@ -142,9 +142,11 @@ function takeLargest(loads: readonly ClusterAndMachineCounts[], where: string): 
   return {clusters: largest("Workload clusters", "clusters"), machines: largest("Machines", "machines")};
 }
 
+const bucketReaders: readonly TraceableBomLine["role"][] = ["thanos-store", "thanos-compactor"];
+
 /**
  * Returns a copy of the global tier's VMs in a second region, if the plan must survive the loss of a region. The metrics
- * bucket is not copied, so the standby starts without history.
+ * bucket is not copied, so the standby starts without history and has no use for the services that read the bucket.
  */
 export function buildGlobalTierStandby(
   lines: readonly TraceableBomLine[],
@@ -157,7 +159,7 @@ export function buildGlobalTierStandby(
   if (!second) return [];
 
   return lines
-    .filter(({region, objectTB}) => region === GLOBAL_REGION && !objectTB)
+    .filter(({region, role, objectTB}) => region === GLOBAL_REGION && !objectTB && !bucketReaders.includes(role))
     .map((line) => ({
       ...line,
       id: `${line.id}-standby`,

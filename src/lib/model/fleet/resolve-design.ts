@@ -20,6 +20,7 @@ import type {Design, DesignConstraints, TraceableDesign} from "../design/design.
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
 import {clusterPoolRoles} from "../nodes/cluster-choices.js";
 import {buildGlobalPool} from "../nodes/global-pools.js";
+import {includesStandby} from "../placement/placement.js";
 import {carryOverBucket, carryOverGlobalTier, isSmaller} from "./carry-over.js";
 import {buildGlobalTierStandby} from "./failover-reserve.js";
 import {findInstalledDesign} from "./owned-pools.js";
@@ -122,9 +123,10 @@ function separateDesignFromDemand(
     {
       subfleets: () => {
         let numbered = 0;
-        return subfleets.map(({name, management: {layout}, sized}) => ({
+        return subfleets.map(({name, management, sized}) => ({
           name,
-          layout,
+          layout: management.layout,
+          ...(includesStandby(management) && {hasStandby: true}),
           clusters: sized.map((cluster) => toClusterDesign(`mc${++numbered}`, cluster))
         }));
       },

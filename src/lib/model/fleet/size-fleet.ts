@@ -99,8 +99,8 @@ export interface UnpricedPlanWithSizingDetails {
 }
 
 /** Designs and evaluates a fleet without prices, quotas or messages. */
-export function sizeFleet(scenario: Scenario, catalog: Catalog): TraceableUnpricedPlan {
-  const resolved = resolveDesign(scenario, catalog);
+export function sizeFleet(scenario: Scenario, catalog: Catalog, hubCount?: number): TraceableUnpricedPlan {
+  const resolved = resolveDesign(scenario, catalog, {hubCount});
   const {design, demand} = resolved;
   const bill = lazy(() => buildBill(design, demand));
   return summarizeDesign(resolved, evaluate(design, demand), bill).figures;

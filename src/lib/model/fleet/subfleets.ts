@@ -33,10 +33,10 @@ import {carryOverClusters} from "./carry-over.js";
 import {
   type NamedSubfleet,
   type SubfleetSizingResult,
-  sizeWithFewestManagementClusters,
   sizeWithPlacement,
   withScenarioOverrides
 } from "./cluster-count.js";
+import {sizeWithCheaperReserve, withAutomaticStandby} from "./reserve-choice.js";
 
 /** All sized management clusters of a fleet, numbered consecutively across its environments. */
 export interface AllSizedManagementClusters extends Omit<SubfleetSizingResult, "management"> {
@@ -62,9 +62,7 @@ export function sizeAllManagementClusters(
   const definitions = splitIntoSubfleets(context);
   const solved = placement
     ? definitions.map((subfleet) => sizeInPlace(subfleet, placement))
-    : isSplitIntoSubfleets(scenario)
-      ? solveEachSubfleet(definitions, scenario)
-      : definitions.map((subfleet) => sizeWithFewestManagementClusters(subfleet.context));
+    : solveFleet(definitions, scenario, constraints);
   const subfleets = solved.map((subfleet, index) =>
     carryOverClusters({...subfleet, name: definitions[index]?.name ?? ""}, constraints)
   );
@@ -89,6 +87,27 @@ export function sizeAllManagementClusters(
   return {management: {...management, canary: region}, parts, sized, context, subfleets, canary};
 }
 
+/** Finds the number of management clusters of each subfleet, and sizes them. */
+function solveFleet(
+  subfleets: readonly SeparatelySizedSubfleet[],
+  scenario: Scenario,
+  {hubCount, deployed}: DesignConstraints
+): SubfleetSizingResult[] {
+  const splitsForServers = hubCount !== undefined && scenario.minManagementClusters === "none";
+  const minimum = splitsForServers ? {minManagementClusters: hubCount} : {};
+  const solve: SubfleetSolver = ({name, context}, overrides) =>
+    sizeWithCheaperReserve(
+      overrides ? {...withScenarioOverrides(context, overrides), splitsForServers} : context,
+      deployed?.subfleets.find((subfleet) => subfleet.name === name)
+    );
+
+  return isSplitIntoSubfleets(scenario)
+    ? solveEachSubfleet(subfleets, {...scenario, ...minimum}, solve)
+    : subfleets.map((subfleet) => solve(subfleet, splitsForServers ? minimum : undefined));
+}
+
+type SubfleetSolver = (subfleet: SeparatelySizedSubfleet, overrides?: Partial<Scenario>) => SubfleetSizingResult;
+
 /** Sizes the management clusters that a subfleet has in `placement`. If it has none, it gets as many as it needs. */
 function sizeInPlace(
   {name, context}: SeparatelySizedSubfleet,
@@ -97,8 +116,10 @@ function sizeInPlace(
   const placed = placement.find((subfleet) => subfleet.name === name);
   const regions = placed?.clusters.map(({region}) => region) ?? [];
   if (!placed || !context.scenario.regions.some((region) => regions.includes(region.name)))
-    return sizeWithFewestManagementClusters(context);
-  return sizeWithPlacement(keepManagementClustersInPlace(placed.layout, regions, context), context);
+    return sizeWithCheaperReserve(context);
+
+  const kept = placed.hasStandby ? withAutomaticStandby(context) : context;
+  return sizeWithPlacement(keepManagementClustersInPlace(placed.layout, regions, kept), kept);
 }
 
 /** Returns whether a rule requires more management clusters than a subfleet has in `placement`. Limits do not count. */
@@ -121,11 +142,12 @@ export function lacksManagementClusters(
  */
 function solveEachSubfleet(
   subfleets: readonly SeparatelySizedSubfleet[],
-  {managementClusters, minManagementClusters, layout}: Scenario
+  {managementClusters, minManagementClusters, layout}: Scenario,
+  solve: SubfleetSolver
 ): SubfleetSizingResult[] {
   // Start from the count that each subfleet requires. Until the total matches, add a management cluster to the most
   // loaded subfleet, or remove one where that leaves the lowest load.
-  const required = subfleets.map(({context}) => sizeWithFewestManagementClusters(context));
+  const required = subfleets.map((subfleet) => solve(subfleet));
   const fixedCount = managementClusters === "auto" ? minManagementClusters : managementClusters;
   if (fixedCount === "none" || layout === "single" || layout === "sharded") return required;
 
@@ -135,11 +157,7 @@ function solveEachSubfleet(
   if (isMinimum && sum(getCounts(required)) >= fixedCount) return required;
 
   const isTooMany = layout !== "auto" && sum(getCounts(required)) > fixedCount;
-  const counts = getCounts(
-    isTooMany
-      ? subfleets.map(({context}) => sizeWithFewestManagementClusters(withScenarioOverrides(context, {layout: "auto"})))
-      : required
-  );
+  const counts = getCounts(isTooMany ? subfleets.map((subfleet) => solve(subfleet, {layout: "auto"})) : required);
 
   const clustersPerManager = (added: number) =>
     subfleets.map(({context}, index) => context.scenario.clusters / ((counts[index] ?? 1) + added));
@@ -148,19 +166,10 @@ function solveEachSubfleet(
   while (sum(counts) < fixedCount) change(greatestIndex(clustersPerManager(0)), 1);
   while (sum(counts) > Math.max(fixedCount, counts.length)) change(leastIndex(clustersPerManager(-1)), -1);
 
-  return subfleets.map(({context}, index) => {
+  return subfleets.map((subfleet, index) => {
     const managementClusters = counts[index] ?? 1;
-    if (isMinimum)
-      return sizeWithFewestManagementClusters(
-        withScenarioOverrides(context, {minManagementClusters: managementClusters})
-      );
-
-    return sizeWithFewestManagementClusters(
-      withScenarioOverrides(context, {
-        managementClusters,
-        ...(managementClusters === 1 && isTooMany && {layout: "auto"})
-      })
-    );
+    if (isMinimum) return solve(subfleet, {minManagementClusters: managementClusters});
+    return solve(subfleet, {managementClusters, ...(managementClusters === 1 && isTooMany && {layout: "auto"})});
   });
 }
 

@@ -10,7 +10,7 @@ export function requiresFailover({survive}: Pick<Scenario, "survive">): boolean 
   return survive === "management-cluster" || survive === "region";
 }
 
-/** Returns the failover reserve that a scenario's plan keeps. */
+/** Returns the failover reserve that a scenario asks for. Sizing can replace an automatic one with a standby. */
 export function resolveFailoverReserve(scenario: Scenario): FailoverReserve {
   const {failoverReserve, survive, regions} = scenario;
   if (failoverReserve === "auto") return requiresFailover(scenario) ? "spread" : "none";

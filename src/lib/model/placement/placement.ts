@@ -81,6 +81,10 @@ export interface RegionManagementAssignment extends RegionClusterAndMachineCount
   readonly hasStandby?: boolean;
 }
 
+/** Returns whether a placement has a standby management cluster in any environment. */
+export const includesStandby = (placement: Pick<ManagementClusterPlacement, "regions" | "environments">): boolean =>
+  listRegionsAcrossEnvironments(placement).some(({hasStandby}) => hasStandby);
+
 /**
  * Resolves the "auto" layout. The result is "single" unless the NKP scaling guide, the management cluster count or a
  * requirement such as data residency calls for several management clusters.
@@ -289,8 +293,12 @@ function applyGrowthPolicy(minimum: ModelValue, layout: ManagementClusterLayoutI
     raiseTo(
       cite("survive", "Management clusters required for failover", "clusters", countForFailover(layout, scenario))
     );
-  if (minManagementClusters !== "none")
-    raiseTo(cite("minManagementClusters", "Minimum management clusters", "clusters", minManagementClusters));
+  if (minManagementClusters !== "none") {
+    const [field, label] = context.splitsForServers
+      ? (["hosts", "Management clusters whose nodes fit on cheaper servers"] as const)
+      : (["minManagementClusters", "Minimum management clusters"] as const);
+    raiseTo(cite(field, label, "clusters", minManagementClusters));
+  }
 
   return count;
 }

@@ -172,5 +172,5 @@ export function countManageableClusters(planned: Plan): number {
 /** Returns the number of management clusters that a fleet needs once it has outgrown those of a plan. */
 export function countNextManagementClusters(planned: Plan): number {
   const outgrown = scaleScenarioToClusterCount(planned.scenario, countManageableClusters(planned) + 1);
-  return plan(outgrown, getPlanOrigin(planned).catalog).management.clusters;
+  return plan(outgrown, getPlanOrigin(planned).catalog, {hubCount: 1}).management.clusters;
 }

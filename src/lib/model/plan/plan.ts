@@ -31,6 +31,8 @@ import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quot
 import {resolveDesign} from "../fleet/resolve-design.js";
 import type {UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
 import {summarizeDesign} from "../fleet/size-fleet.js";
+import {includesStandby} from "../placement/placement.js";
+import {chooseHubCount} from "./hub-count.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
 export type {Plan, TraceablePlan};
@@ -56,7 +58,10 @@ export function buildTraceablePlan(
   const catalog = applyOverrides(tables, input);
   const scenario = completeScenario(input, catalog);
 
-  const resolved = resolveDesign(scenario, catalog, constraints);
+  const {deployed, placement} = constraints;
+  const hubCount =
+    constraints.hubCount ?? (deployed || placement ? deployed?.hubCount : chooseHubCount(scenario, catalog));
+  const resolved = resolveDesign(scenario, catalog, {...constraints, hubCount});
   const pricing = createPricingContext(scenario, catalog, constraints);
   const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
 
@@ -66,18 +71,15 @@ export function buildTraceablePlan(
       scenario.hosts === "new" ? (constraints.serverModel ?? priced.cost?.().hosts[0]?.server ?? "") : undefined;
     return listHostedLoads(toNumbersFromOneSample(bill()), pricing, serverModel);
   });
-  const design: TraceableDesign = defineLazyProperties(
-    {},
-    {
-      subfleets: () => resolved.design.subfleets,
-      ...("canary" in resolved.design && {canary: () => resolved.design.canary as ManagementClusterDesign}),
-      globalTier: () => resolved.design.globalTier,
-      hosted,
-      hosts: () =>
-        constraints.hosts ??
-        (pricing ? findRequiredHosts(hosted(), pricing, (scenario.hosts === "new" && priced.cost?.().hosts) || []) : [])
-    }
-  );
+  const design: TraceableDesign = defineLazyProperties(hubCount ? {hubCount} : {}, {
+    subfleets: () => resolved.design.subfleets,
+    ...("canary" in resolved.design && {canary: () => resolved.design.canary as ManagementClusterDesign}),
+    globalTier: () => resolved.design.globalTier,
+    hosted,
+    hosts: () =>
+      constraints.hosts ??
+      (pricing ? findRequiredHosts(hosted(), pricing, (scenario.hosts === "new" && priced.cost?.().hosts) || []) : [])
+  });
   const evaluation = evaluate(design, resolved.demand);
 
   const sizing = summarizeDesign(resolved, evaluation, bill);
@@ -135,6 +137,7 @@ export function getPlacement(planned: Pick<TraceablePlan, "evaluation">): Subfle
   return subfleets.map(({name, management, parts}) => ({
     name,
     layout: management.layout,
+    ...(includesStandby(management) && {hasStandby: true}),
     clusters: parts.map(({region}) => ({region}))
   }));
 }

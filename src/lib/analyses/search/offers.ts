@@ -1,0 +1,77 @@
+// Words and prices the two changes of design that Headroom offers next to the plan: a recommended design that is clearly
+// cheaper, and a larger start that avoids moving workload clusters soon afterward.
+
+import {formatUsd, lowerFirst} from "../../common/text/format.js";
+import type {MessageParams} from "../../common/text/message-template.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {formatTcoLabel} from "../../model/cost/cost.js";
+import {formatForecastDate} from "../growth/dates.js";
+import {applyChanges, assessDesign, type DesignAssessment} from "./assess.js";
+import type {DesignSearchResult} from "./search.js";
+
+/** A change of design, priced against the current plan. */
+export interface DesignOffer {
+  /** The change in words, such as "Start with 6 management clusters". */
+  readonly label: string;
+  /** The rest of the sentence that `label` begins, such as "to save $36,000 in 3-year TCO". */
+  readonly effect: string;
+  readonly changes: ScenarioInput;
+  /** The TCO in USD with the change applied. */
+  readonly tco: number;
+  /** The increase in TCO, in USD. It is negative for a saving. */
+  readonly addedUsd: number;
+}
+
+/** A plan is as good as the recommendation unless its TCO is more than this many times as high. */
+export const MAX_TCO_RATIO = 1.05;
+
+/** Offers the recommended design if the current plan costs over 5% more, and otherwise returns `null`. */
+export function offerCheaperDesign({designs}: DesignSearchResult, catalog: Catalog): DesignOffer | null {
+  const current = designs.find(({isCurrent}) => isCurrent);
+  const recommended = designs.find(({isRecommended}) => isRecommended);
+  if (!current || !recommended || recommended.tradeOff || current.tco <= MAX_TCO_RATIO * recommended.tco) return null;
+
+  const params = {name: recommended.name, details: lowerFirst(recommended.details)};
+  return createOffer("cheaper-design", params, recommended.changes, recommended, current, catalog);
+}
+
+/**
+ * Offers to start with the management clusters that the fleet needs within its first purchase period. Returns `null` if
+ * no workload cluster moves in that period, or if a larger start would not prevent it.
+ */
+export function offerLargerStart(input: ScenarioInput, catalog: Catalog, today: string): DesignOffer | null {
+  const current = assessDesign(input, catalog, today);
+  if (!current.earlyScaleOut) return null;
+
+  const {managementClusters: count, movedClusters: moved, date} = current.earlyScaleOut;
+  const changes = {minManagementClusters: count};
+  const larger = assessDesign(applyChanges(input, changes), catalog, today);
+  if (larger.earlyScaleOut || larger.fault) return null;
+
+  return createOffer("larger-start", {count, moved, date: formatForecastDate(date)}, changes, larger, current, catalog);
+}
+
+function createOffer(
+  id: string,
+  params: MessageParams,
+  changes: ScenarioInput,
+  {tco, months}: DesignAssessment,
+  current: DesignAssessment,
+  catalog: Catalog
+): DesignOffer {
+  const addedUsd = Math.round(tco) - Math.round(current.tco);
+  const prices = {
+    more: addedUsd > 0 && formatUsd(addedUsd),
+    less: addedUsd < 0 && formatUsd(-addedUsd),
+    tco: formatTcoLabel(months)
+  };
+  return {
+    label: formatMessage(catalog, `offer/${id}`, params),
+    effect: formatMessage(catalog, `offer-effect/${id}`, {...params, ...prices}),
+    changes,
+    tco,
+    addedUsd
+  };
+}
