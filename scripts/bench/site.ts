@@ -31,7 +31,7 @@ const conditions = {
   headline: `/[0-9]/.test(document.querySelector("h1")?.textContent) && document.querySelector(".key-figures")`,
   current: `document.querySelector(".key-figures")?.textContent.includes("…") === false
     && !document.querySelector("main [aria-busy=true]:not(.savings), observablehq-loading")
-    && document.querySelector("#layouts table") && document.querySelector("#steps svg")`,
+    && document.querySelector("#steps svg")`,
   coarseMap: `/^(Refining|Based on)/.test(document.querySelector(".map-status")?.textContent)`,
   completeMap: `/^Based on/.test(document.querySelector(".map-status")?.textContent)`
 } as const;

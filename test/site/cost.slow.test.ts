@@ -2,7 +2,7 @@ import {csvParse, sum} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {downloadText, expandSections, readHeadline, showAll, visit} from "./browser.js";
-import {waitUntilStable} from "./rendering.js";
+import {revealSection, waitUntilStable} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
 
 const eks =
@@ -89,6 +89,7 @@ describe("the Cost page", () => {
           );
       }
       expect((await readTableAmounts(page, "Cost by year")).Total?.at(-1)).toBe(tco);
+      await revealSection(page, "books");
       expect(await page.locator("#books .selected td").nth(3).textContent().then(String).then(amountIn)).toBe(tco);
     }
   );
@@ -98,6 +99,7 @@ describe("the Cost page", () => {
       "pages/cost?clusters=180&regions=dc1,dc2,eastus&regionProviders=eastus:azure&hybridManagement=hub&provider=vsphere&centraliseMetrics=true&basis=demand&v=12",
       {folded: true}
     );
+    await revealSection(page, "books");
     const use = page.getByRole("button", {name: "Use: One hub on Azure, 3-year"});
     const shown = await page.locator("#books tr", {has: use}).locator("td").nth(3).textContent({timeout: 60_000});
     await use.click();

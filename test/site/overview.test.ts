@@ -6,7 +6,7 @@ import {describe, expect, test} from "vitest";
 import {formatSnapshot, lines} from "../support/cluster-snapshot.js";
 import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
-import {waitForCurrentResults} from "./rendering.js";
+import {revealSection, waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
 
 const amount = (text: string | null) => Number(text?.replace(/[^\d.]/g, ""));
@@ -46,7 +46,7 @@ describe("the Overview page", () => {
 
   test("offers the NKP guide as a sizing method, but not as a layout, on another platform", async () => {
     const {page} = await visit("?clusters=300&platform=rancher");
-    await page.locator(".design-options").waitFor();
+    await revealSection(page, "layouts");
 
     expect(await page.getByText(/guide/).filter({visible: true}).allTextContents()).toEqual(["NKP guide"]);
   });
@@ -84,7 +84,7 @@ describe("the Overview page", () => {
 
   test("shows BOM tier costs and a layout TCO that match the summary at the top", async () => {
     const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
-    await page.locator(".design-options").waitFor();
+    await revealSection(page, "layouts");
     await waitForCurrentResults(page);
     const headings = await page.locator(".bom thead th").allTextContents();
     const column = async (heading: string) => {

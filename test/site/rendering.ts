@@ -45,3 +45,10 @@ export function waitForPaint(page: Page): Promise<void> {
     () => new Promise<void>((painted) => requestAnimationFrame(() => requestAnimationFrame(() => painted())))
   );
 }
+
+/** Scrolls to a section that is calculated only once it is in view, and waits for its table. */
+export async function revealSection(page: Page, id: string): Promise<void> {
+  await waitForCurrentResults(page);
+  await page.locator(`#${id}`).scrollIntoViewIfNeeded();
+  await page.locator(`#${id} table`).first().waitFor({timeout: 90_000});
+}

@@ -162,7 +162,7 @@ function describeTerms(
 ): string {
   const terms = [
     commitment && cloudCommitmentTermLabels[commitment],
-    book === "onprem" && design.hardware,
+    book === "onprem" && (money.servers ? design.hardware : "existing hosts"),
     money.months !== current.money.months && formatTcoLabel(money.months),
     unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
   ];
@@ -179,13 +179,14 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,
-    height: 28 * options.length,
-    marginLeft: Math.min(width / 2, 7 * Math.max(...options.map((option) => getProviderName(option).length)) + 10),
+    height: 32 * options.length,
+    marginLeft: Math.min(0.4 * width, 220),
     marginRight: 80,
     x: {axis: null},
-    y: {label: null, tickSize: 0, domain: options.map(getProviderName), padding: 0.35},
+    y: {axis: null, domain: options.map(getProviderName), padding: 0.35},
     color: {domain: tcoComponentIds, range: tcoComponentIds.map((part) => tcoComponentColors[part])},
     marks: [
+      Plot.axisY({label: null, tickSize: 0, lineWidth: Math.min(0.4 * width, 220) / 13}),
       Plot.barX(segments, {x: "amount", y: "provider", fill: "part", order: [...tcoComponentIds]}),
       Plot.text(options, {
         x: ({money}) => money.tco * currency.rate,
@@ -209,9 +210,9 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
 
 /** Renders the price of the other metrics store with a button that switches to it, or "" if there is none. */
 export function renderMetricsStoreOffer(
-  result: BackgroundCalculationResult<ComponentOffer | undefined> | undefined
+  result: BackgroundCalculationResult<ComponentOffer | undefined>
 ): HTMLElement | string {
-  if (!result?.value) return "";
+  if (!result.value) return "";
 
   const {text, changes} = result.value;
   const destination = changes.managedMetrics ? "in the managed service" : "on the management cluster";

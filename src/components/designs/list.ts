@@ -29,8 +29,7 @@ export function renderDesignList(result: BackgroundCalculationResult<DesignRepor
         el("span", `rank${design.meetsRequirements ? " filled" : ""}`, String(index + 1)),
         el("b", "", name),
         details && el("small", "", details),
-        isRecommended &&
-          el("small", "met", `Recommended: lowest TCO${value.hasRequirements ? " that meets your requirements" : ""}`),
+        isRecommended && el("small", "met", "Recommended"),
         verdict && el("small", "warning", verdict)
       ),
       el("td", "", formatUsdInCurrency(design.tco, currency)),

@@ -12,10 +12,7 @@ import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import {createApplyButton} from "./apply-button.js";
 
-/** Renders a column per option, or a placeholder until the first search ends. */
-export function renderDesignOptions(result: BackgroundCalculationResult<DesignOptions> | undefined): HTMLElement {
-  if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Searching designs…");
-
+export function renderDesignOptions(result: BackgroundCalculationResult<DesignOptions>): HTMLElement {
   const {value, input, plan, currency} = result;
   const {options, notes, months} = value;
   const {clusters, regions} = plan.scenario;

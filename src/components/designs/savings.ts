@@ -38,7 +38,8 @@ export function renderWaysToSave({value, currency, input}: BackgroundCalculation
 
     const verdict = convertDollarAmountsInText(describeDesignVerdict(design), currency);
     const name = formatCount(requested.length, "savings");
-    const change = design.tco < current.tco ? `, ${formatSaving(current.tco - design.tco)}` : "";
+    const change =
+      design.tco < current.tco ? `, ${formatSaving(Math.round(current.tco) - Math.round(design.tco))}` : "";
     combined.replaceChildren(
       createApplyButton(`Apply ${name}`, name, changes, input, "primary"),
       el(

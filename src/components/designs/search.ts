@@ -1,13 +1,12 @@
 // Runs the design search in a Web Worker after each scenario change, and shows its progress.
 
-import type {DesignOptions} from "../../lib/analyses/offers/options.js";
 import type {DesignReport} from "../../lib/analyses/search/report.js";
 import type {SearchOptions} from "../../lib/analyses/search/search.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {el} from "../dom.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "../state/live-plan.js";
-import {cancelDesignSearch, requestDesignOptions, requestDesignReport} from "../workers/worker-queries.js";
+import {cancelDesignSearch, requestDesignReport} from "../workers/worker-queries.js";
 
 /** The latest search result with its plan, or `undefined` until the first search ends. */
 export type SearchResult = BackgroundCalculationResult<DesignReport> | undefined;
@@ -41,21 +40,6 @@ export function watchDesignSearch(
     } finally {
       if (isCurrentScenario(input)) searchProgressBar.classList.add("idle");
     }
-  });
-}
-
-/**
- * Yields the three options after each scenario change. Use it together with `watchDesignSearch()`, which cancels an
- * outdated request.
- *
- * @param requestFirst requests the page's more urgent results
- */
-export function watchDesignOptions(
-  requestFirst?: (input: ScenarioInput) => Promise<unknown>
-): AsyncGenerator<BackgroundCalculationResult<DesignOptions> | undefined | Promise<never>> {
-  return recomputeOnScenarioChange(async (input) => {
-    await requestFirst?.(input);
-    return isCurrentScenario(input) ? requestDesignOptions(input) : new Promise<never>(() => {});
   });
 }
 

@@ -122,7 +122,8 @@ function cellContent(
 
   const format = isMoney ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
   const baseline = Number(values[designOptions?.selected ?? 0]);
-  const change = formatDeltaWithPercent(value - baseline, baseline, format);
+  const difference = isMoney ? Math.round(value) - Math.round(baseline) : value - baseline;
+  const change = formatDeltaWithPercent(difference, baseline, format);
   return [
     path && value ? renderExplainableNumber(value, path, format) : format(value),
     change && [

@@ -139,6 +139,10 @@ export async function requestP90TcoUsd(input: ScenarioInput): Promise<PlannerQue
   return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today, money}, uncertainty);
 }
 
+/** Resolves once the results on the Overview's first screen have arrived, so that slower work can wait for them. */
+export const requestOverviewFirstScreen = (input: ScenarioInput): Promise<unknown> =>
+  Promise.all([requestP90TcoUsd(input), requestOverviewPageDetails(input)]);
+
 /** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
 export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
   sendWebWorkerQuery(simulator, "outcome", input, {type: "outcome", outcome: "month"}, readUncertaintyParameters());

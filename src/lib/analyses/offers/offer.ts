@@ -6,9 +6,7 @@ import {formatUsdDelta} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
-import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
-import {resolveForecastInputs} from "../growth/fleet.js";
 import {applyChanges, assessDesign, type DesignAssessment} from "../search/assess.js";
 
 /** A change of settings, with its cost compared with the scenario that it applies to. */
@@ -35,7 +33,6 @@ export interface Offer {
 export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog: Catalog, today: string): Offer {
   const current = assessDesign(input, catalog, today);
   const design = assessDesign(applyChanges(input, changes), catalog, today);
-  const {horizon} = resolveForecastInputs(completeScenario(input, catalog), today).settings;
 
   // Pages round each figure, so the difference between the rounded figures is the one that a user can check.
   const formatChange = (key: "upfront" | "monthly" | "tco") => {
@@ -46,7 +43,7 @@ export function priceOffer(input: ScenarioInput, changes: ScenarioInput, catalog
     upfront: formatChange("upfront"),
     monthly: formatChange("monthly")
   });
-  const tco = formatMessage(catalog, "offer/tco", {change: formatChange("tco"), label: formatTcoLabel(horizon)});
+  const tco = formatMessage(catalog, "offer/tco", {change: formatChange("tco"), label: formatTcoLabel(design.months)});
   const price = payments || tco || formatMessage(catalog, "offer/free");
 
   return {

@@ -28,7 +28,7 @@ export interface Saving {
   readonly changes: ScenarioInput;
   /** The TCO in USD with only this change applied. */
   readonly tco: number;
-  /** The reduction in TCO, in USD. */
+  /** The reduction in TCO, in whole USD. */
   readonly savingUsd: number;
 }
 
@@ -90,7 +90,8 @@ export function* findWaysToSave(
     const upfront = changed.upfront > current.upfront && formatUsd(changed.upfront - current.upfront);
     const label = formatMessage(catalog, `saving/${id}`, params);
     const tradeOff = upperFirst(formatMessage(catalog, `saving-trade-off/${tradeOffId}`, {...params, upfront}));
-    return [{id, label, tradeOff, changes, tco: changed.tco, savingUsd: current.tco - changed.tco}];
+    const savingUsd = Math.round(current.tco) - Math.round(changed.tco);
+    return [{id, label, tradeOff, changes, tco: changed.tco, savingUsd}];
   };
 
   const priceIfPromising = (option: SavingOption) => (mayCostLess(option.changes, fleet) ? toSaving(option) : []);

@@ -3,6 +3,7 @@
 // See docs/designs.md.
 
 import {groups, least, min, sort, sum} from "d3-array";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {FieldKey, Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
@@ -146,7 +147,7 @@ export function* searchDesignsInSteps(
   const remaining = [...new Set(tradeOffs)].filter((candidate) => !forecasts.has(candidate));
   yield* runPart(mapInSteps(skipsTradeOffs ? [] : remaining, forecast), 0.75, 1);
 
-  const designs = rankForecasts(forecasts, current, input, scenario);
+  const designs = rankForecasts(forecasts, current, input, scenario, catalog);
   const last = fleet.samples.at(-1) ?? fleet.samples[0];
   return {
     designs,
@@ -301,14 +302,21 @@ function rankForecasts(
   forecasts: ReadonlyMap<ScreenedCandidate, DesignAssessment>,
   current: ScreenedCandidate,
   input: ScenarioInput,
-  scenario: Scenario
+  scenario: Scenario,
+  catalog: Catalog
 ): RankedDesign[] {
   const distinct = groups(forecasts, ([, {name, tco, failoverReserve, misses, tradeOff}]) =>
     [name, tco, failoverReserve, misses.length, tradeOff].join()
   ).flatMap(([, [first]]) => (first && (first[0] === current || !first[1].fault) ? [first] : []));
 
-  const ranked = distinct.sort(([, a], [, b]) => compareDesigns(a, b, scenario));
-  const lowestCost = least(ranked.map(([, assessment]) => assessment).filter(qualifies), ({tco}) => Math.round(tco));
+  // The current design wins a tie, so that a negligible saving never replaces it.
+  const tieFactor = 1 - getModelParameterRow(catalog, "costs-alike").value / 100;
+  const favorCurrent = (design: DesignAssessment) =>
+    design === forecasts.get(current) ? {...design, tco: design.tco * tieFactor} : design;
+
+  const ranked = distinct.sort(([, a], [, b]) => compareDesigns(favorCurrent(a), favorCurrent(b), scenario));
+  const qualifying = ranked.map(([, assessment]) => assessment).filter(qualifies);
+  const lowestCost = least(qualifying, (design) => Math.round(favorCurrent(design).tco));
   return ranked.map(([candidate, assessment], index) => ({
     ...assessment,
     changes: omitUnchanged(candidate.changes, scenario),

@@ -38,7 +38,7 @@ describe("findDesignOptions", () => {
 
   test("keeps the user's requirements, and shows the plan that misses them beside the options", () => {
     const {options} = findDesignOptions({...eks, maxBlastRadius: 25, horizon: 6}, aws, today);
-    expect(options.map(({design}) => design.blastRadius <= 0.25)).toEqual([true, true, true, false]);
+    for (const {roles, design} of options) expect(design.blastRadius <= 0.25).toBe(roles.length > 0);
     expect(options.at(-1)).toMatchObject({label: "This plan", isCurrent: true, changes: {}});
   });
 
