@@ -31,7 +31,8 @@ function meetsLimitsAndRequirements(planned: Plan): boolean {
 
 /** Lists lower management cluster counts that would be enough. */
 export function findSufficientLowerCounts(fleet: Fleet): string[] {
-  const count = planFleet(fleet).management.clusters;
+  // Without a minimum, the plan can add management clusters to use cheaper servers.
+  const count = planFleet({...fleet, minManagementClusters: 1}).management.clusters;
   return range(Math.max(1, count - 4), Math.min(count, 201))
     .filter((managementClusters) => meetsLimitsAndRequirements(planFleet({...fleet, managementClusters})))
     .map((lower) => `${lower} instead of ${count}`);

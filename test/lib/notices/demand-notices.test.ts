@@ -82,9 +82,9 @@ describe("plan() messages about capacity limits", () => {
     );
   });
 
-  // The 17,000 machines exceed 80% of the 20,000 benchmarked, but are far below every other limit.
+  // The 21,000 machines exceed the 20,000 benchmarked, but are far below every other limit.
   test("show the cost of a management cluster added only to stay within benchmarked sizes", () => {
-    const fleet = {clusters: 400, machines: 17_000, provider: "aws", priceBook: "aws"} as const;
+    const fleet = {clusters: 400, machines: 21_000, provider: "aws", priceBook: "aws"} as const;
     const findMessages = (planned: Plan) =>
       listNotices(planned).flatMap(({code, message}) => (code === "not-measured-further" ? message : []));
     const twoClusters = plan(fleet, aws);

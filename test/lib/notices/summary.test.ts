@@ -9,7 +9,7 @@ import {
 } from "../../../src/lib/notices/summary.js";
 import {catalog} from "../../support/library.js";
 
-// With 20% headroom, a management cluster holds 16,000 Machines, so XL's 45,000 require three.
+// A management cluster holds 20,000 Machines, so XL's 45,000 require three.
 describe("the plan's headline", () => {
   test.each<[ScenarioInput, string]>([
     [{clusters: 1}, "1 cluster needs 1 management cluster"],
@@ -44,8 +44,8 @@ describe("limiting factor summary", () => {
   });
 
   test("names the deciding capacity limit if there are fewer management clusters than regions", () => {
-    // 18,000 Machines exceed one management cluster, and fit two.
-    const planned = plan({clusters: 900, regions: xl.regions ?? []}, catalog);
+    // 22,000 Machines exceed one management cluster, and fit two.
+    const planned = plan({clusters: 1_100, regions: xl.regions ?? []}, catalog);
     expect(planned.management.clusters).toBe(2);
     expect(describeClusterCountReason(planned, catalog)).toContain("Machine");
   });

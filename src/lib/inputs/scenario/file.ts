@@ -90,10 +90,8 @@ function extractPlanScenario(
 
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
   const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)}, catalog);
-  const withDefaults = applyLegacyDefaults(
-    version <= 11 ? omitRedefinedDefaults(planned) : planned,
-    planned.platform ? 3 : 1
-  );
+  const stated = version <= 11 ? omitRedefinedDefaults(planned) : planned;
+  const withDefaults = {...planned, ...applyLegacyDefaults(stated, planned.platform ? 3 : 1)};
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
 }
 

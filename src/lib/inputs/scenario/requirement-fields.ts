@@ -67,5 +67,5 @@ export const growthPolicyFields = {
     }),
     "auto"
   )`
-    Where to keep the capacity that takes over from a failed management cluster. If the plan must survive the loss of a management cluster or a region, Auto spreads it, unless a standby needs fewer management clusters. A standby serves all regions, so the reserve is spread instead if the plan must survive a region or keep management within a region.`
+    Where to keep the capacity that takes over from a failed management cluster. If the plan must survive the loss of a management cluster or a region, Auto spreads it, unless a standby needs fewer or smaller management clusters. A standby serves all regions, so the reserve is spread instead if the plan must survive a region or keep management within a region.`
 };

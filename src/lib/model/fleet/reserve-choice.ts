@@ -1,6 +1,8 @@
 // Chooses between a spread failover reserve and a standby, if the scenario leaves that to Headroom.
 // See docs/contributing/fleet-sizing.md.
 
+import {sumValues} from "../../common/engine/common-formulas.js";
+import {branchOnModelValues, type ModelValue} from "../../common/engine/value.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
 import {matchClusters, type SubfleetDesign} from "../design/design.js";
@@ -20,20 +22,22 @@ function allowsAutomaticStandby(scenario: Scenario): boolean {
 export const withAutomaticStandby = (context: SizingContext): SizingContext =>
   allowsAutomaticStandby(context.scenario) ? withScenarioOverrides(context, {failoverReserve: "standby"}) : context;
 
+/** Shares are rounded to whole machines, so reserves that differ by less than this fraction are the same. */
+const ROUNDING_MARGIN = 0.01;
+
 /**
- * Sizes a subfleet with the cheaper reserve. A spread reserve can take an extra management cluster in every region,
- * while one standby serves them all. The standby is chosen if it needs fewer and still manages every region locally.
+ * Sizes a subfleet with the cheaper reserve. A spread reserve can take spare capacity in every region, while one standby
+ * serves them all. The standby is chosen if it manages every region locally, and needs fewer management clusters or as
+ * many smaller ones.
  *
  * @param deployed the running management clusters, none of which is given up to change the reserve
  */
 export function sizeWithCheaperReserve(context: SizingContext, deployed?: SubfleetDesign): SubfleetSizingResult {
   const spread = sizeWithFewestManagementClusters(context);
   const {regions} = context.scenario;
-  if (regions.length < 2 || !allowsAutomaticStandby(context.scenario)) return spread;
-
-  // A standby takes one management cluster more than there are regions, so it cannot beat a smaller count.
-  const maxCount = deployed?.hasStandby ? spread.parts.length : spread.parts.length - 1;
-  if (maxCount <= regions.length) return spread;
+  // A standby comes on top of a management cluster in each region, so it cannot beat a smaller count.
+  if (regions.length < 2 || spread.parts.length <= regions.length || !allowsAutomaticStandby(context.scenario))
+    return spread;
 
   const standby = sizeWithFewestManagementClusters(withAutomaticStandby(context));
   const keepsDeployed = ({parts}: SubfleetSizingResult) =>
@@ -41,5 +45,18 @@ export function sizeWithCheaperReserve(context: SizingContext, deployed?: Subfle
   if (keepsDeployed(standby) !== keepsDeployed(spread)) return keepsDeployed(standby) ? standby : spread;
 
   const countRegions = ({parts}: SubfleetSizingResult) => new Set(parts.map(({region}) => region)).size;
-  return standby.parts.length <= maxCount && countRegions(standby) >= countRegions(spread) ? standby : spread;
+  if (countRegions(standby) < countRegions(spread)) return spread;
+  if (standby.parts.length !== spread.parts.length)
+    return standby.parts.length < spread.parts.length ? standby : spread;
+
+  const isSmaller = (onStandby: number, onSpread: number) => onStandby < (1 - ROUNDING_MARGIN) * onSpread;
+  return deployed?.hasStandby || branchOnModelValues(isSmaller, sumSizedMachines(standby), sumSizedMachines(spread))
+    ? standby
+    : spread;
+}
+
+/** Adds up the machines that the management clusters are sized for, including their reserve. */
+function sumSizedMachines({sized}: SubfleetSizingResult): ModelValue {
+  const machines = sized.map(({fleetShare, failoverShare = fleetShare}) => failoverShare.machines);
+  return sumValues("Machines that the management clusters are sized for", "machines", machines);
 }

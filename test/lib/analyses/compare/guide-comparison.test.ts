@@ -21,7 +21,7 @@ const reasonKinds = (comparison: ScalingGuideComparison, tier: string) =>
 const mismatchKinds = ({mismatches}: ScalingGuideComparison) => mismatches.map(({kind}) => kind);
 
 describe("comparison with the NKP scaling guide for an XL fleet in three regions", () => {
-  const input = {clusters: 800, machines: 20_000, regions};
+  const input = {clusters: 800, machines: 21_000, regions};
   const comparison = compare(input);
 
   test("states how many vCPU the guide adds for NKP Ultimate", () => {

@@ -131,13 +131,13 @@ describe("the capacity row in the decision memo's comparison table", () => {
       const {name, values} = buildScaleOutThresholdRow(buildMemo(inputs).options);
       return [name, ...values];
     };
-    // At 20 machines per cluster, cluster 801 exceeds 80% of the 20,000 benchmarked Machines.
-    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 801 clusters"]);
-    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 801 clusters"]);
+    // At 20 machines per cluster, cluster 1,001 exceeds the 20,000 benchmarked Machines.
+    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 1,001 clusters"]);
+    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 1,001 clusters"]);
     expect(buildRow({clusters: 300}, {clusters: 300, layout: "single"})).toEqual([
       "Next management cluster",
-      "At 801 clusters",
-      "At 801 clusters"
+      "At 1,001 clusters",
+      "At 1,001 clusters"
     ]);
   });
 });
@@ -157,11 +157,11 @@ describe("the decision that a memo requests", () => {
     expect(warning).toMatch(/would take 3 management clusters with a reserve/);
   });
 
-  test("requires a spare management cluster in each region", () => {
-    // Each region has 22,000 Machines, which require two management clusters after a failure.
+  test("requires one standby for all regions", () => {
+    // Each region has 22,000 Machines, which require two management clusters.
     const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
     const [warning] = buildMemo([{clusters: 1_800, machines: 66_000, regions}]).warnings;
-    expect(warning).toContain("would take 9 management clusters");
+    expect(warning).toContain("would take 7 management clusters");
   });
 
   test("prices failover for a small fleet as a second, identical management cluster", () => {
@@ -176,11 +176,11 @@ describe("the decision that a memo requests", () => {
 });
 
 describe("the options of a memo", () => {
-  // 18,000 Machines require two management clusters, so one of the three regions is managed remotely.
+  // 22,000 Machines require two management clusters, so one of the three regions is managed remotely.
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 
   test("include one management cluster per region, with its smaller blast radius", () => {
-    const options = shortlistLayoutScenarios({clusters: 900, regions}, priced);
+    const options = shortlistLayoutScenarios({clusters: 1_101, regions}, priced);
     expect(options).toContainEqual(expect.objectContaining({layout: "regional"}));
     expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 67%");
   });

@@ -68,7 +68,7 @@ describe("the schedule of actions that fleet growth requires", () => {
   });
 
   test("schedules new management clusters for the date that they are needed", () => {
-    const more = summarize({clusters: 400, provider: "nutanix", to: 900, by: "2028-12-01"})?.actions;
+    const more = summarize({clusters: 400, provider: "nutanix", to: 1_100, by: "2028-12-01"})?.actions;
     const managementActions = more?.filter(({kind}) => kind === "management-clusters") ?? [];
     expect(managementActions.length).toBeGreaterThan(0);
     for (const {date, neededBy} of managementActions) expect(date).toBe(neededBy);
@@ -111,8 +111,8 @@ describe("the schedule of actions that fleet growth requires", () => {
   });
 
   test("includes management clusters for growth during the servers' delivery time", () => {
-    // Three management clusters hold 48,000 machines with 20% headroom.
-    const fleet = {clusters: 1_900, machines: 47_500, provider: "metal3", basis: "demand", hosts: "new"} as const;
+    // Three management clusters hold 60,000 machines.
+    const fleet = {clusters: 2_375, machines: 59_375, provider: "metal3", basis: "demand", hosts: "new"} as const;
     const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
     const [now, onDelivery] = [0, 3].map((month) => forecast.months[month]?.plan.management.clusters ?? 0) as [
       number,

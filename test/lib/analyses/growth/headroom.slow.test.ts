@@ -69,16 +69,16 @@ describe("the forecast of remaining capacity", () => {
     );
   });
 
-  test("counts only 80% of each capacity limit as usable", () => {
+  test("counts 80% of a capacity limit as usable, and all of a tested size", () => {
     const rows = headroomRows({vmManagerScope: "management-cluster", clusters: 60});
     // The limits are 20,000 Machines, 12,500 VMs per Prism Central and 10,000 namespaces. Each cluster has 20
     // machines.
     expect(
       ["objects-per-type", "prism-vms", "namespaces"].map((id) => rows.find((row) => row.id === id))
     ).toMatchObject([
-      {used: 1_200, capacity: 16_000, clusters: 800},
+      {used: 1_200, capacity: 20_000, clusters: 1_000},
       {used: 1_200, capacity: 10_000, clusters: 500},
-      {used: 60, capacity: 8_000, clusters: 8_000}
+      {used: 60, capacity: 10_000, clusters: 10_000}
     ]);
   });
 
@@ -112,12 +112,12 @@ describe("the forecast of remaining capacity", () => {
   });
 
   test("detects that capacity runs out when machines grow but the cluster count does not", () => {
-    const forecast = forecastGrowth({clusters: 400, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
-    // Month 32 has 8,000 × 1.3^(32/12) = 16,104 machines, the first count above 16,000. At 40.26 machines per cluster,
-    // the capacity is 397 clusters.
+    const forecast = forecastGrowth({clusters: 500, clustersPercent: 0, machinesPercent: 30}, catalogOf({}), TODAY);
+    // Month 32 has 10,000 × 1.3^(32/12) = 20,130 machines, the first count above 20,000. At 40.26 machines per cluster,
+    // the capacity is 496 clusters.
     expect(forecastRemainingCapacity(forecast).shortages.find(({kind}) => kind === "management")).toMatchObject({
       month: 32,
-      clusters: 397
+      clusters: 496
     });
   });
 
@@ -134,7 +134,7 @@ describe("the forecast of remaining capacity", () => {
     const {room} = buildPlanFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
     expect(room).toEqual({
       freePercent: 20,
-      clusters: 16_000 / 20,
+      clusters: 20_000 / 20,
       next: expect.anything(),
       ...toReleasedCapacityForecast(forecastRemainingCapacity(forecastFleet(input)))
     });

@@ -220,14 +220,14 @@ describe("layout advice", () => {
     ]);
   });
 
-  test("recommends one management cluster per 16,000 machines (80% of the benchmarked limit), rounded up", () => {
-    // With 20 machines per cluster, Machines are the binding limit. The benchmark had 20,000, and 20% is headroom.
-    for (const machines of [16_000, 16_020, 30_000, 77_000]) {
+  test("recommends one management cluster per 20,000 machines (the benchmarked limit), rounded up", () => {
+    // With 20 machines per cluster, Machines are the binding limit. The benchmark had 20,000.
+    for (const machines of [20_000, 20_020, 30_000, 77_000]) {
       const input = {clusters: Math.round(machines / 20), machines, platform: "cluster-api", provider: "aws"} as const;
       const {management, rule} = recommendLayout(input, catalog);
-      expect(management.clusters).toBe(Math.ceil(machines / 16_000));
+      expect(management.clusters).toBe(Math.ceil(machines / 20_000));
       expect(rule).toContain(
-        machines > 16_000
+        machines > 20_000
           ? `scaling limits raise the number to ${management.clusters}`
           : "no limit requires additional management clusters"
       );

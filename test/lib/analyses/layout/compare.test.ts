@@ -78,7 +78,7 @@ describe("layout comparison", () => {
   const threeRegions = ["us", "eu", "ap"].map((name) => ({name, share: 1 / 3}));
   const explainedInputs: readonly ScenarioInput[] = [
     {clusters: 300},
-    {clusters: 1_500, machines: 30_000, regions: threeRegions, priceBook: "aws", residency: ["eu"]}
+    {clusters: 1_500, machines: 45_000, regions: threeRegions, priceBook: "aws", residency: ["eu"]}
   ];
 
   test("explains the cluster count, cost and blast radius of every layout", async () => {

@@ -27,10 +27,10 @@ function numbersIn(value: unknown, path = ""): [string, number][] {
 }
 
 describe("the list of layout options", () => {
-  test("changes its default from Single to Regional above 800 clusters in three regions", () => {
+  test("changes its default from Single to Regional above 1,000 clusters in three regions", () => {
     const current = (clusters: number) =>
       listOptions({clusters, regions: numberedRegions(3)}).find(({isCurrent}) => isCurrent)?.id;
-    expect([current(800), current(801)]).toEqual(["single", "regional"]);
+    expect([current(1_000), current(1_001)]).toEqual(["single", "regional"]);
   });
 
   test("selects the default layout with layout=auto, even if the current plan uses another layout", () => {

@@ -90,7 +90,7 @@ describe("the search", () => {
 
   test("does not recommend a design that is full before more servers could arrive", () => {
     const input = {
-      clusters: 780,
+      clusters: 975,
       hosts: "new",
       growthPercent: 60,
       leadMonths: 6,
@@ -121,7 +121,7 @@ const fleets = fc
   .sample(
     fc
       .tuple(realisticFleet, requirements)
-      .filter(([{clusters}, required]) => clusters <= 3_000 && Object.keys(required).length > 0)
+      .filter(([{clusters}]) => clusters <= 3_000)
       .filter(([{regions}, {survive}]) => survive !== "region" || regions !== undefined),
     {numRuns: fleetCount, seed: Number(process.env.SEED ?? 1)}
   )
@@ -133,14 +133,18 @@ test.each(fleets)(
   "the recommendation is within 2 percent of an exhaustive search: %j",
   (input) => {
     const catalog = catalogs[resolvePriceBookId(input)];
-    const [best] = searchDesigns(input, catalog, TODAY).designs;
+    const {designs} = searchDesigns(input, catalog, TODAY);
+    const [best] = designs;
     const space = [{}, ...listDesignSpace(sampleFleet(input, catalog, TODAY))];
     const assessed = space.map((changes) => assessDesign(applyChanges(input, changes), catalog, TODAY));
     const lowestTco = min(assessed.filter(qualifies), ({tco}) => tco);
+    const withoutTradeOffs = assessed.filter((design) => qualifies(design) && !design.tradeOff);
 
     if (lowestTco !== undefined) {
       expect(best?.isRecommended).toBe(true);
-      expect(best?.tco).toBeLessThanOrEqual(1.02 * lowestTco);
+      expect(best?.tco).toBeLessThanOrEqual(1.02 * (min(withoutTradeOffs, ({tco}) => tco) ?? lowestTco));
+      expect(Boolean(best?.tradeOff)).toBe(!withoutTradeOffs.length);
+      expect(designs.find(({isLowestCost}) => isLowestCost)?.tco).toBeLessThanOrEqual(1.02 * lowestTco);
     }
     const misses = findRequirementMisses(forecastGrowth(best?.scenario ?? {}, catalog, TODAY).months, catalog);
     expect(best?.isRecommended && misses.length > 0).toBe(false);

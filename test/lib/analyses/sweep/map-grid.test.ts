@@ -135,11 +135,11 @@ describe("adaptive refinement of the scale map", () => {
 });
 
 describe("the plan summary for a map cell", () => {
-  test("adds a management cluster per region once each passes 80% of 20,000 Machines", () => {
-    const fleets = [48_000, 48_003].map((machines) => ({clusters: 1_200, machines}));
+  test("adds a management cluster per region once each passes 20,000 Machines", () => {
+    const fleets = [60_000, 60_003].map((machines) => ({clusters: 1_200, machines}));
     const summaries = planFleetSizesForScaleMap(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
     expect(summaries).toMatchObject([
-      {managementClusters: 3, closestLimit: "Objects per resource type", utilization: 0.8, bom: undefined},
+      {managementClusters: 3, closestLimit: "Objects per resource type", utilization: 1, bom: undefined},
       {managementClusters: 6}
     ]);
   });

@@ -63,6 +63,7 @@ const scenarios: ScenarioInput[] = [
   {clusters: 6_000, managementClusters: 1, etcdNodes: "own", ipAddresses: 9_000, provisioningWindowHours: 9},
   {clusters: 900, regions, layout: "hierarchical", centraliseMetrics: true, upgradeFirst: "canary"},
   {clusters: 300, regions, provider: "aws", layout: "sharded", connection: "unsteady"},
+  {clusters: 1_200, machines: 3_600, platform: "acm", provider: "metal3", bareMetal: true},
   {clusters: 20, provider: "gcp", managedControlPlane: true},
   {clusters: 300, environments: [{name: "production"}, {name: "staging"}]}
 ].map((input) => validateScenario(input));

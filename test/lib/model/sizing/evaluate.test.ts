@@ -56,10 +56,9 @@ describe("evaluate", () => {
   });
 
   test.each([
-    [16_000, []],
-    [16_001, [{isOver: false}]],
+    [20_000, []],
     [20_001, [{isOver: true}]]
-  ])("compares %i machines with the benchmark of 20,000, less its headroom", (machines, expected) => {
+  ])("compares %i machines with the benchmark of 20,000, without headroom", (machines, expected) => {
     const {limits} = evaluateFleet(design, {...scenario, machines}, aws).violations;
     expect(
       limits.filter((violation) => violation.code === "limit" && violation.limit === "objects-per-type")

@@ -8,10 +8,10 @@ import {catalog} from "../../../support/library.js";
 const countManagementClusters = (input: ScenarioInput) => plan(input, catalog).management.clusters;
 
 describe("the number of management clusters", () => {
-  // Headroom's largest benchmark ran 20,000 machines on one management cluster. 20% headroom leaves 16,000.
+  // Headroom's largest benchmark ran 20,000 machines on one management cluster.
   test.each<[ScenarioInput, number]>([
     [{clusters: 712, machines: 14_240, provider: "aws"}, 1],
-    [{clusters: 641, machines: 32_050, provider: "gcp"}, 3],
+    [{clusters: 801, machines: 40_050, provider: "gcp"}, 3],
     [{clusters: 1_800, machines: 45_000, provider: "metal3"}, 3]
   ])("depends on the machine count, not on the number of small custom resources: %j", (input, expected) => {
     expect(countManagementClusters(input)).toBe(expected);
