@@ -16,6 +16,7 @@ import type {PlanCostBreakdown} from "../lib/model/cost/cost.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {buildQuotaTableRows} from "../lib/notices/open-quotas.js";
 import {describeUndersizedPools} from "../lib/notices/pool-notices.js";
+import {describeUndersizedServers} from "../lib/notices/server-notices.js";
 import {describeBlockingPlacement} from "../lib/notices/violation-notices.js";
 import type {FailOnConditions} from "./flags.js";
 
@@ -124,11 +125,13 @@ function listMissedRequirements(
   );
 }
 
-/** Lists why a plan's layout or pools are infeasible, each as "code: reason". Exceeded limits are reported separately. */
+/** Lists why a plan's layout, pools or servers are infeasible, each as "code: reason". Exceeded limits are reported separately. */
 function listLayoutFailures(plan: Plan, catalog: Catalog): string[] {
-  return [...describeBlockingPlacement(plan, catalog), ...describeUndersizedPools(plan, catalog)].map(
-    ({code, obstacle = ""}) => `${code}: ${obstacle.replace(/\.$/, "")}`
-  );
+  return [
+    ...describeBlockingPlacement(plan, catalog),
+    ...describeUndersizedPools(plan, catalog),
+    ...describeUndersizedServers(plan, catalog)
+  ].map(({code, obstacle = ""}) => `${code}: ${obstacle.replace(/\.$/, "")}`);
 }
 
 /** Lists the exceeded provider quotas, such as "aws/vpcs (Ask AWS for 101 VPCs)". */

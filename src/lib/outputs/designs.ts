@@ -2,6 +2,7 @@
 
 import {describeDesignVerdict} from "../analyses/search/assess.js";
 import {describeBudgetCoverage} from "../analyses/search/budget.js";
+import type {DesignOffer} from "../analyses/search/offers.js";
 import type {DesignReport} from "../analyses/search/report.js";
 import {formatMinutes, type RequirementMiss} from "../analyses/search/requirements.js";
 import type {Saving} from "../analyses/search/savings.js";
@@ -21,6 +22,16 @@ export function formatMissedRequirements(misses: readonly RequirementMiss[], cur
     "Missed requirements",
     formatBulletList(misses.map(({message}) => convertDollarAmountsInText(message, currency))),
     'Run "headroom designs" with the same flags to find a design that meets them.'
+  );
+}
+
+/** Formats the offer of a larger start as a section, or returns "" if there is none. */
+export function formatLargerStart(offer: DesignOffer | null, currency: Currency, given: ScenarioInput = {}): string {
+  if (!offer) return "";
+  const effect = convertDollarAmountsInText(offer.effect, currency);
+  return formatTitledSection(
+    "Early scale-out",
+    wrapText(`${offer.label} (${formatFlagsForText(offer.changes, given)}) ${effect}.`)
   );
 }
 
@@ -60,6 +71,7 @@ export function formatDesignReport(
     formatUsd(design.amortizedMonthly),
     formatMinutes(design.recoveryMinutes),
     formatPercent(design.blastRadius),
+    formatPercent(design.regionBlastRadius),
     design.isRecommended ? "Recommended" : design.meetsRequirements ? "Yes" : "No"
   ]);
   const headings = [
@@ -67,7 +79,8 @@ export function formatDesignReport(
     formatTcoLabel(months).toUpperCase(),
     "AMORTIZED\nMONTHLY",
     "RTO",
-    "BLAST\nRADIUS",
+    "CLUSTER\nBLAST\nRADIUS",
+    "REGION\nBLAST\nRADIUS",
     "MEETS\nREQUIREMENTS"
   ];
 
@@ -90,13 +103,14 @@ export function formatDesignReport(
     formatTerminalTable(headings, rows),
     formatTitledSection("Details and flags to add", ...notes),
     formatTitledSection("Closest options", formatBulletList(remedies)),
+    formatLargerStart(report.largerStart, currency, given),
     formatWaysToSave(savings, months, currency, given)
   );
 }
 
 /** Adds the flags that, appended to the searched command line, reproduce each design, saving and relaxation. */
 export function buildDesignsJson(
-  {designs, savings, relaxations, withinBudget, ...rest}: DesignReport,
+  {designs, savings, relaxations, withinBudget, cheaperDesign, largerStart, ...rest}: DesignReport,
   given: ScenarioInput = {}
 ): object {
   const withFlags = <Row extends {readonly changes: ScenarioInput}>(row: Row) => ({
@@ -109,7 +123,9 @@ export function buildDesignsJson(
     designs: designs.map(withFlags),
     relaxations: relaxations.map(withFlags),
     savings: savings.map(withFlags),
-    withinBudget: withinBudget && withFlags(withinBudget)
+    withinBudget: withinBudget && withFlags(withinBudget),
+    cheaperDesign: cheaperDesign && withFlags(cheaperDesign),
+    largerStart: largerStart && withFlags(largerStart)
   };
 }
 
@@ -133,7 +149,9 @@ function toDesignRow(design: RankedDesign, index: number, given: ScenarioInput) 
     tco_usd: design.tco,
     rto_minutes: Math.round(design.recoveryMinutes),
     blast_radius_percent: Math.round(1_000 * design.blastRadius) / 10,
-    flags: listFlags(design.changes, given).join(" ")
+    flags: listFlags(design.changes, given).join(" "),
+    region_blast_radius_percent: Math.round(1_000 * design.regionBlastRadius) / 10,
+    lowest_cost: design.isLowestCost
   };
 }
 

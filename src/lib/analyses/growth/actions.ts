@@ -1,13 +1,13 @@
 // Turns a forecast's orders and shortages into the action plan, which says what to order or change and by when.
 
 import {ascending, least, max} from "d3-array";
-import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
+import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
 import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
@@ -31,7 +31,7 @@ import type {HostCapacity} from "./orders/host-capacity.js";
 import type {OrderItem} from "./orders/item.js";
 import {computePurchaseDeadline} from "./orders/ledger.js";
 import {findLastCoveredMonth, getOrder, isPurchase} from "./orders/schedule.js";
-import {describeRebalancing} from "./rebalancing.js";
+import {countMovedClusters, describeRebalancing} from "./rebalancing.js";
 import {type CapacityShortage, getRunway} from "./runway.js";
 import {getServerModel} from "./steps.js";
 
@@ -215,6 +215,7 @@ function scaleOutTasks(month: number, forecast: GrowthForecast): Task[] {
   const params = {
     more: sumQuantity(added, "management-cluster"),
     places: growth.scenario.regions.length > 1 && added.map(({region}) => region),
+    moved: countMovedClusters(month, forecast),
     all: plan.management.clusters,
     now: months[0]?.plan.management.clusters
   };

@@ -5,22 +5,27 @@ import {max} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {lowerFirst, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
+import {getRegionProvider, usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {computeDeliveryDate} from "../../model/fleet/projection.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
-import type {ManagementClusterLayoutId} from "../../model/placement/placement.js";
+import {includesStandby, type ManagementClusterLayoutId} from "../../model/placement/placement.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {isOnExistingHosts} from "../../notices/headline.js";
-import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
+import {choosesServers} from "../../notices/server-notices.js";
+import {countLargestRegionShare, countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {sumQuantity} from "../growth/orders/describe.js";
+import {type EarlyScaleOut, findEarlyScaleOut} from "../growth/rebalancing.js";
 import {getServerModel} from "../growth/steps.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {listCrossRegionConnections, listRegionPairRtts} from "../layout/latency.js";
@@ -32,6 +37,7 @@ import {
   getBudgetedUsd,
   type RequirementMiss
 } from "./requirements.js";
+import {describeTradeOff, hasOnlyControlPlaneNodes} from "./trade-offs.js";
 
 /** What a scenario costs over its forecast, how resilient it is today, and which requirements it misses. */
 export interface DesignAssessment {
@@ -45,6 +51,8 @@ export interface DesignAssessment {
   /** The number of management clusters at the planning horizon. */
   readonly finalManagementClusters: number;
   readonly failoverReserve: FailoverReserve;
+  /** The scale-outs that move workload clusters within the first purchase period, or `null` if there are none. */
+  readonly earlyScaleOut: EarlyScaleOut | null;
   /** A description of the hardware to acquire upfront and by the planning horizon. */
   readonly hardware: string;
 
@@ -58,11 +66,15 @@ export interface DesignAssessment {
   readonly peakAmortizedMonthly: number;
   /** The TCO over the planning horizon, in USD. */
   readonly tco: number;
+  /** The number of months in the TCO. */
+  readonly months: number;
 
   /** The longest time that any running cluster is unmanaged after one failure, for today's fleet. */
   readonly recoveryMinutes: number;
   /** The largest fraction of today's fleet under one management cluster. */
   readonly blastRadius: number;
+  /** The largest fraction of today's fleet that goes down or becomes unmanaged when one region is lost. */
+  readonly regionBlastRadius: number;
 
   /** Whether the design works and meets every requirement in every month. */
   readonly meetsRequirements: boolean;
@@ -71,6 +83,8 @@ export interface DesignAssessment {
   readonly fault: string;
   /** Why Headroom does not recommend a design that works, or "". */
   readonly drawback: string;
+  /** What the design gives up compared with the automatic plan, such as "Manages eu remotely", or "". */
+  readonly tradeOff: string;
 }
 
 /** Returns a scenario with changes applied. Settings that return to their defaults are left out. */
@@ -82,8 +96,8 @@ export function applyChanges(input: ScenarioInput, changes: ScenarioInput): Scen
 }
 
 /** Says why a design is not recommended, in a few words. Returns "" for a design that qualifies. */
-export function describeDesignVerdict({fault, misses, drawback}: DesignAssessment): string {
-  const problems = [...misses.map(({summary}) => summary), drawback].filter(Boolean);
+export function describeDesignVerdict({fault, misses, drawback, tradeOff}: DesignAssessment): string {
+  const problems = [...misses.map(({summary}) => summary), drawback, tradeOff].filter(Boolean);
   return fault || problems.map((problem, index) => (index ? lowerFirst(problem) : problem)).join("; ");
 }
 
@@ -106,7 +120,8 @@ const getAssessor = memoize((catalog: Catalog) =>
   )
 );
 
-function assessForecast(forecast: GrowthForecast): DesignAssessment {
+/** Assesses a forecast that the caller already has. */
+export function assessForecast(forecast: GrowthForecast): DesignAssessment {
   const {months, money, catalog} = forecast;
   if (!money) throw new Error("designs cannot be compared without a price book");
 
@@ -121,28 +136,30 @@ function assessForecast(forecast: GrowthForecast): DesignAssessment {
     managementClusters: plan.management.clusters,
     finalManagementClusters: last.plan.management.clusters,
     failoverReserve: getKeptReserve(plan),
+    earlyScaleOut: findEarlyScaleOut(forecast),
     hardware: describePurchases(forecast),
     upfront: money.atStart,
     monthly: money.eachMonth,
     amortizedMonthly: money.amortizedMonthly,
     peakAmortizedMonthly: max(months, getBudgetedUsd) ?? 0,
     tco: money.tco,
+    months: money.months,
     recoveryMinutes: findSlowestRecovery(plan, catalog).minutes,
     blastRadius: countLargestShare(plan) / plan.scenario.clusters,
+    regionBlastRadius: countLargestRegionShare(plan) / plan.scenario.clusters,
     meetsRequirements: !misses.length && !fault,
     misses,
     fault,
-    drawback: fault ? "" : findDrawback(months, catalog) || findEarlyShortage(forecast)
+    drawback: fault ? "" : findDrawback(months, catalog) || findEarlyShortage(forecast),
+    tradeOff: describeTradeOff(months, catalog)
   };
 }
 
 /** Returns the reserve that a plan really has. A single management cluster has none, whatever the scenario asks for. */
-export const getKeptReserve = ({management, scenario}: Plan): FailoverReserve =>
-  management.clusters > (management.environments?.length ?? 1) ? resolveFailoverReserve(scenario) : "none";
-
-/** Returns whether no management cluster of a plan has workers or dedicated nodes. */
-export const hasOnlyControlPlaneNodes = ({design}: Plan): boolean =>
-  design.subfleets.every(({clusters}) => clusters.every(({pools}) => pools.length === 1));
+export function getKeptReserve({management, scenario}: Plan): FailoverReserve {
+  if (includesStandby(management)) return "standby";
+  return management.clusters > (management.environments?.length ?? 1) ? resolveFailoverReserve(scenario) : "none";
+}
 
 function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog) {
   const {management, scenario} = plan;
@@ -150,18 +167,19 @@ function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog)
   const reserve = getKeptReserve(plan);
   const finalCount = last.plan.management.clusters;
   const hasLayoutName = management.clusters > 1 || management.layout === "sharded";
+  const hubProvider = usesHybridHub(scenario) && getProviderMetadata(getRegionProvider(GLOBAL_REGION, scenario));
+  const hub = hubProvider && text("hub", {provider: hubProvider.name});
 
+  const server = plan.cost?.hosts[0];
   const details = [
     reserve !== "none" && text(reserve),
     scenario.managementTopology !== "standard" && hasOnlyControlPlaneNodes(plan) && text(scenario.managementTopology),
-    scenario.serverSize !== "auto" &&
-      getServerModel(plan) !== undefined &&
-      text("servers", {cores: Number.parseInt(scenario.serverSize, 10)}),
+    server && choosesServers(scenario) && text("servers", {cores: server.cores, memoryGiB: server.memoryGiB}),
     finalCount !== management.clusters && text("growth", {count: finalCount, date: formatForecastDate(last.fleet.date)})
   ];
   return {
     name: text("name", {
-      layout: hasLayoutName && getLayoutNameAndDescription(plan, catalog).name,
+      layout: hub || (hasLayoutName && getLayoutNameAndDescription(plan, catalog).name),
       count: management.clusters
     }),
     details: upperFirst(details.filter(Boolean).join(", "))

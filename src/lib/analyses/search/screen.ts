@@ -4,6 +4,7 @@
 import {greatest, max, pairs, range, sort, sum} from "d3-array";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
+import {usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {
   type MonthlyFleetSize,
@@ -13,9 +14,10 @@ import {
 } from "../../model/fleet/projection.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
-import {getServerModel} from "../growth/steps.js";
+import {getServerModel, outgrowsServers} from "../growth/steps.js";
 import {explainRejection, findDrawback, getKeptReserve} from "./assess.js";
 import {findRequirementMisses, type RequirementMiss} from "./requirements.js";
+import {describeTradeOff} from "./trade-offs.js";
 
 /** A scenario with the months of its forecast at which candidates are sampled. */
 export interface SampledFleet {
@@ -61,6 +63,7 @@ export interface ScreenedCandidate {
   readonly misses: readonly RequirementMiss[];
   readonly fault: string;
   readonly drawback: string;
+  readonly tradeOff: string;
 }
 
 /** Creates a function that screens candidates. Candidates that agree in a sample month share that month's plan. */
@@ -79,8 +82,8 @@ export function createScreener(fleet: SampledFleet): (changes: ScenarioInput) =>
 
   const planLater = (changes: ScenarioInput, sample: MonthlyFleetSize, serverModel: string | undefined) => {
     const kept = planOnce(changes, sample, serverModel);
-    const isOutgrown = serverModel !== undefined && kept.plan.cost?.unpriced.length;
-    return isOutgrown ? planOnce({...changes, serverSize: "auto"}, sample) : kept;
+    const isOutgrown = serverModel !== undefined && outgrowsServers(kept.plan);
+    return isOutgrown ? planOnce({...changes, server: [], serverSize: "auto"}, sample) : kept;
   };
 
   return (changes) => {
@@ -99,7 +102,8 @@ export function createScreener(fleet: SampledFleet): (changes: ScenarioInput) =>
       blastRadius: countLargestShare(first.plan) / first.plan.scenario.clusters,
       misses: findRequirementMisses(months, catalog),
       fault: explainRejection(months, catalog),
-      drawback: findDrawback(months, catalog)
+      drawback: findDrawback(months, catalog),
+      tradeOff: describeTradeOff(months, catalog)
     };
     screenedByKey.set(key, screened);
     return {...screened, changes};
@@ -116,9 +120,10 @@ function identifyDesign(planned: Plan): string {
   return [
     counts.join("/"),
     addsHardware && management.layout,
+    usesHybridHub(scenario) && scenario.regions[0]?.name,
     getKeptReserve(planned),
     scenario.managementTopology,
-    scenario.serverSize
+    scenario.server
   ].join();
 }
 

@@ -1,26 +1,18 @@
 // Defines the designs that the search considers. A candidate is a set of scenario changes, so it keeps everything else
 // that the user chose, such as node pools and VM sizes.
 
-import {bisector, cross, greatest, range, sort} from "d3-array";
+import {bisector, cross, greatest, groups, range, sort} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
-import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
+import {getRegionProvider, isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {createSizingContext} from "../../model/base/context.js";
 import {type MonthlyFleetSize, withFleetSize} from "../../model/fleet/projection.js";
 import {type FailoverReserve, requiresFailover, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../../model/placement/recovery-time.js";
-import {hasOnlyControlPlaneNodes} from "./assess.js";
 import {meetsBlastRadius} from "./requirements.js";
 import {planSample, type SampledFleet} from "./screen.js";
-
-/** The settings that let Headroom place the fewest management clusters that the fleet needs. */
-export const automaticPlacement = {
-  layout: "auto",
-  managementClusters: "auto",
-  minManagementClusters: "none",
-  scaleOutAt: "none"
-} as const satisfies ScenarioInput;
+import {automaticPlacement, hasChosenPools, hasOnlyControlPlaneNodes} from "./trade-offs.js";
 
 /** The most consecutive starting counts to try. A longer range is thinned out evenly. */
 const MAX_COUNTS = 8;
@@ -36,9 +28,7 @@ export type CandidateSeries = readonly ScenarioInput[];
  */
 export function listDesignSpace(fleet: SampledFleet): ScenarioInput[] {
   const placements = listPlacements(listRequiredReserves(fleet.scenario), fleet).flat();
-  return placements
-    .flatMap((changes) => listTopologies(changes, fleet))
-    .flatMap((changes) => listServerSizes(changes, fleet.scenario));
+  return placements.flatMap((changes) => listTopologies(changes, fleet));
 }
 
 /** Returns the kinds of reserve that a recommended design can have. A reserve that the user asked for is kept. */
@@ -50,6 +40,7 @@ export function listRequiredReserves(scenario: Scenario): FailoverReserve[] {
 export function listPlacements(reserves: readonly FailoverReserve[], fleet: SampledFleet): CandidateSeries[] {
   const {scenario} = fleet;
   const layouts = scenario.regions.length > 1 ? (["auto", "regional", "multi"] as const) : (["auto"] as const);
+  const perProvider: ScenarioInput = isHybridFleet(scenario) ? {hybridManagement: "per-provider"} : {};
 
   return reserves.flatMap((reserve) => {
     const isImplied = resolveFailoverReserve({...scenario, failoverReserve: "auto"}) === reserve;
@@ -60,15 +51,30 @@ export function listPlacements(reserves: readonly FailoverReserve[], fleet: Samp
     // Within one region, a standby needs the same hardware as a spread reserve, and has a larger blast radius.
     const useful =
       reserve === "standby" ? layouts.filter((layout) => layouts.length > 1 && layout !== "multi") : layouts;
-    const policies = cross(useful, listThresholds(fleet), (layout, scaleOutAt): ScenarioInput => {
-      return {...automaticPlacement, layout, scaleOutAt, failoverReserve};
+    const arrangements = [
+      ...useful.map((layout): ScenarioInput => ({layout, ...perProvider})),
+      ...(reserve === "standby" ? [] : listHubs(scenario))
+    ];
+    const policies = cross(arrangements, listThresholds(fleet), (arrangement, scaleOutAt): ScenarioInput => {
+      return {...automaticPlacement, ...arrangement, scaleOutAt, failoverReserve};
     });
-    const sharded = reserve === "none" ? [[{...automaticPlacement, layout: "sharded", failoverReserve} as const]] : [];
+    const sharded =
+      reserve === "none"
+        ? [[{...automaticPlacement, ...perProvider, layout: "sharded", failoverReserve} as const]]
+        : [];
     return [...policies.map((policy) => listStartingCounts(policy, fleet)), ...sharded];
   });
 }
 
-export const hasChosenPools = ({pools, lockHardware}: Scenario): boolean => lockHardware || pools.length > 0;
+/** Lists the settings for one hub in each provider of a hybrid fleet. A hub runs in its provider's first region. */
+export function listHubs(scenario: Scenario): ScenarioInput[] {
+  if (!isHybridFleet(scenario) || !scenario.remoteManagement) return [];
+
+  return groups(scenario.regions, ({name}) => getRegionProvider(name, scenario)).map(([, [region]], index) => ({
+    hybridManagement: "hub",
+    ...(index > 0 && region && {globalRegion: region.name})
+  }));
+}
 
 /** Lists the scale-out thresholds that keep a restore within the RTO, with and without rebuilding a cluster first. */
 function listThresholds(fleet: SampledFleet): Scenario["scaleOutAt"][] {
@@ -136,12 +142,4 @@ export function listTopologies(changes: ScenarioInput, fleet: SampledFleet): Sce
   const compact = {...changes, managementTopology: "compact"} as const;
   const isCompact = (candidate: ScenarioInput) => hasOnlyControlPlaneNodes(planSample(candidate, peak, fleet));
   return isCompact(compact) && !isCompact(standard) ? [standard, compact] : [standard];
-}
-
-/** Returns a candidate with each server size, if the plan buys servers whose size the user has not chosen. */
-export function listServerSizes(changes: ScenarioInput, scenario: Scenario): ScenarioInput[] {
-  if (!usesNewOnPremServers(scenario) || scenario.serverSize !== "auto" || scenario.lockHardware) return [changes];
-  return scenarioFields.serverSize.options.map((serverSize) =>
-    serverSize === "auto" ? changes : {...changes, serverSize}
-  );
 }

@@ -4,6 +4,7 @@ import {evaluateAsNumbers, toNumbersFromOneSample} from "../../common/engine/val
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
+import type {TraceableBomLine} from "../base/bill.js";
 import type {BillsOverForecast} from "../cost/pricing.js";
 import type {Design, TraceableDesign} from "../design/design.js";
 import {buildBill} from "../fleet/design-bill.js";
@@ -17,7 +18,12 @@ const SAMPLED_FRACTIONS = [0.5, 1];
 const ARBITRARY_DATE = "2027-01-01";
 
 /** Returns the on-premises BOM lines of later fleets, each of which builds on the design before it. */
-export function sampleLaterBills(scenario: Scenario, today: TraceableDesign, catalog: Catalog): BillsOverForecast {
+export function sampleLaterBills(
+  scenario: Scenario,
+  today: TraceableDesign,
+  catalog: Catalog,
+  hubCount: number | undefined
+): BillsOverForecast {
   // The model has no clock. Without a start date, the horizon counts from the first milestone and ignores an end date.
   const start = scenario.start === "auto" ? (scenario.milestones[0]?.date ?? ARBITRARY_DATE) : scenario.start;
   const growth = resolveForecastInputs({...scenario, start, ...(scenario.start === "auto" && {by: "none"})}, start);
@@ -27,10 +33,13 @@ export function sampleLaterBills(scenario: Scenario, today: TraceableDesign, cat
   const bills = evaluateAsNumbers(() =>
     SAMPLED_FRACTIONS.map((fraction) => {
       const fleet = withFleetSize(scenario, projectFleetAtMonth(Math.ceil(fraction * months), growth));
-      const {design, demand} = resolveDesign(fleet, catalog, {deployed});
+      const {design, demand} = resolveDesign(fleet, catalog, {deployed, hubCount});
       deployed = toNumbersFromOneSample(design);
-      return buildBill(design, demand).filter(({region}) => getRegionPriceBookId(region, scenario) === "onprem");
+      return selectOnPremisesLines(buildBill(design, demand), scenario);
     })
   );
   return {months, bills};
 }
+
+export const selectOnPremisesLines = (bill: readonly TraceableBomLine[], scenario: Scenario): TraceableBomLine[] =>
+  bill.filter(({region}) => getRegionPriceBookId(region, scenario) === "onprem");

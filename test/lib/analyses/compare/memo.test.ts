@@ -1,6 +1,5 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {shortlistLayoutScenarios} from "../../../../src/lib/analyses/compare/compare.js";
 import {comparedScenarioLetters} from "../../../../src/lib/analyses/compare/comparison.js";
 import {buildDecisionMemo, summarizeSelectedPlan} from "../../../../src/lib/analyses/compare/memo.js";
 import {buildScaleOutThresholdRow} from "../../../../src/lib/analyses/compare/option-rows.js";
@@ -97,47 +96,19 @@ describe("decision memo", () => {
   });
 });
 
-describe("the management cluster layouts that a decision memo compares", () => {
-  test("are the selected layout and up to two that beat it on a measure such as cost or redundancy", () => {
-    const layoutsFor = (input: ScenarioInput) =>
-      shortlistLayoutScenarios(input, cloud).map((each) => plan(each, cloud).management.layout);
-    const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
-    expect(layoutsFor({clusters: 300})).toEqual(["single", "multi"]);
-    // Several management clusters in one region require as much hardware as the regional layout.
-    expect(layoutsFor({clusters: 300, regions})).toEqual(["single", "regional"]);
-    // AWS is more expensive in Europe.
-    expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]);
-    // The regional layout has no global tier.
-    expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual([
-      "hierarchical",
-      "regional",
-      "single"
-    ]);
-    // A single management cluster would exceed its limits.
-    expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single");
-  });
-
-  test('are named after the plan and the layout, as in "Q3, Centralized"', () => {
-    expect(shortlistLayoutScenarios({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual([
-      "Q3",
-      "Q3, Centralized"
-    ]);
-  });
-});
-
 describe("the capacity row in the decision memo's comparison table", () => {
   test('is labeled "Next management cluster", or "Capacity exceeded" if no compared layout can add one', () => {
     const buildRow = (...inputs: ScenarioInput[]) => {
       const {name, values} = buildScaleOutThresholdRow(buildMemo(inputs).options);
       return [name, ...values];
     };
-    // At 20 machines per cluster, cluster 801 exceeds 80% of the 20,000 benchmarked Machines.
-    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 801 clusters"]);
-    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 801 clusters"]);
+    // At 20 machines per cluster, cluster 1,001 exceeds the 20,000 benchmarked Machines.
+    expect(buildRow({clusters: 300})).toEqual(["Next management cluster", "At 1,001 clusters"]);
+    expect(buildRow({clusters: 300, layout: "single"})).toEqual(["Capacity exceeded", "At 1,001 clusters"]);
     expect(buildRow({clusters: 300}, {clusters: 300, layout: "single"})).toEqual([
       "Next management cluster",
-      "At 801 clusters",
-      "At 801 clusters"
+      "At 1,001 clusters",
+      "At 1,001 clusters"
     ]);
   });
 });
@@ -157,11 +128,11 @@ describe("the decision that a memo requests", () => {
     expect(warning).toMatch(/would take 3 management clusters with a reserve/);
   });
 
-  test("requires a spare management cluster in each region", () => {
-    // Each region has 22,000 Machines, which require two management clusters after a failure.
+  test("requires one standby for all regions", () => {
+    // Each region has 22,000 Machines, which require two management clusters.
     const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
     const [warning] = buildMemo([{clusters: 1_800, machines: 66_000, regions}]).warnings;
-    expect(warning).toContain("would take 9 management clusters");
+    expect(warning).toContain("would take 7 management clusters");
   });
 
   test("prices failover for a small fleet as a second, identical management cluster", () => {
@@ -176,13 +147,21 @@ describe("the decision that a memo requests", () => {
 });
 
 describe("the options of a memo", () => {
-  // 18,000 Machines require two management clusters, so one of the three regions is managed remotely.
   const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 
-  test("include one management cluster per region, with its smaller blast radius", () => {
-    const options = shortlistLayoutScenarios({clusters: 900, regions}, priced);
-    expect(options).toContainEqual(expect.objectContaining({layout: "regional"}));
-    expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 67%");
+  test("are compared by the blast radius of a region", () => {
+    const options: ScenarioInput[] = [
+      {clusters: 900, regions, layout: "multi"},
+      {clusters: 900, regions, layout: "regional"}
+    ];
+    expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 100%");
+  });
+
+  test("state the workload clusters' control plane fees that they exclude", () => {
+    // 180 EKS clusters × $0.10 per hour × 730 hours.
+    const eks = {clusters: 180, provider: "aws", priceBook: "aws", controlPlaneMachines: 0} as const;
+    expect(summarize([eks])).toContain("$13,140/month");
+    expect(summarize([{clusters: 180}])).not.toContain("fees");
   });
 
   test("are compared directly if only the server delivery date separates their forecasts", () => {

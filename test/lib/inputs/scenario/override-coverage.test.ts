@@ -4,8 +4,8 @@ import {describe, expect, test} from "vitest";
 import {listNetworkRows} from "../../../../src/lib/analyses/bom/network.js";
 import {listStorageRows} from "../../../../src/lib/analyses/bom/storage.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
-import {answerLayoutQuestions} from "../../../../src/lib/analyses/layout/advice.js";
 import {listRegionPairRtts} from "../../../../src/lib/analyses/layout/latency.js";
+import {answerLayoutQuestions} from "../../../../src/lib/analyses/offers/layout-advice.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/search/report.js";
 import {listUntestedScaleWarnings, sizeWorkloadCluster} from "../../../../src/lib/analyses/workload/workload.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
@@ -63,6 +63,7 @@ const scenarios: ScenarioInput[] = [
   {clusters: 6_000, managementClusters: 1, etcdNodes: "own", ipAddresses: 9_000, provisioningWindowHours: 9},
   {clusters: 900, regions, layout: "hierarchical", centraliseMetrics: true, upgradeFirst: "canary"},
   {clusters: 300, regions, provider: "aws", layout: "sharded", connection: "unsteady"},
+  {clusters: 1_200, machines: 3_600, platform: "acm", provider: "metal3", bareMetal: true},
   {clusters: 20, provider: "gcp", managedControlPlane: true},
   {clusters: 300, environments: [{name: "production"}, {name: "staging"}]}
 ].map((input) => validateScenario(input));
@@ -115,7 +116,7 @@ function computeAllResults(tracked: Catalog): void {
     if (!input.regions) continue;
 
     evaluateAsNumbers(() => listRegionPairRtts(planned.scenario, priced));
-    JSON.stringify(answerLayoutQuestions(input, priced));
+    JSON.stringify(answerLayoutQuestions({...input, horizon: 1}, priced, "2026-12-28"));
   }
 
   const tables = {catalog: {...catalogs.aws, ...tracked}, reference};

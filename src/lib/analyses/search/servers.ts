@@ -1,0 +1,37 @@
+// Checks the automatic server against every step of a forecast. A plan chooses it from a few samples, which can miss a
+// change of node sizes between them.
+
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
+import {roundUpToVmSizes} from "../../model/cost/host-packing.js";
+import {createPricingContext, selectOnPremisesPart} from "../../model/cost/pricing.js";
+import {chooseServerModel} from "../../model/cost/server-choice.js";
+import {findConfiguration} from "../../model/cost/server-models.js";
+import {selectOnPremisesLines} from "../../model/plan/later-bills.js";
+import {choosesServers} from "../../notices/server-notices.js";
+import {forecastGrowth} from "../growth/forecast.js";
+import type {GrowthForecastMonth} from "../growth/forecast-month.js";
+import {getServerModel} from "../growth/steps.js";
+
+/** Returns the setting for a server that costs less over the forecast than the automatic one, or `undefined`. */
+export function findBetterServer(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput | undefined {
+  if (!usesNewOnPremServers(input) || choosesServers(input)) return undefined;
+
+  const {months} = forecastGrowth(input, catalog, today);
+  const {plan} = months[0] as GrowthForecastMonth;
+  const steps = months.filter(({change}, month) => change || month === months.length - 1);
+  const bills = steps.map((step) => selectOnPremisesLines(step.plan.bill, plan.scenario));
+  const pricing = createPricingContext(plan.scenario, catalog, {}, () => ({months: months.length - 1, bills}));
+  const part = pricing && selectOnPremisesPart(plan, pricing);
+  if (!part) return undefined;
+
+  const {size} = evaluateAsNumbers(() =>
+    chooseServerModel(
+      part.plan.bill.map((line) => roundUpToVmSizes(line, part.pricing)),
+      part.pricing
+    )
+  );
+  return size !== getServerModel(plan) && findConfiguration(size) ? {server: [size]} : undefined;
+}
