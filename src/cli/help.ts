@@ -211,6 +211,9 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       );
     case "text":
       return entry("TEXT", `Up to ${field.maxLength} characters.`);
+    case "approval":
+    case "hardware":
+      return entry("RECORD", "RECORD is JSON, or the value in a share link.");
     case "regions":
       return entry("LIST", `Up to ${field.maxItems} regions.`, byDefault(`one region named ${field.default[0]?.name}`));
     case "environments":

@@ -97,6 +97,9 @@ function buildTypeSchema(field: FieldDefinition): z.ZodType {
       return z.record(z.string(), z.number({error}).min(field.min, {error}).max(field.max, {error}), {error});
     case "names":
       return z.array(z.string(), {error}).max(field.maxItems);
+    case "approval":
+    case "hardware":
+      return z.record(z.string(), z.unknown(), {error}).nullable();
     case "regions":
       return z.array(regionSchema, {error}).min(1).max(field.maxItems);
     case "number": {

@@ -55,7 +55,7 @@ const editedWith: Partial<Record<FieldKey, FieldKey>> = {
   regionClusters: "regions",
   regionProviders: "regions"
 };
-const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
+const editedElsewhere: readonly FieldKey[] = ["clusters", "machines", "approved", "owned"];
 
 const forms: Partial<Record<FieldKey, SettingFormDefinition>> = {
   ...nameNumberPairFormsBySetting,
@@ -119,7 +119,7 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
 
   function createCollapsedGroup(group: FieldGroup): HTMLElement {
     const keys = listFieldsInGroup(group).filter(
-      (key) => !settings.has(key) && !editedWith[key] && !inInputBar.includes(key)
+      (key) => !settings.has(key) && !editedWith[key] && !editedElsewhere.includes(key)
     );
     return el("details", "", el("summary", "", group), keys.map(addSetting));
   }

@@ -5,7 +5,6 @@ import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {Currency} from "../../common/text/currency.js";
 import {roundPreservingTotal} from "../../model/cost/cost.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import {computeExistingHostDepreciation} from "./depreciation.js";
 import {getFiscalPeriod} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
@@ -63,7 +62,7 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
       upfront: sum(orders, ({month, upfront}) => (month ? 0 : upfront)),
       later: sum(orders, ({month, upfront}) => (month ? upfront : 0)),
       recurring: payment.byMonth,
-      depreciation: sum(inYear, ({plan}) => computeExistingHostDepreciation(plan))
+      depreciation: sum(inYear, (month) => month.depreciation)
     };
   });
 

@@ -5,11 +5,12 @@ import {sum} from "d3-array";
 import {buildLowPlanHigh, createExactLowPlanHigh, type LowPlanHigh} from "../../common/engine/estimates.js";
 import {memoize, memoizeUnbounded} from "../../common/engine/memoize.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
 import {createSizingContext} from "../../model/base/context.js";
+import {countMonthsUntil} from "../../model/base/forecast-dates.js";
 import {estimateBucketFill} from "../../model/demand/long-term-metrics.js";
 import type {BucketContents} from "../../model/design/design.js";
 import {isCalculatedMetricsBucket} from "../../model/fleet/carry-over.js";
+import type {GrowthForecastInputs} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import type {Plan} from "../../model/plan/values.js";
 import {roundToNearestCent} from "./prepayments.js";
@@ -30,13 +31,24 @@ function getBucketShares(plan: Plan): Pick<BucketContents, "shares"> {
 /** Returns the size of a full bucket. It is cached, because every later month of a forecast reads it. */
 const getFullTB = memoize((plan: Plan) => (listBuckets(plan).length ? plan.demand.fleet.objectStorageTB.likely : 0));
 
-/** Returns the fraction of a full bucket that is written in a number of months. */
-export type BucketFillCurve = (months: number) => number;
+export interface BucketFillCurve {
+  /** Returns the fraction of a full bucket that is written in a number of months. */
+  (months: number): number;
+  /** The months for which the bucket has been filling at the start. */
+  readonly age: number;
+}
 
-export function createBucketFillCurve(scenario: Scenario, catalog: Catalog): BucketFillCurve {
-  return memoizeUnbounded((months: number) =>
+export function createBucketFillCurve({scenario, start}: GrowthForecastInputs, catalog: Catalog): BucketFillCurve {
+  const fill = memoizeUnbounded((months: number) =>
     estimateBucketFill(months * DAYS_PER_MONTH, createSizingContext(scenario, catalog))
   );
+  // The bucket of a running management cluster is assumed to start full.
+  const isRunning =
+    listExistingNodeGroups(scenario).length > 0 || (!scenario.approved && Boolean(scenario.owned?.globalTier.length));
+  const age = isRunning
+    ? Number.POSITIVE_INFINITY
+    : Math.max(0, countMonthsUntil(start, scenario.approved?.start ?? start));
+  return Object.assign(fill, {age});
 }
 
 /** Returns the TB that remain of the samples written in the months of `plans`, after `monthsLater` more months. */
@@ -44,10 +56,9 @@ function sumRetainedTB(plans: readonly Plan[], monthsLater: number, fill: Bucket
   const oldest = plans.length + monthsLater;
   const written = sum(plans, (plan, month) => getFullTB(plan) * (fill(oldest - month) - fill(oldest - month - 1)));
 
-  // The bucket of a running management cluster is assumed to start full.
   const [first] = plans;
-  const isRunning = first && listExistingNodeGroups(first.scenario).length > 0;
-  return isRunning ? written + getFullTB(first) * (1 - fill(oldest)) : written;
+  const filled = Number.isFinite(fill.age) ? fill(oldest + fill.age) : 1;
+  return first ? written + getFullTB(first) * (filled - fill(oldest)) : written;
 }
 
 /** Returns what the bucket must hold for a fleet that follows `plans` and lasts `months`, or `undefined` without one. */

@@ -12,6 +12,8 @@ export interface GrowthForecastMonth extends DesignedMonth {
   readonly cost: LowPlanHigh | undefined;
   /** The part of `cost` that is for unused servers and commitments. It is 0 without prices. */
   readonly idle: number;
+  /** The part of the TCO that is not paid: the use of existing hosts, and of whatever was paid for before the forecast. */
+  readonly depreciation: number;
   /** The cost of the part of the plan's metrics bucket that is still empty. It is not billed, so `cost` excludes it. */
   readonly unbilledStorage: number;
   /** The cumulative cost in USD of all earlier months, or `undefined` without prices. */

@@ -5,7 +5,6 @@ import {greatest, group, pairs} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
 import {defineLazyProperties, lazy} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -17,6 +16,8 @@ import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Explanation} from "../../model/base/explanation.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {getPrepaidTermMonths} from "../../model/cost/cost.js";
 import {
   computeOrderDeadline,
   type GrowthForecastInputs,
@@ -25,13 +26,14 @@ import {
   resolveForecastInputs
 } from "../../model/fleet/projection.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
+import {listOwnedHosts} from "../../model/plan/existing-design.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {buildQuotaActionRequiredNotice} from "../../notices/open-quotas.js";
 import {listNotices, listWarnings} from "../../notices/plan-notices.js";
 import {explain} from "../explain/explain.js";
 import type {BucketFillCurve} from "./bucket-fill.js";
 import {createBucketFillCurve, priceUnbilledStorage} from "./bucket-fill.js";
-import {sumHostDepreciation} from "./depreciation.js";
+import {computeExistingHostDepreciation, sumHostDepreciation} from "./depreciation.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {buildLimitTimelines, type LimitUtilizationTimeline} from "./limit-timelines.js";
 import {type ForecastCostTotals, summarizeForecastCosts} from "./money.js";
@@ -42,7 +44,9 @@ import type {OrderItem} from "./orders/item.js";
 import {buildLedger} from "./orders/ledger.js";
 import type {Ledger} from "./orders/schedule.js";
 import {findHardwareDeadline} from "./orders/schedule.js";
+import {listOwnedLots, valueOwnedLots} from "./owned-lots.js";
 import {groupPaymentsByYear, type PaymentTotalsForPeriod, sumPrepayments} from "./payments.js";
+import type {Lot} from "./prepayments.js";
 import {
   computeServerAndCommitmentCosts,
   countHeldHardware,
@@ -59,6 +63,8 @@ import {MIN_STEP_MONTHS} from "./steps.js";
 export interface GrowthForecast extends Ledger {
   readonly catalog: Catalog;
   readonly payments: readonly PaymentTotalsForPeriod[];
+  /** The servers and commitments that are held after the first order. */
+  readonly firstLots: readonly Lot[];
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: ForecastCostTotals | undefined;
   readonly limits: readonly LimitUtilizationTimeline[];
@@ -123,20 +129,35 @@ export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today:
 export function forecastThroughMonth(last: number, growth: GrowthForecastInputs, tables: Catalog): GrowthForecast {
   const catalog = applyOverrides(tables, growth.scenario);
   const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
-  const fill = createBucketFillCurve(growth.scenario, catalog);
+  const fill = createBucketFillCurve(growth, catalog);
   const designs = addHosts(planEachMonth({fleets, scenario: growth.scenario, catalog}, fill), growth);
-  const prepayments = computeServerAndCommitmentCosts(
-    designs.map(({fleet, plan, design}) => ({
-      fleet,
-      assets: [...listServersAndCloudCommitments(plan.cost, growth.scenario, catalog), ...listExtraHostsToBuy(plan)],
-      held: countHeldHardware(design.hosts)
-    }))
+  const needs = designs.map(({fleet, plan, design}) => ({
+    fleet,
+    assets: [...listServersAndCloudCommitments(plan.cost, growth.scenario, catalog), ...listExtraHostsToBuy(plan)],
+    held: countHeldHardware(design.hosts)
+  }));
+  const today = (designs[0] as DesignedMonth).plan;
+  const ownedLots = listOwnedLots(
+    countHeldHardware(listOwnedHosts(today)),
+    needs.flatMap(({assets}) => assets),
+    growth
   );
-  const orders = buildLedger(designs, prepayments, growth, catalog);
-  const months = addCosts(designs, prepayments, orders, fill);
+  const prepayments = computeServerAndCommitmentCosts(needs, ownedLots);
+  const {installed, orders} = buildLedger(designs, prepayments, ownedLots, growth, catalog);
+  const lifetime = catalog.prices ? getPrepaidTermMonths(growth.scenario, catalog.prices) : 1;
+  const months = addCosts(designs, prepayments, orders, fill, valueOwnedLots(ownedLots, lifetime, growth));
   const payments = groupPaymentsByYear(months, orders);
 
-  const ledger = {growth, catalog, months, orders, payments, money: summarizeForecastCosts(months, orders, payments)};
+  const ledger = {
+    growth,
+    catalog,
+    months,
+    installed,
+    orders,
+    payments,
+    firstLots: prepayments[0]?.lots ?? [],
+    money: summarizeForecastCosts(months, orders, payments)
+  };
   const scaleOuts = lazy(() => listRegionScaleOuts(ledger));
   const quotaWarnings = lazy(() => collectQuotaRequests(months, catalog));
   return defineLazyProperties(ledger, {
@@ -150,12 +171,17 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   });
 }
 
-/** Adds each month's cost and payments. Totals are summed in cents so that they are exact. */
+/**
+ * Adds each month's cost and payments. Totals are summed in cents so that they are exact.
+ *
+ * @param ownedUsd The value of what is already paid for, which is spread over the forecast.
+ */
 function addCosts(
   months: readonly DesignedMonth[],
   prepayments: readonly MonthlyServerAndCommitmentCost[],
   orders: readonly OrderItem[],
-  fill: BucketFillCurve
+  fill: BucketFillCurve,
+  ownedUsd: number
 ): GrowthForecastMonth[] {
   const unbilledByMonth = priceUnbilledStorage(
     months.map(({plan}) => plan),
@@ -166,7 +192,16 @@ function addCosts(
 
   return months.map((month, index) => {
     const planned = month.plan.cost;
-    if (!planned) return {...month, cost: undefined, idle: 0, unbilledStorage: 0, spent: undefined, paid: undefined};
+    if (!planned)
+      return {
+        ...month,
+        cost: undefined,
+        idle: 0,
+        depreciation: 0,
+        unbilledStorage: 0,
+        spent: undefined,
+        paid: undefined
+      };
 
     const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
     const unbilled = unbilledByMonth[index] as LowPlanHigh;
@@ -177,7 +212,8 @@ function addCosts(
     // Prepayments and the depreciation of existing hosts are costs of this month, but not its payments.
     const byMonth = exactCostSumFormula.apply(cost.plan, -share, -sumHostDepreciation(planned));
     const paid = {...sumPrepayments(ordersByMonth.get(index) ?? []), byMonth};
-    return {...month, cost, idle, unbilledStorage: unbilled.plan, spent, paid};
+    const depreciation = computeExistingHostDepreciation(month.plan) + ownedUsd / Math.max(1, months.length - 1);
+    return {...month, cost, idle, depreciation, unbilledStorage: unbilled.plan, spent, paid};
   });
 }
 

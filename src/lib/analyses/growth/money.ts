@@ -3,15 +3,14 @@
 import {sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {roundToCents} from "../../common/engine/formula-compiler.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatCount} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal, sumOneTimeCosts} from "../../model/cost/cost.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal} from "../../model/cost/cost.js";
 import {isChargebackLine} from "../../model/cost/hosts.js";
 import type {Plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import {computeExistingHostDepreciation} from "./depreciation.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";
 import type {OrderItem} from "./orders/item.js";
@@ -45,7 +44,7 @@ export interface ForecastCostTotals {
   readonly later: number;
   /** Everything that is paid within the planning horizon. */
   readonly total: number;
-  /** The depreciation, within the horizon, of the existing hosts that the plan uses. It is a cost but not a payment. */
+  /** The depreciation, within the horizon, of the existing hardware that the plan uses. It is a cost but not a payment. */
   readonly depreciation: number;
   /** The total cost of ownership: `total` plus `depreciation`. */
   readonly tco: number;
@@ -90,12 +89,12 @@ export function summarizeForecastCosts(
   const sumUsd = (paid: readonly PaymentTotalsForPeriod[], getAmount: (payment: PaymentTotalsForPeriod) => number) =>
     roundToNearestCent(sum(paid, getAmount));
   const total = sumUsd(payments, (payment) => payment.total);
-  const depreciation = roundToNearestCent(sum(months.slice(0, -1), ({plan}) => computeExistingHostDepreciation(plan)));
+  const depreciation = roundToNearestCent(sum(months.slice(0, -1), (month) => month.depreciation));
   const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
   return {
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
     atStart: start.total,
-    ownAtStart: sumOneTimeCosts(first.plan.cost),
+    ownAtStart: sumUsdOfOneTimeItems(orders),
     eachMonth: first.plan.cost.eachMonth.plan,
     lastMonth: last.paid.byMonth,
     amortizedMonthly: first.plan.cost.month.plan,
@@ -121,12 +120,16 @@ export function summarizeForecastCosts(
   };
 }
 
+const sumUsdOfOneTimeItems = (orders: readonly OrderItem[]): number =>
+  roundToNearestCent(sum(orders, ({kind, upfront}) => (kind === "one-time" ? upfront : 0)));
+
 /** Lists the servers, drives and hosts in the first order that today's plan does not price. */
 export function listHardwareBoughtForGrowth({months, orders}: Pick<Ledger, "months" | "orders">): OrderItem[] {
   return orders.flatMap((item) => {
     if (item.month || (item.kind !== "server" && item.kind !== "drives")) return [];
     const planned = months[0]?.plan.cost?.hosts.find(({region}) => region === item.region);
-    const quantity = item.quantity - (planned?.[item.kind === "server" ? "hosts" : "drives"].plan ?? 0);
+    const required = planned?.[item.kind === "server" ? "hosts" : "drives"].plan ?? 0;
+    const quantity = Math.min(item.quantity, (item.total ?? item.quantity) - required);
     return quantity > 0 ? {...item, quantity, upfront: roundToCents((quantity * item.upfront) / item.quantity)} : [];
   });
 }

@@ -1,17 +1,18 @@
 // Decides the servers, hosts or reservations that a forecast has in each month. They change only when the month's VMs
 // stop passing evaluation on them, and each order covers the purchase period.
 
+import {sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
-import {isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
+import {isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import type {Design} from "../../model/design/design.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
 import {findServerModel, takeLargestHosts} from "../../model/design/hosts.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
 import type {GrowthForecastInputs} from "../../model/fleet/projection.js";
 import {computeOrderDeadline, projectFleetAtMonth} from "../../model/fleet/projection.js";
-import {hasOwnedPools, listInstalledHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
+import {hasOwnedPools, listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
 import type {PlannedMonth} from "./monthly-plans.js";
 
 /** A month with all of its hardware. */
@@ -31,12 +32,18 @@ export function addHosts(months: readonly PlannedMonth[], growth: GrowthForecast
   const listShortages = ({plan}: PlannedMonth, hosts: readonly RegionHosts[]) =>
     measureHosts({hosted: plan.design.hosted, hosts}).filter(({isExceeded}) => isExceeded);
 
-  let hosts: readonly RegionHosts[] = listInstalledHosts(today);
+  let hosts: readonly RegionHosts[] = listOwnedHosts(today);
   return months.map((current, month) => {
     const required = getRequired(current);
     const model = findServerModel(required);
     const isReplaced = model !== findServerModel(hosts);
-    if (required.length && (!hosts.length || isReplaced || listShortages(current, hosts).length)) {
+    if (
+      required.length &&
+      (!hosts.length ||
+        isReplaced ||
+        listShortages(current, hosts).length ||
+        (!month && lacksChosenServers(hosts, required, growth)))
+    ) {
       const isReserved = required[0]?.kind === "reserved";
       const cover = (end: number) => {
         const covered = months.slice(month, end).map(getRequired);
@@ -47,7 +54,8 @@ export function addHosts(months: readonly PlannedMonth[], growth: GrowthForecast
       };
       const minimum = cover(month + countMonthsCoveredByOrder(month, growth, isReserved)).map((covering) =>
         month === 0 && findChosenServerCount(growth.scenario.serverCount, covering.region)
-          ? (required.find(({region}) => region === covering.region) ?? covering)
+          ? (takeLargestHosts([isReplaced ? [] : hosts, required]).find(({region}) => region === covering.region) ??
+            covering)
           : covering
       );
       // Storage is reserved for as long as the CPU and memory last.
@@ -59,6 +67,17 @@ export function addHosts(months: readonly PlannedMonth[], growth: GrowthForecast
     }
     return {...current, design: {...current.plan.design, hosts}};
   });
+}
+
+/** Returns whether the user asks for more servers in a region than it has. */
+function lacksChosenServers(
+  hosts: readonly RegionHosts[],
+  required: readonly RegionHosts[],
+  {scenario}: GrowthForecastInputs
+): boolean {
+  const count = (list: readonly RegionHosts[], region: string) =>
+    sum(list, (other) => (other.kind === "servers" && other.region === region ? other.count : 0));
+  return scenario.serverCount.length > 0 && required.some(({region}) => count(required, region) > count(hosts, region));
 }
 
 /**

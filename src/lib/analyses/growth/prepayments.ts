@@ -27,8 +27,11 @@ export interface MonthlyServerAndCommitmentNeeds {
   readonly held: ReadonlyMap<string, number>;
 }
 
-/** Servers or cloud commitments that were bought together. `ends` is the first month after they expire. */
-interface Lot extends ServerOrCloudCommitment {
+/** Servers or cloud commitments that were bought together. */
+export interface Lot extends ServerOrCloudCommitment {
+  /** The month of the purchase. It is negative if that was before the forecast. */
+  readonly starts: number;
+  /** The first month after they expire. */
   readonly ends: number;
 }
 
@@ -46,6 +49,8 @@ export interface MonthlyServerAndCommitmentCost {
   /** The servers and cloud commitments added this month, excluding replacements for expired ones. */
   readonly newAssets: readonly ServerOrCloudCommitment[];
   readonly renewedAssets: readonly ServerOrCloudCommitment[];
+  /** Everything that is held after this month's purchases. */
+  readonly lots: readonly Lot[];
 }
 
 /**
@@ -53,9 +58,10 @@ export interface MonthlyServerAndCommitmentCost {
  * grows or existing assets expire. Assets are never returned or exchanged early.
  */
 export function computeServerAndCommitmentCosts(
-  months: readonly MonthlyServerAndCommitmentNeeds[]
+  months: readonly MonthlyServerAndCommitmentNeeds[],
+  owned: readonly Lot[] = []
 ): MonthlyServerAndCommitmentCost[] {
-  let lots: readonly Lot[] = [];
+  let lots = owned;
   let lastPurchase: MonthlyServerAndCommitmentNeeds | undefined;
   return months.map((current, month) => {
     const ended = lots.filter(({ends}) => ends <= month);
@@ -75,7 +81,7 @@ export function computeServerAndCommitmentCosts(
       .flatMap(({assets}) => assets.filter(isHardwareAsset))
       .map((asset) => ({...asset, units: Math.min(asset.units, current.held.get(asset.kind) ?? 0)}));
     const purchases = findMissingAssets([...hardware, ...(keepsCommitments ? [] : commitments(current))], lots);
-    lots = [...lots, ...purchases.map((asset) => ({...asset, ends: month + asset.termMonths}))];
+    lots = [...lots, ...purchases.map((asset) => ({...asset, starts: month, ends: month + asset.termMonths}))];
 
     const newAssets = findMissingAssets(purchases, ended);
     const prepaid = lots.filter(({upfrontPerUnit}) => upfrontPerUnit > 0);
@@ -85,6 +91,7 @@ export function computeServerAndCommitmentCosts(
       share: roundToNearestCent(sumUsd(prepaid, "monthlyPerUnit") + rounding),
       rounding,
       newAssets,
+      lots,
       renewedAssets: findMissingAssets(purchases, newAssets)
     };
   });

@@ -1,8 +1,8 @@
 // Describes the hardware to reserve or order now, for pages and files that also show what is required today.
 
-import {greatest, sum} from "d3-array";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {sum} from "d3-array";
 import {formatMessage} from "../../inputs/catalog/messages.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {roundUpQuantity} from "../../model/cost/disk-size.js";
 import {sumReservedCapacity} from "../../model/evaluation/host-usage.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
@@ -13,6 +13,7 @@ import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumRentedAlongside} from "./orders/cloud-resources.js";
 import {sumCapacity} from "./orders/describe.js";
 import {type CapacityKind, capacityKinds} from "./orders/item.js";
+import {findPeakPlan} from "./orders/ledger.js";
 import {findLastCoveredMonth, getOrder} from "./orders/schedule.js";
 import {getServerModel} from "./steps.js";
 
@@ -59,17 +60,12 @@ export function describeHardwareToReserveNow(forecast: GrowthForecast): Hardware
 export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan | undefined {
   if (!describeHardwareToReserveNow(forecast)) return undefined;
 
-  // Among plans of the same size, the latest has the most disk and object storage.
-  const covered = forecast.months.slice(0, findLastCoveredMonth(forecast, 0).fleet.month + 1).reverse();
-  const size = ({provisioned}: Plan, key: "vcpu" | "memoryGiB") => provisioned?.totals[key].plan ?? 0;
-  const largest = greatest(
-    covered.map((month) => month.plan),
-    (a, b) => size(a, "vcpu") - size(b, "vcpu") || size(a, "memoryGiB") - size(b, "memoryGiB")
-  );
+  const lastCovered = findLastCoveredMonth(forecast, 0);
+  const largest = findPeakPlan(forecast.months.slice(0, lastCovered.fleet.month + 1));
 
   // The nodes can peak during a scale-out, while the bucket keeps filling.
-  const provisionedTB = covered[0] && sumBucketTB(covered[0].plan);
-  if (!largest?.constraints.bucket || !provisionedTB || getServerModel(largest) !== undefined) return largest;
+  const provisionedTB = sumBucketTB(lastCovered.plan);
+  if (!largest.constraints.bucket || !provisionedTB || getServerModel(largest) !== undefined) return largest;
   return plan(largest.scenario, forecast.catalog, {
     ...largest.constraints,
     bucket: {...largest.constraints.bucket, provisionedTB}

@@ -18,7 +18,7 @@ import {withFleetSize} from "../../model/fleet/projection.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import type {Capacity, Ceiling} from "../../model/plan/capacity.js";
 import {findCapacity} from "../../model/plan/capacity.js";
-import {getInstalledCapacity, listInstalledHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
+import {getInstalledCapacity, listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
 import type {ResourceKind} from "../../model/plan/resource-uses.js";
 import {isExhausted, listResourceUses, resourceKinds} from "../../model/plan/resource-uses.js";
 import type {Plan} from "../../model/plan/values.js";
@@ -109,7 +109,7 @@ function listPeriods(forecast: GrowthForecast): Period[] {
   const {months, growth} = forecast;
   const today = (months[0] as GrowthForecastMonth).plan;
   const installedCapacity = getInstalledCapacity(today);
-  const installedHosts = listInstalledHosts(today);
+  const installedHosts = listOwnedHosts(today);
   const installed = {...((installedCapacity && planInstalledNodes(today)) || today).design, hosts: installedHosts};
   const hasInstalled = installedCapacity !== undefined || installedHosts.length > 0;
 

@@ -3,6 +3,7 @@
 
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {roundUpToVmSizes} from "../../model/cost/host-packing.js";
@@ -17,7 +18,7 @@ import {getServerModel} from "../growth/steps.js";
 
 /** Returns the setting for a server that costs less over the forecast than the automatic one, or `undefined`. */
 export function findBetterServer(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput | undefined {
-  if (!usesNewOnPremServers(input) || choosesServers(input)) return undefined;
+  if (!usesNewOnPremServers(input) || choosesServers(input) || getOwnedHardware(input)) return undefined;
 
   const {months} = forecastGrowth(input, catalog, today);
   const {plan} = months[0] as GrowthForecastMonth;

@@ -54,7 +54,8 @@ export function describeSettingValue(key: FieldKey, scenario: Scenario): string 
 }
 
 function describeStructured(key: FieldKey, scenario: Scenario): string {
-  if (key === "classes" || key === "milestones") return formatFieldForDisplay(key, scenario);
+  if (key === "classes" || key === "milestones" || key === "approved" || key === "owned")
+    return formatFieldForDisplay(key, scenario);
   if (key === "pools" && scenario.lockHardware) return formatCount(scenario.pools.length, "pools");
   if (key === "vmSizes" && !scenario.vmSizes.length) return "standard";
   if (scenarioFields[key].type === "names") return (scenario[key] as readonly string[]).join(", ");

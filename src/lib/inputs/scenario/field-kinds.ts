@@ -1,6 +1,7 @@
 // Defines the types of scenario field, such as numbers, choices and lists, and the builders that field tables use.
 
 import type {fleetSizeFieldKeys, PredictedLoadMetricKey} from "../catalog/vocabulary.js";
+import type {Check} from "./record-shape.js";
 
 interface BaseField<Type extends string, Default> {
   readonly type: Type;
@@ -104,7 +105,13 @@ export type FieldDefinition =
   | EnvironmentsField
   | NameToNumberMapField
   | ListField<"milestones", FleetSizeMilestone>
-  | NamesField;
+  | NamesField
+  | RecordField;
+
+/** A field that holds structured data which Headroom writes, or `null`. */
+export interface RecordField extends BaseField<"approval" | "hardware", null> {
+  readonly check: Check;
+}
 
 /** A field that holds a list of short texts. */
 export interface NamesField extends ListField<"names", string> {

@@ -14,6 +14,8 @@ import {
   providersByAlias
 } from "../catalog/vocabulary.js";
 import {bomTierScenarioFields} from "../tiers/registry.js";
+import type {Approval, OwnedHardware} from "./approval.js";
+import {approvalFields} from "./approval.js";
 import {
   booleanFieldConstraints,
   type ClusterProfile,
@@ -476,6 +478,7 @@ export const scenarioFields = {
   overrides: defineField("Limits and quotas", "Overrides", {type: "amounts", maxItems: 100, min: 0, max: 1e12}, {})`
     Your own values for limits and model parameters, by ID, such as limit/prism-vms. The explanation of a number shows the IDs of its parameters.`,
   ...hardwareFields,
+  ...approvalFields,
   ...priceFields,
   ...growthFields,
   ...bomTierScenarioFields
@@ -493,6 +496,8 @@ interface ValueOfType {
   milestones: readonly FleetSizeMilestone[];
   amounts: NameToNumberMap;
   names: readonly string[];
+  approval: Approval | null;
+  hardware: OwnedHardware | null;
 }
 
 type FieldValue<F> = F extends {type: infer Type extends keyof ValueOfType}

@@ -1,6 +1,6 @@
 // Converts scenarios to and from the query string of a link, including links that earlier releases wrote.
 
-import {omitDayIfFirstOfMonth} from "../../common/text/dates.js";
+import {formatLongDate, omitDayIfFirstOfMonth} from "../../common/text/dates.js";
 import {
   formatCount,
   formatList,
@@ -41,6 +41,7 @@ import {
   formatRegions,
   parseFieldText
 } from "./parse.js";
+import {encodeRecord} from "./record-shape.js";
 import {
   completeScenario,
   findConflictBetweenScenarioFields,
@@ -96,6 +97,7 @@ export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string
   if (key === "environments") return formatEnvironments(input.environments ?? []);
   if (key === "milestones") return formatMilestones(input.milestones ?? []);
   const {type} = scenarioFields[key];
+  if (type === "approval" || type === "hardware") return encodeRecord(input[key]);
   if (type === "amounts") return formatNameNumberPairs((input[key] ?? {}) as NameToNumberMap);
   if (type === "date") return omitDayIfFirstOfMonth(String(input[key]));
   if (type === "names") return joinCommaSeparatedList((input[key] ?? []) as readonly string[]);
@@ -354,6 +356,8 @@ export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): stri
   const value: unknown = input[key];
   if (key === "milestones") return formatList((input.milestones ?? []).map(describeMilestone));
 
+  if (key === "approved") return input.approved ? formatLongDate(input.approved.date) : "none";
+  if (key === "owned") return input.owned ? "entered" : "none";
   if (key === "classes") return formatList((input.classes ?? []).map(describeProfile));
   if (field.type === "choice") return getOptionLabel(field, String(value));
   if (typeof value === "boolean") return value ? "yes" : "no";

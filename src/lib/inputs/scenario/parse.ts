@@ -31,6 +31,7 @@ import {
   type RegionsField
 } from "./field-kinds.js";
 import {type MilestonesParseResult, parseMilestones, validateMilestones} from "./milestones.js";
+import {decodeRecord} from "./record-shape.js";
 
 /**
  * A valid field value, or an error message. `warning` says which part of the text the value omits. For an out-of-range
@@ -85,6 +86,11 @@ export function parseFieldText(
       return parseAmounts(field, text, source);
     case "names":
       return validateFieldValue(field, text.trim() === "" ? [] : splitCommaSeparatedList(text));
+    case "approval":
+    case "hardware": {
+      const record = decodeRecord(text);
+      return record === undefined ? {problem: formatInvalidValue(field, text)} : validateFieldValue(field, record);
+    }
   }
 }
 
@@ -158,6 +164,11 @@ export function validateFieldValue(field: FieldDefinition, input: unknown): Fiel
       return checkAmounts(field, value);
     case "names":
       return checkNames(field, value);
+    case "approval":
+    case "hardware": {
+      const problem = value !== null && field.check(value, "");
+      return problem ? {problem} : {value};
+    }
   }
 }
 
@@ -198,6 +209,9 @@ export function describeAllowedValues(field: FieldDefinition): string {
       return `must have at most ${field.maxItems} entries, with values from ${field.min} to ${field.max}`;
     case "regions":
       return `must have 1 to ${field.maxItems} regions`;
+    case "approval":
+    case "hardware":
+      return "must be none, or a complete record as Headroom wrote it";
   }
 }
 

@@ -71,7 +71,9 @@ const fleetSettingKeys = [
   "ownCosts",
   "oneTimeCosts",
   "serverSize",
-  "serverCount"
+  "serverCount",
+  "approved",
+  "owned"
 ] as const satisfies readonly FieldKey[];
 
 export type ClusterSettingKey = Exclude<FieldKey, (typeof fleetSettingKeys)[number]>;

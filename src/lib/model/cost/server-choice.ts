@@ -28,6 +28,7 @@ import {
   listBomLinesHostedInRegion,
   roundUpToVmSizes
 } from "./host-packing.js";
+import {listOwnedServers} from "./owned-servers.js";
 import {cacheByRates} from "./price-cache.js";
 import {
   type BomLineHardwareNeeds,
@@ -115,6 +116,14 @@ function chooseForForecast(today: LinesByRegion, pricing: PricingContext): strin
     shapes.filter(([offer]) => samples.flat(2).every((line) => holdsVm(offer, line)));
 
   const chosen = listChosenServerModels(pricing);
+  const [owned] = listOwnedServers(pricing.scenario).map(({model = ""}) => model);
+  if (
+    owned !== undefined &&
+    chosen?.includes(owned) !== false &&
+    listFitting(listOffers(pricing, [owned]), [today]).length
+  )
+    return owned;
+
   const isOutgrown =
     chosen && pricing.outgrowsChosenServers && !listFitting(listOffers(pricing, chosen), [today]).length;
   const models = chosen && !isOutgrown ? chosen : listAutomaticServerModels(pricing);

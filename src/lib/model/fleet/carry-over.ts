@@ -121,6 +121,8 @@ export function carryOverGlobalTier(
     const old: TraceableBomLine = {...current, iops, ...(writeMBps !== undefined && {writeMBps}), latencyMs};
     if (keeps === "all") return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
 
+    if (isNewlyChosen(pool, current)) return pool;
+
     const usages = compareWithService(old, required[index] ?? pool);
     const isReplaced = lacksNodes(usages) || hasSameNodes(pool, old) || (downsizes && isSmaller([pool], [old]));
     const isSameDisk = pool.choice?.diskGB !== undefined || downsizes;
@@ -161,7 +163,7 @@ function carryOverPools(
 
   // Tiers move to dedicated nodes when the cluster has to change anyway.
   const usages = measurePools(deployed, demand);
-  if (!hasSameRoles && lacksNodes(usages)) return automatic;
+  if (!hasSameRoles && (lacksNodes(usages) || contradictsSettings(deployed, automatic, demand))) return automatic;
 
   const references =
     hasSameRoles || demand.prescribedPools()
@@ -176,10 +178,36 @@ function carryOverPools(
   return deployed.map((pool) => {
     const reference = findPool(references, pool.role);
     const own = usages.filter(({role}) => role === pool.role);
+    if (reference && isNewlyChosen(reference, pool)) return reference;
     if (reference && hasSameRoles && hasSameNodes(pool, reference))
       return resizePool(reference, {storageGB: planned(pool.storageGB)});
     if (!reference || !lacksNodes(own)) return keepPool(pool, reference, own);
     return addNodesOfSameSize(pool, reference, deployed, demand) ?? reference;
+  });
+}
+
+/** A recorded pool carries no choice, so a pool that the user chose replaces it. */
+const isNewlyChosen = (pool: NodePool, deployed: NodePool): boolean => Boolean(pool.choice && !deployed.choice);
+
+const settingByRole = {
+  etcd: "etcdNodes",
+  observability: "observabilityNodes",
+  controllers: "controllerNodes"
+} as const satisfies Partial<Record<BomComponentRole, string>>;
+
+/** Returns whether the user added or removed a pool, as opposed to a fleet that has crossed a threshold for one. */
+function contradictsSettings(
+  deployed: readonly NodePool[],
+  automatic: readonly NodePool[],
+  {context}: ClusterDemand
+): boolean {
+  const differing = [...deployed, ...automatic].filter(
+    ({role}) => !findPool(deployed, role) || !findPool(automatic, role)
+  );
+  return differing.some((pool) => {
+    const setting = settingByRole[pool.role as keyof typeof settingByRole];
+    if (setting) return context.scenario[setting] !== "auto" || Boolean(pool.choice && automatic.includes(pool));
+    return pool.role === "hosted-control-planes" || context.scenario.managementTopology !== "standard";
   });
 }
 

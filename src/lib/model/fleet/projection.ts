@@ -1,13 +1,6 @@
 // Resolves a scenario's growth settings, and projects the fleet's size and order deadlines for each month.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
-import {
-  addDays,
-  addMonths,
-  countDaysBetweenIsoDates,
-  countMonthsUntil,
-  getFirstDayOfNextMonth
-} from "../base/forecast-dates.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ClusterProfile, FleetSizeMilestone} from "../../inputs/scenario/field-kinds.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
@@ -15,6 +8,13 @@ import {DEFAULT_GROWTH_PERCENT, type GrowthFieldKey} from "../../inputs/scenario
 import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
 import {indexProfileGrowth} from "../../inputs/scenario/profile-growth.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {
+  addDays,
+  addMonths,
+  countDaysBetweenIsoDates,
+  countMonthsUntil,
+  getFirstDayOfNextMonth
+} from "../base/forecast-dates.js";
 import {scaleClusterProfiles} from "../base/region-loads.js";
 import {scaleScenarioToClusterCount} from "../placement/placement.js";
 
@@ -48,7 +48,7 @@ export interface GrowthForecastInputs {
  * @param today the current ISO date, which the caller supplies because the model has no clock
  */
 export function resolveForecastInputs(scenario: Scenario, today: string): GrowthForecastInputs {
-  const start = scenario.start === "auto" ? getFirstDayOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
+  const start = resolveStart(scenario, today);
   const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
   const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
   const clustersPercent = scenario.clustersPercent === "auto" ? DEFAULT_GROWTH_PERCENT : scenario.clustersPercent;
@@ -74,6 +74,15 @@ export function resolveForecastInputs(scenario: Scenario, today: string): Growth
   return {scenario, start, today, isAssumed: !specifiesGrowth(scenario), settings};
 }
 
+function resolveStart(scenario: Scenario, today: string): string {
+  const {start, approved} = scenario;
+  if (!approved) return start === "auto" ? getFirstDayOfNextMonth(findEarliestStart(scenario, today)) : start;
+
+  // An approved plan is reopened with the fleet as it is by then, so its forecast does not start in the past.
+  const planned = start === "auto" ? approved.start : start;
+  return planned >= today || approved.date === today ? planned : getFirstDayOfNextMonth(today);
+}
+
 /**
  * Returns a copy of a scenario with an explicit start date, so that its deadlines do not move when it is opened later.
  */
@@ -97,7 +106,8 @@ function findEarliestStart(scenario: Scenario, today: string): string {
     (growth) => "target" in growth
   );
   const hasTargetDates = to !== "none" || mode === "milestones" || hasProfileTarget;
-  const waitsForDelivery = startsOnDelivery && hosts === "new" && !hasTargetDates && !Object.keys(ownNodes).length;
+  const waitsForDelivery =
+    startsOnDelivery && hosts === "new" && !hasTargetDates && !Object.keys(ownNodes).length && !scenario.owned;
   return waitsForDelivery ? computeDeliveryDate(scenario, today) : today;
 }
 

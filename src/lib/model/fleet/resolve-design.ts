@@ -3,6 +3,7 @@
 
 import {defineLazyProperties, evaluateAsNumbers, lazy, type ModelValue} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
 import {listPoolChoices} from "../../inputs/scenario/pool-choices.js";
@@ -17,6 +18,7 @@ import {aggregateFleetDemand, copyDemandToIdenticalCluster} from "../demand/dema
 import {selectPerformanceTargets} from "../demand/targets.js";
 import type {Demand, PricingDemand, ServiceDemand} from "../design/demand.js";
 import type {Design, DesignConstraints, TraceableDesign} from "../design/design.js";
+import {listClusters, matchClusters} from "../design/design.js";
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
 import {clusterPoolRoles} from "../nodes/cluster-choices.js";
 import {buildGlobalPool} from "../nodes/global-pools.js";
@@ -24,6 +26,7 @@ import {includesStandby} from "../placement/placement.js";
 import {carryOverBucket, carryOverGlobalTier, isSmaller} from "./carry-over.js";
 import {buildGlobalTierStandby} from "./failover-reserve.js";
 import {findInstalledDesign} from "./owned-pools.js";
+import {restoreDesign} from "./recorded-design.js";
 import {type AllSizedManagementClusters, lacksManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
 import {buildVmManagerBomLine, sizeVmManagers} from "./vm-managers.js";
 
@@ -44,9 +47,59 @@ export interface ResolvedDesign extends DesignWithDemand {
  */
 export function resolveDesign(scenario: Scenario, catalog: Catalog, given: DesignConstraints = {}): ResolvedDesign {
   const context = createSizingContext(scenario, catalog);
-  const constraints: DesignConstraints = given.deployed
-    ? {enlargesChosenPools: !given.keeps, ...given}
-    : {...given, deployed: keepsExistingNodes(scenario) ? findInstalledDesign(context) : undefined};
+  if (given.deployed) return resolveUnder(context, {enlargesChosenPools: !given.keeps, ...given});
+
+  const recorded = findRecordedDesign(scenario, catalog);
+  if (!recorded)
+    return resolveUnder(context, {
+      ...given,
+      deployed: keepsExistingNodes(scenario) ? findInstalledDesign(context) : undefined
+    });
+
+  const keepsPlacement = !given.placement && keepsRecordedClusters(recorded, context, given);
+  return resolveUnder(context, {...given, deployed: recorded, ...(keepsPlacement && {placement: recorded.subfleets})});
+}
+
+/** Returns the design of the management clusters that were approved or that the user entered, if there are any. */
+export function findRecordedDesign(scenario: Scenario, catalog: Catalog): Design | undefined {
+  if (!getOwnedHardware(scenario)?.clusters.length) return undefined;
+  const unowned = {...scenario, approved: null, owned: null};
+  return restoreDesign(createSizingContext(scenario, catalog), () =>
+    evaluateAsNumbers(() => resolveDesign(unowned, catalog).design.globalTier)
+  );
+}
+
+/**
+ * Returns whether recorded management clusters stay where they are, although a new plan would place them differently.
+ * As in a forecast, they do until they exceed a limit. A layout or a count that the user chose replaces them.
+ */
+function keepsRecordedClusters(recorded: Design, context: SizingContext, given: DesignConstraints): boolean {
+  const {layout, managementClusters, minManagementClusters} = context.scenario;
+  const count = listClusters(recorded).length;
+  const isReplaced =
+    (layout !== "auto" && recorded.subfleets.some((subfleet) => subfleet.layout !== layout)) ||
+    (managementClusters !== "auto" && managementClusters !== count) ||
+    (minManagementClusters !== "none" && minManagementClusters > count);
+  if (isReplaced) return false;
+
+  return evaluateAsNumbers(() => {
+    const {subfleets} = resolveUnder(context, {...given, deployed: recorded}).managed;
+    const counterparts = subfleets.flatMap(({name, parts}) =>
+      matchClusters(
+        parts,
+        recorded.subfleets.find((subfleet) => subfleet.name === name)
+      )
+    );
+    if (!counterparts.includes(undefined)) return counterparts.length < count;
+
+    const held = resolveUnder(context, {...given, deployed: recorded, placement: recorded.subfleets});
+    const {limits, placement} = evaluate(held.design, held.demand).violations;
+    return !limits.length && !placement.length;
+  });
+}
+
+function resolveUnder(context: SizingContext, constraints: DesignConstraints): ResolvedDesign {
+  const {scenario} = context;
   const {ignoresMachineBenchmark} = constraints;
   const managed = sizeAllManagementClusters(
     ignoresMachineBenchmark ? {...context, ignoresMachineBenchmark} : context,

@@ -4,13 +4,17 @@ import {greatest} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {createSizingContext} from "../base/context.js";
 import {hasExistingHostInventory} from "../cost/existing-hosts.js";
+import {listOwnedServers} from "../cost/owned-servers.js";
 import type {Design} from "../design/design.js";
 import {isOwnedPool, listClusters} from "../design/design.js";
-import type {ListedHosts} from "../design/hosts.js";
+import type {ListedHosts, RegionHosts} from "../design/hosts.js";
+import {findServerModel} from "../design/hosts.js";
 import {findInstalledDesign, listOwnedNodeGroups} from "../fleet/owned-pools.js";
+import {findRecordedDesign} from "../fleet/resolve-design.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../nodes/existing-nodes.js";
 import {scaleScenarioToClusterCount} from "../placement/placement.js";
 import type {Capacity} from "./capacity.js";
@@ -19,11 +23,22 @@ import {getPlanOrigin, plan} from "./plan.js";
 import type {Plan} from "./values.js";
 
 /**
- * Plans a fleet on its existing nodes as they are, or returns `undefined` if it has none. The global tier is assumed to
- * be running as planned.
+ * Plans a fleet on its existing or approved nodes as they are, or returns `undefined` if it has none. Unless it is
+ * recorded, the global tier is assumed to be running as planned.
  */
 export const planInstalledNodes = memoize((planned: Plan): Plan | undefined => {
   const {catalog} = getPlanOrigin(planned);
+  const recorded = findRecordedDesign(planned.scenario, catalog);
+  if (recorded) {
+    const serverModel = findServerModel(planned.design.hosts);
+    return plan(planned.scenario, catalog, {
+      deployed: recorded,
+      placement: recorded.subfleets,
+      keeps: "all",
+      serverModel
+    });
+  }
+
   // Running nodes are compared with the load, whichever method would size new ones.
   const scenario: Scenario = {...planned.scenario, basis: "demand"};
   const deployed = findInstalledDesign(createSizingContext(scenario, catalog));
@@ -36,6 +51,29 @@ export function listInstalledHosts({scenario, design}: Plan): ListedHosts[] {
     ? design.hosts.flatMap((hosts) => (hosts.kind === "listed" ? {...hosts, added: 0, objectTB: 0} : []))
     : [];
 }
+
+/** Returns the hosts that exist before anything is ordered, with the servers and reservations that the user has. */
+export const listOwnedHosts = memoize((planned: Plan): RegionHosts[] => {
+  const {scenario, design} = planned;
+  const [required] = design.hosts;
+  if (required?.kind === "servers")
+    return listOwnedServers(scenario).flatMap(({region, model = "", count = 0, withDrives = 0, objectTB = 0}) =>
+      model === required.model ? {...required, region, count, withDrives: Math.min(count, withDrives), objectTB} : []
+    );
+
+  const recorded = getOwnedHardware(scenario)?.hosts.filter(({kind}) => kind === required?.kind) ?? [];
+  if (required?.kind === "reserved")
+    return recorded.flatMap(({region, vcpu = 0, memoryGiB = 0, diskGiB = 0, objectTB = 0}) =>
+      scenario.regions.some(({name}) => name === region)
+        ? {kind: "reserved" as const, region, vcpu, memoryGiB, diskGiB, objectTB}
+        : []
+    );
+
+  return listInstalledHosts(planned).map((hosts) => {
+    const {count = 0, objectTB = 0} = recorded.find(({region}) => region === hosts.region) ?? {};
+    return {...hosts, added: count, objectTB};
+  });
+});
 
 /** Returns whether a plan builds on existing nodes, instead of replacing them or having none. */
 export const hasOwnedPools = ({scenario, bill}: Plan): boolean =>

@@ -7,6 +7,7 @@ import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {price} from "../cost/price.js";
 import {createPricingContext} from "../cost/pricing.js";
@@ -36,6 +37,7 @@ function leavesCountToPrices(scenario: Scenario): boolean {
     scenario.managementClusters === "auto" &&
     scenario.minManagementClusters === "none" &&
     !scenario.pools.length &&
+    !getOwnedHardware(scenario)?.clusters.length &&
     !listExistingNodeGroups(scenario).length
   );
 }

@@ -26,7 +26,10 @@ export function sampleLaterBills(
 ): BillsOverForecast {
   // The model has no clock. Without a start date, the horizon counts from the first milestone and ignores an end date.
   const start = scenario.start === "auto" ? (scenario.milestones[0]?.date ?? ARBITRARY_DATE) : scenario.start;
-  const growth = resolveForecastInputs({...scenario, start, ...(scenario.start === "auto" && {by: "none"})}, start);
+  const growth = resolveForecastInputs(
+    {...scenario, start, approved: null, ...(scenario.start === "auto" && {by: "none"})},
+    start
+  );
   const months = growth.settings.horizon;
 
   let deployed: Design = toNumbersFromOneSample(today);

@@ -1,45 +1,75 @@
 // Builds the order ledger: the differences between each month's design and the one before. The schedule, the action plan,
 // the payments and the released purchase formats all read it.
 
-import {max, sort} from "d3-array";
+import {greatest, max, sort} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
+import {getOwnedHardware} from "../../../inputs/scenario/approval.js";
+import type {RegionHosts} from "../../../model/design/hosts.js";
 import type {GrowthForecastInputs, MonthlyFleetSize, OrderDeadline} from "../../../model/fleet/projection.js";
 import {computeOrderDeadline} from "../../../model/fleet/projection.js";
-import {planInstalledNodes} from "../../../model/plan/existing-design.js";
+import {listOwnedHosts, planInstalledNodes} from "../../../model/plan/existing-design.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {getFiscalPeriod} from "../fiscal-year.js";
 import type {DesignedMonth} from "../monthly-hosts.js";
-import type {MonthlyServerAndCommitmentCost} from "../prepayments.js";
-import {listChargebackHoldings} from "./chargeback-vms.js";
+import type {Lot, MonthlyServerAndCommitmentCost} from "../prepayments.js";
 import {listCloudHoldings} from "./cloud-resources.js";
 import {listCapacityHoldings} from "./host-capacity.js";
 import type {Holding, OrderItem, OrderItemKind, UndatedItem} from "./item.js";
 import {subtractHoldings} from "./item.js";
-import {addHypervisorLicense} from "./licenses.js";
+import {addHeldLicense, addHypervisorLicense} from "./licenses.js";
 import {listNodeHoldings} from "./nodes.js";
-import {listAssetItems, listOneTimeCostItems} from "./prepaid-items.js";
+import {listAssetItems, listLotHoldings, listOneTimeCostItems} from "./prepaid-items.js";
+import type {Ledger} from "./schedule.js";
+import {listChargebackHoldings, listRecordedVmHoldings, listReservedVmHoldings} from "./vms.js";
 
-/** Returns the order items of a forecast, earliest first. Month 0 orders whatever is not installed yet. */
+/** Returns what is installed, and the order items of a forecast, earliest first. Month 0 orders whatever is missing. */
 export function buildLedger(
   months: readonly DesignedMonth[],
   prepayments: readonly MonthlyServerAndCommitmentCost[],
+  ownedLots: readonly Lot[],
   growth: GrowthForecastInputs,
   catalog: Catalog
-): OrderItem[] {
+): Pick<Ledger, "installed" | "orders"> {
   const today = (months[0] as DesignedMonth).plan;
-  const installed = planInstalledNodes(today);
-  const highestCounts = new Map(countClustersByRegion(installed ?? today));
+  const installedPlan = planInstalledNodes(today);
+  const highestCounts = new Map(countClustersByRegion(installedPlan ?? today));
   const orders: OrderItem[] = [];
-  let pools = installed ? listPoolHoldings(installed) : [];
-  let capacity: readonly Holding[] = [];
+
+  // On listed hosts, only the first VMs are reserved, because the fleet grows into the hosts.
+  const isRecorded = getOwnedHardware(growth.scenario) !== undefined;
+  const first = (isRecorded && installedPlan) || today;
+  const listReserved = (hosts: readonly RegionHosts[], plan: Plan, getPeak: () => Plan) => [
+    ...(!hosts[0] || hosts[0].kind === "servers"
+      ? []
+      : listReservedVmHoldings(hosts, hosts[0].kind === "listed" ? first : getPeak())),
+    ...listCapacityHoldings(hosts, plan, first)
+  ];
+
+  let hosts: readonly RegionHosts[] | undefined = isRecorded ? listOwnedHosts(today) : undefined;
+  let pools = installedPlan ? listPoolHoldings(installedPlan) : [];
+  let capacity: readonly Holding[] =
+    hosts?.[0]?.kind === "reserved"
+      ? [...listRecordedVmHoldings(today.scenario), ...listCapacityHoldings(hosts, today, first)]
+      : hosts && installedPlan
+        ? listReserved(hosts, today, () => first)
+        : [];
+  const installed = [
+    ...listLotHoldings(ownedLots, today).flatMap((holding) => addHeldLicense(holding, today, catalog)),
+    ...pools,
+    ...capacity
+  ];
 
   for (const [month, {plan, design, change}] of months.entries()) {
     const before = [...pools, ...capacity];
     if (!month || change) pools = listPoolHoldings(plan);
-    if (design.hosts !== months[month - 1]?.design.hosts)
-      capacity = listCapacityHoldings(design.hosts, plan, today, catalog);
+    if (design.hosts !== hosts) {
+      hosts = design.hosts;
+      capacity = listReserved(hosts, plan, () =>
+        findPeakPlan(months.filter((other) => other.design.hosts === design.hosts))
+      );
+    }
 
-    const prepaid = listAssetItems(prepayments[month] as MonthlyServerAndCommitmentCost, plan, orders);
+    const prepaid = listAssetItems(prepayments[month] as MonthlyServerAndCommitmentCost, plan);
     const items = [
       ...listAddedClusters(plan, highestCounts),
       ...prepaid.flatMap((item) => (item.cloudRegion === undefined ? addHypervisorLicense(item, plan, catalog) : [])),
@@ -49,7 +79,17 @@ export function buildLedger(
     ];
     orders.push(...sort(items, ({quantity}) => quantity < 0).map((item) => addDates(item, month, months, growth)));
   }
-  return orders;
+  return {installed, orders};
+}
+
+/** Returns the plan with the most vCPU, and then the most memory. Among equal plans, the latest has the most disk. */
+export function findPeakPlan(months: readonly DesignedMonth[]): Plan {
+  const size = ({provisioned}: Plan, key: "vcpu" | "memoryGiB") => provisioned?.totals[key].plan ?? 0;
+  const plans = months.map(({plan}) => plan).reverse();
+  return greatest(
+    plans,
+    (a, b) => size(a, "vcpu") - size(b, "vcpu") || size(a, "memoryGiB") - size(b, "memoryGiB")
+  ) as Plan;
 }
 
 const listPoolHoldings = (plan: Plan): Holding[] => [

@@ -6,7 +6,7 @@ import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
 import {getHypervisorName, HYPERVISOR_LICENSE_NAME} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {roundToNearestCent} from "../prepayments.js";
-import type {UndatedItem} from "./item.js";
+import type {Holding, UndatedItem} from "./item.js";
 
 /**
  * Returns a server order followed by the license for its cores, which takes over its part of the monthly payment. Any
@@ -33,4 +33,10 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
     monthly
   };
   return [{...item, monthly: roundToNearestCent(item.monthly - monthly)}, license];
+}
+
+/** Returns servers that the user has, followed by the license for their cores. Anything else is returned as it is. */
+export function addHeldLicense({product, quantity}: Holding, plan: Plan, catalog: Catalog): Holding[] {
+  const items = addHypervisorLicense({...product, quantity, total: quantity, upfront: 0, monthly: 0}, plan, catalog);
+  return items.map(({quantity, total, upfront, monthly, ...item}) => ({product: item, quantity, unitMonthly: 0}));
 }

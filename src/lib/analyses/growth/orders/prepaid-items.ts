@@ -7,20 +7,19 @@ import {getCloudRegionToDeployIn} from "../../../model/base/price-regions.js";
 import {listExpenses} from "../../../model/cost/bom-costs.js";
 import {serverCostCategories} from "../../../model/cost/pricing.js";
 import type {Plan} from "../../../model/plan/values.js";
-import type {MonthlyServerAndCommitmentCost, ServerOrCloudCommitment} from "../prepayments.js";
+import {listOneTimePrepayments} from "../owned-lots.js";
+import type {Lot, MonthlyServerAndCommitmentCost, ServerOrCloudCommitment} from "../prepayments.js";
 import {isHardwareAsset, roundToNearestCent} from "../prepayments.js";
-import type {OrderItem, Product, UndatedItem} from "./item.js";
-import {getProductKey} from "./item.js";
+import type {Holding, Product, UndatedItem} from "./item.js";
+import {mergeHoldings} from "./item.js";
 
 /**
  * Lists the servers, drives and cloud commitments that are bought or renewed in a month.
  *
- * @param earlier The order items of all earlier months.
  */
 export function listAssetItems(
-  {newAssets, renewedAssets}: MonthlyServerAndCommitmentCost,
-  plan: Plan,
-  earlier: readonly OrderItem[]
+  {newAssets, renewedAssets, lots}: MonthlyServerAndCommitmentCost,
+  plan: Plan
 ): UndatedItem[] {
   const toItem = (asset: ServerOrCloudCommitment): UndatedItem => ({
     ...(isHardwareAsset(asset) ? describeHardware(asset, plan) : describeCommitment(asset, plan)),
@@ -33,10 +32,9 @@ export function listAssetItems(
   const added = newAssets.map((asset) => {
     const item = toItem(asset);
     if (!isHardwareAsset(asset)) return item;
-    const owned = earlier.findLast((other) => getProductKey(other) === getProductKey(item))?.total ?? 0;
     return {
       ...item,
-      total: owned + asset.units,
+      total: sum(lots, ({kind, units}) => (kind === asset.kind ? units : 0)),
       monthly: roundToNearestCent(asset.units * computeRunningCostPerUnit(asset, plan))
     };
   });
@@ -45,6 +43,12 @@ export function listAssetItems(
     return {...item, kind: "renewal", name: `${item.name} (${isHardwareAsset(asset) ? "replacement" : "renewal"})`};
   });
   return [...added, ...renewed];
+}
+
+/** Lists the servers, drives and commitments that are already paid for. */
+export function listLotHoldings(lots: readonly Lot[], plan: Plan): Holding[] {
+  const describe = (lot: Lot) => (isHardwareAsset(lot) ? describeHardware(lot, plan) : describeCommitment(lot, plan));
+  return mergeHoldings(lots.map((lot) => ({product: describe(lot), quantity: lot.units, unitMonthly: 0})));
 }
 
 function describeHardware({family, region}: ServerOrCloudCommitment, {cost}: Plan): Product {
@@ -84,9 +88,13 @@ function computeRunningCostPerUnit({family, region}: ServerOrCloudCommitment, {c
   return units ? sum(lines, ({upfront, month}) => (upfront ? 0 : month.plan)) / units : 0;
 }
 
-export function listOneTimeCostItems({cost}: Plan): UndatedItem[] {
+/** Lists the one-time costs that the user entered, less what an approved plan has paid for. */
+export function listOneTimeCostItems({cost, scenario}: Plan): UndatedItem[] {
+  const paid = listOneTimePrepayments(scenario);
   return listExpenses(cost).flatMap(({name, atStart}): UndatedItem | [] => {
     const product = {kind: "one-time", name, specification: "Cost that you entered", region: "", unit: ""} as const;
-    return atStart ? {...product, quantity: 1, total: undefined, upfront: atStart.plan, monthly: 0} : [];
+    const paidUsd = sum(paid, ({kind, upfrontPerUnit}) => (kind === name ? upfrontPerUnit : 0));
+    const upfront = (atStart?.plan ?? 0) - paidUsd;
+    return atStart && (upfront > 0 || !paidUsd) ? {...product, quantity: 1, total: undefined, upfront, monthly: 0} : [];
   });
 }

@@ -4,12 +4,15 @@ import type {GrowthForecastInputs, OrderDeadline} from "../../../model/fleet/pro
 import {computeOrderDeadline} from "../../../model/fleet/projection.js";
 import type {GrowthForecastMonth} from "../forecast-month.js";
 import {countMonthsCoveredByOrder} from "../monthly-hosts.js";
-import type {OrderItem, OrderItemKind} from "./item.js";
+import type {Holding, OrderItem, OrderItemKind} from "./item.js";
+import {getProductKey} from "./item.js";
 
 export interface Ledger {
   readonly growth: GrowthForecastInputs;
   /** The months from the start up to and including the planning horizon. */
   readonly months: readonly GrowthForecastMonth[];
+  /** What the user has before the first order. */
+  readonly installed: readonly Holding[];
   /** Everything that is ordered or released, earliest first. */
   readonly orders: readonly OrderItem[];
 }
@@ -21,6 +24,15 @@ export function buildOrderSchedule({orders}: Ledger): OrderItem[] {
 
 /** Returns the items of one month's order. */
 export const getOrder = ({orders}: Ledger, month: number): OrderItem[] => orders.filter((item) => item.month === month);
+
+/** Returns what is held after a month's order. Products that expire or are used up are left out. */
+export function listHeld({installed, orders}: Ledger, month: number): Pick<Holding, "product" | "quantity">[] {
+  const held = new Map(installed.map(({product, quantity}) => [getProductKey(product), {product, quantity}]));
+  for (const item of orders)
+    if (item.month <= month && item.total !== undefined)
+      held.set(getProductKey(item), {product: item, quantity: item.total});
+  return [...held.values()].filter(({quantity}) => quantity > 0);
+}
 
 /** These follow from another item or from usage, so nobody has to decide on them. */
 const incidentalKinds: readonly OrderItemKind[] = [

@@ -1,0 +1,83 @@
+// Records a forecast as the approved plan.
+
+import type {Approval, OwnedHosts, Prepayment} from "../../inputs/scenario/approval.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {addMonths} from "../../model/base/forecast-dates.js";
+import type {RegionHosts} from "../../model/design/hosts.js";
+import {recordPools} from "../../model/fleet/recorded-design.js";
+import type {GrowthForecast} from "./forecast.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
+import {listOneTimeCostItems} from "./orders/prepaid-items.js";
+import {getOrder, listHeld} from "./orders/schedule.js";
+import {listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
+
+/** Returns the changes that approve a forecast's first order. The record includes whatever the user already had. */
+export function approvePlan(forecast: GrowthForecast): ScenarioInput {
+  const {months, growth, money} = forecast;
+  const {fleet, design} = months[0] as GrowthForecastMonth;
+  const order = getOrder(forecast, 0).filter(({kind}) => kind !== "management-cluster");
+
+  const approved: Approval = {
+    date: growth.today,
+    start: growth.start,
+    clusters: months.map((month) => month.fleet.clusters),
+    machines: fleet.machines,
+    ...(money && {tco: money.tco}),
+    order: order.map(({name, specification, region, quantity, unit, upfront}) => ({
+      name,
+      specification,
+      region,
+      quantity,
+      unit,
+      upfront
+    })),
+    design: {
+      ...recordPools(design),
+      hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
+      prepaid: recordPrepayments(forecast)
+    }
+  };
+  return {approved, owned: null};
+}
+
+function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
+  const {kind, region, objectTB} = hosts;
+  const common = {kind, region, ...(objectTB > 0 && {objectTB})};
+  if (hosts.kind === "servers")
+    return {...common, model: hosts.model, count: hosts.count, withDrives: hosts.withDrives};
+  if (hosts.kind === "listed") return {...common, count: hosts.added};
+
+  const {vcpu, memoryGiB, diskGiB} = hosts;
+  // VMs with chargeback prices follow the node pools instead of the reservation.
+  const held = forecast.money?.hasChargeback ? [] : listHeld(forecast, 0);
+  const vms = held.flatMap(({product: {kind, size, region: where}, quantity}) =>
+    kind === "vm" && where === region && size ? [[quantity, size.vcpu, size.memoryGiB] as const] : []
+  );
+  return {...common, vcpu, memoryGiB, diskGiB, vms};
+}
+
+function recordPrepayments({firstLots, growth, months}: GrowthForecast): Prepayment[] {
+  const lots = firstLots.map(({kind, region, family, units, upfrontPerUnit, monthlyPerUnit, termMonths, starts}) => ({
+    kind,
+    region,
+    family,
+    units,
+    upfrontPerUnit,
+    monthlyPerUnit,
+    since: addMonths(growth.start, starts),
+    termMonths: Number.isFinite(termMonths) ? termMonths : 0
+  }));
+
+  const paid = listOneTimePrepayments(growth.scenario);
+  const added = listOneTimeCostItems((months[0] as GrowthForecastMonth).plan).map(({name, upfront}) => ({
+    kind: name,
+    region: "",
+    family: ONE_TIME_FAMILY,
+    units: 1,
+    upfrontPerUnit: upfront,
+    monthlyPerUnit: 0,
+    since: growth.start,
+    termMonths: 0
+  }));
+  return [...lots, ...paid, ...added];
+}

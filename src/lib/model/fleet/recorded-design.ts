@@ -1,0 +1,165 @@
+// Converts between a design and the plain record of it that an approved plan keeps.
+
+import {groups, range} from "d3-array";
+import {createExactLowPlanHigh} from "../../common/engine/estimates.js";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy} from "../../common/engine/value.js";
+import {
+  getOwnedHardware,
+  type OwnedClusters,
+  type OwnedHardware,
+  type OwnedPool,
+  type OwnedService
+} from "../../inputs/scenario/approval.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {CANARY_ENVIRONMENT} from "../../inputs/scenario/pool-choices.js";
+import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
+import type {BomLineIdentity} from "../base/bill.js";
+import {createBomLineHardware, getNodeOrInstanceCount} from "../base/bill.js";
+import type {SizingContext} from "../base/context.js";
+import {splitIntoSubfleets} from "../base/environments.js";
+import {type Design, isOwnedPool} from "../design/design.js";
+
+type Pool = Design["subfleets"][number]["clusters"][number]["pools"][number];
+
+function recordPool(pool: Pool): OwnedPool {
+  const {role, component, provisioned, unsharedVcpu} = pool;
+  const size = {vcpu: pool.vcpu.plan, memoryGiB: pool.memoryGiB.plan};
+  const isLarger = provisioned && (provisioned.vcpu > size.vcpu || provisioned.memoryGiB > size.memoryGiB);
+  return {
+    role,
+    ...(component !== getBomComponentRoleDefinition(role).name && {component}),
+    count: getNodeOrInstanceCount(pool).plan,
+    ...size,
+    diskGB: pool.storageGB.plan,
+    ...(isLarger && {provisioned: [provisioned.vcpu, provisioned.memoryGiB]}),
+    ...(unsharedVcpu !== undefined && {unsharedVcpu}),
+    ...(isOwnedPool(pool) && {isRunning: true})
+  };
+}
+
+/** Records the node pools of a design. Buckets have no nodes, so they are left out. */
+export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "globalTier"> {
+  const canary = design.canary && {
+    name: CANARY_ENVIRONMENT,
+    layout: "single" as const,
+    clusters: [design.canary],
+    hasStandby: false
+  };
+  const clusters = [...design.subfleets, ...(canary ? [canary] : [])].flatMap(
+    ({name, layout, clusters, hasStandby}) => {
+      // A management cluster is identified by its position, so only consecutive ones are merged.
+      const merged: OwnedClusters[] = [];
+      for (const {region, pools} of clusters) {
+        const next = {
+          environment: name,
+          layout,
+          region,
+          count: 1,
+          ...(hasStandby && {hasStandby}),
+          pools: pools.map(recordPool)
+        };
+        const last = merged.at(-1);
+        if (last && isSameData({...last, count: 1}, next)) merged[merged.length - 1] = {...last, count: last.count + 1};
+        else merged.push(next);
+      }
+      return merged;
+    }
+  );
+
+  const services = design.globalTier.filter(({objectTB}) => !objectTB);
+  return {clusters, globalTier: services.map((line) => ({id: line.id, ...recordPool(line)}))};
+}
+
+function restorePool(pool: OwnedPool, hostsEtcd: boolean, {basis}: Scenario, isService = false): Pool {
+  const {role, count, vcpu, memoryGiB, diskGB, provisioned, unsharedVcpu, isRunning} = pool;
+  const identity: BomLineIdentity = {
+    role,
+    component: pool.component ?? getBomComponentRoleDefinition(role).name,
+    hostsEtcd,
+    storageClass: "SSD",
+    basis: basis === "guide" ? basis : "demand",
+    source: "headroom",
+    ...(isRunning && {choice: {count, size: {vcpu, memoryGiB}, isOwned: true}})
+  };
+  const sizes = {
+    nodes: createExactLowPlanHigh(isService ? 0 : count),
+    vcpu: createExactLowPlanHigh(vcpu),
+    memoryGiB: createExactLowPlanHigh(memoryGiB),
+    storageGB: createExactLowPlanHigh(diskGB)
+  };
+  return {
+    ...evaluateAsNumbers(() => createBomLineHardware(identity, sizes, createExactLowPlanHigh(count))),
+    ...(provisioned && {provisioned: {vcpu: provisioned[0], memoryGiB: provisioned[1]}}),
+    ...(unsharedVcpu !== undefined && {unsharedVcpu})
+  };
+}
+
+function restorePools({pools}: OwnedClusters, scenario: Scenario): Pool[] {
+  const etcdRole = pools.some(({role}) => role === "etcd") ? "etcd" : "control-plane";
+  return pools.map((pool) => restorePool(pool, pool.role === etcdRole, scenario));
+}
+
+/** Lists the recorded management clusters whose environment and region the fleet still has. */
+export function listUsableClusters(context: SizingContext): OwnedClusters[] {
+  const {clusters = []} = getOwnedHardware(context.scenario) ?? {};
+  const subfleets = clusters.length ? splitIntoSubfleets(context) : [];
+  const hasRegion = ({scenario}: SizingContext, region: string) => scenario.regions.some(({name}) => name === region);
+  return clusters.filter(({environment, region}) =>
+    environment === CANARY_ENVIRONMENT
+      ? hasRegion(context, region)
+      : subfleets.some((subfleet) => subfleet.name === environment && hasRegion(subfleet.context, region))
+  );
+}
+
+/**
+ * Returns the design that a scenario records, or `undefined` if it records no usable management cluster.
+ *
+ * @param getServices Returns the global tier that would be built today, which describes each recorded service.
+ */
+export function restoreDesign(context: SizingContext, getServices: () => Design["globalTier"]): Design | undefined {
+  const {scenario} = context;
+  const usable = listUsableClusters(context);
+  const [canary] = usable.filter(({environment}) => environment === CANARY_ENVIRONMENT);
+  const byEnvironment = groups(
+    usable.filter((entry) => entry !== canary),
+    ({environment}) => environment
+  );
+  if (!byEnvironment.length) return undefined;
+
+  let numbered = 0;
+  const subfleets = byEnvironment.map(([name, entries]) => {
+    const {layout, hasStandby} = entries[0] as OwnedClusters;
+    const clusters = entries.flatMap((entry) => {
+      const pools = restorePools(entry, scenario);
+      return range(entry.count).map(() => ({id: `mc${++numbered}`, region: entry.region, pools}));
+    });
+    return {name, layout, clusters, ...(hasStandby && {hasStandby})};
+  });
+
+  const services = lazy(getServices);
+  const restoreService = (service: OwnedService): Design["globalTier"][number] | [] => {
+    const line = services().find(({id, objectTB}) => id === service.id && !objectTB);
+    if (!line) return [];
+    const {choice: _, ...automatic} = line;
+    const isService = "instances" in line;
+    const {role, component, hostsEtcd, storageClass, basis, source, ...sizes} = restorePool(
+      service,
+      line.hostsEtcd,
+      scenario,
+      isService
+    );
+    const instances = isService && {instances: service.count, instanceRange: createExactLowPlanHigh(service.count)};
+    return {...automatic, ...sizes, ...instances};
+  };
+
+  return defineLazyProperties(
+    {
+      subfleets,
+      ...(canary && {canary: {id: "canary", region: canary.region, pools: restorePools(canary, scenario)}}),
+      hosted: [],
+      hosts: []
+    },
+    {globalTier: () => getOwnedHardware(scenario)?.globalTier.flatMap(restoreService) ?? []}
+  );
+}
