@@ -12,7 +12,6 @@ import {schemaProblems} from "../support/plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../support/vectors.js";
 import {readWorkbook} from "../support/workbook.js";
 import {downloadText, goTo, visit} from "./browser.js";
-import {waitForCurrentResults} from "./rendering.js";
 import {open} from "./page-load.js";
 import {waitForCurrentResults} from "./rendering.js";
 import {expectRoundedSum} from "./rounding.js";
