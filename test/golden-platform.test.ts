@@ -54,7 +54,7 @@ describe("platform sizing, compared with published sizes,", () => {
   // The requests of kommander-applications v2.17.1, with DaemonSets and Kubernetes pods, were added up by hand: 20.8
   // cores on 7 nodes, of which 16.9 cores and 27.2 GiB are on the four workers.
   test("matches the summed resource requests of NKP's applications", () => {
-    const parts = listComponents(planOf({clusters: 1}));
+    const parts = listComponents(planOf({clusters: 1, components: {"nkp-autoscaler": 0}}));
     const requested = parts.filter(({id, group}) => group !== "cluster-api" && id !== "kubelet");
     expect(Math.abs(sumUsage(requested, "vcpu") / 20.8 - 1)).toBeLessThan(0.02);
     const daemons = requested.filter(({group}) => group === "node");
@@ -135,7 +135,7 @@ describe("platform sizing", () => {
     }
     expect(sizes.size - 1).toBeGreaterThanOrEqual(5);
     for (const planned of sizes.values())
-      expect(explain(planned, catalog, "bill.mc1-platform.nodes.plan").substituted).toMatch(/^max\(4, \d+, \d+\)/);
+      expect(explain(planned, catalog, "bill.mc1-platform.nodes.plan").substituted).toMatch(/^max\(4, \d+, \d+, \d+\)/);
   });
 
   test("sizes plain Cluster API at five VMs for up to 200 clusters", () => {

@@ -185,10 +185,10 @@ describe("license pricing", () => {
     expect(priced({...large, machineSizes: {workerVcpu: 16}, licences: {fleetCore: 120}}).usd(/^licences/)).toBe(
       5_100 * 8 * 10
     );
-    // The plan has three m6a.xlarge and five m6a.2xlarge instances, as in docs/model.md.
+    // The plan has three m6a.xlarge and six m6a.2xlarge instances, as in docs/model.md.
     const nkp = {clusters: 300, machines: 6_000, priceBook: "aws"} as const;
-    expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(3 * 4 + 5 * 8);
-    expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 5 * 4);
+    expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(3 * 4 + 6 * 8);
+    expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 6 * 4);
   });
 
   const customBook = loadCustomPriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem).book;

@@ -12,7 +12,7 @@ import {
 } from "../../lib/analyses/bom/architecture.js";
 import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/analyses/bom/bom.js";
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/analyses/bom/groups.js";
-import {isOmittedByNkpInstaller} from "../../lib/analyses/bom/installer-support.js";
+import {describeTiersOmittedByInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
 import {planOnExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
@@ -101,7 +101,7 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
         el("div", isConnected ? "regions connected" : "regions", regions)
       ),
       el("div", "pools", legend),
-      el("p", "footnote", describeTiersOmittedByInstaller(diagram))
+      el("p", "footnote", describeTiersOmittedByInstaller(diagram.bom.lines, diagram.live.plan.scenario))
     ]);
   }
 
@@ -346,16 +346,6 @@ function renderPriceNote(tier: BomTierId, {live, bom, details}: Diagram): HTMLEl
   const label = clusterTiers.includes(tier) ? poolLabel : "Optional";
   const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);
   return dimElementWhenStale(note, details?.input === live.input);
-}
-
-/** Names the plan's tiers that the NKP installer does not build. Returns "" if there are none. */
-function describeTiersOmittedByInstaller({live, bom}: Diagram): string {
-  const omitted = bomTiers.filter(
-    ({id}) => isOmittedByNkpInstaller(id, live.plan.scenario) && bom.lines.some(({tier}) => tier === id)
-  );
-  return omitted.length
-    ? `Not built by the NKP installer: ${omitted.map(({id}) => getBomTierName(id)).join(", ")}.`
-    : "";
 }
 
 function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {

@@ -39,6 +39,8 @@ export function describePoolShortfall({resource, required, available, oversizedP
   if (oversizedPod)
     return `${oversizedPod.name} needs a node with ${roundUp(oversizedPod.vcpu)} vCPU and ${roundUp(oversizedPod.memoryGiB)} GiB`;
   if (resource === "nodes") return `It needs ${formatNumber(required)} nodes and has ${formatNumber(available)}`;
+  if (resource === "pods")
+    return `Each node needs ${formatNumber(Math.ceil(required))} pod slots with headroom, and has ${formatNumber(available)}`;
   if (resource === "storageGB")
     return `Each node needs ${formatNumber(Math.ceil(required / GB_PER_GIB))} GiB of disk and has ${formatNumber(Math.ceil(available / GB_PER_GIB))}`;
   return `Each node needs ${roundUp(required)} ${resource === "vcpu" ? "vCPU" : "GiB of memory"} with headroom, and has ${formatNumber(available)}`;

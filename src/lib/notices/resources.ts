@@ -44,6 +44,7 @@ export interface ResourceReading {
 
 const units: Readonly<Record<string, string>> = {
   nodes: "nodes",
+  pods: "pods per node",
   vcpu: "vCPU",
   memoryGiB: "GiB",
   storageGB: "GB",
@@ -83,7 +84,7 @@ function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): Resource
   const {role, resource, required, available} = pool;
   const params = {...namePoolResource(pool, catalog), percent: role === "platform" && plan.scenario.headroomPercent};
   const reading = {wording: "machines", params, unit: units[resource] ?? ""} as const;
-  if (resource === "nodes" || resource === "storageGB") return {...reading, used: required, capacity: available};
+  if (resource !== "vcpu" && resource !== "memoryGiB") return {...reading, used: required, capacity: available};
 
   const requests = sum(plan.platform?.parts ?? [], (part) => (part.role === role ? part[resource].plan : 0));
   const sumPods = () =>

@@ -13,7 +13,8 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom): string
       Scope: () => scope,
       ...buildBomColumns(currency),
       ...(overrides && {Overrides: () => overrides}),
-      ...buildShortfallColumn(lines)
+      ...buildShortfallColumn(lines),
+      ...buildInstallerColumn(lines)
     },
     lines
   );
@@ -22,6 +23,13 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom): string
 /** Returns the column that says what a chosen pool lacks, or no column if every pool is large enough. */
 export function buildShortfallColumn(lines: readonly BomLine[]): ColumnDefinitions<BomLine> {
   return lines.some(({shortfall}) => shortfall) ? {Shortfall: ({shortfall}) => shortfall} : {};
+}
+
+/** Returns the column that marks what the NKP installer does not build, or no column if there is nothing to mark. */
+export function buildInstallerColumn(lines: readonly BomLine[]): ColumnDefinitions<BomLine> {
+  return lines.some(({isOmittedByInstaller}) => isOmittedByInstaller)
+    ? {Installation: ({isOmittedByInstaller}) => isOmittedByInstaller && "Not built by the NKP installer"}
+    : {};
 }
 
 /** Returns the BOM's columns for the CSV file and for the BOM sheet of the workbook. */

@@ -11,6 +11,7 @@ import {
   groupBom,
   sumBomLines
 } from "../analyses/bom/groups.js";
+import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
@@ -182,6 +183,7 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
     servers && `Servers required today: ${formatNumber(servers.plan)}`,
     reserve && wrapText(reserve),
     wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
+    wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
     wrapText(describeNkpClusterGuidance(plan, catalog))
   );
 }

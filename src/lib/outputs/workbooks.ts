@@ -10,7 +10,7 @@ import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import type {Plan} from "../model/plan/plan.js";
-import {buildBomColumns, buildShortfallColumn} from "./bom.js";
+import {buildBomColumns, buildInstallerColumn, buildShortfallColumn} from "./bom.js";
 import {buildPurchaseOrderRows, purchaseOrderSheetDefinition} from "./order.js";
 import {defineScheduleSheet} from "./schedule.js";
 import {buildExcelRows, excelFormulaResultCachePlugin} from "./sheet.js";
@@ -79,7 +79,7 @@ function buildBomRows(plan: Plan, {money}: GrowthForecast, currency: Currency): 
 
   return buildExcelRows<BomLine>(
     {
-      columns: {...buildBomColumns(currency), ...buildShortfallColumn(lines)},
+      columns: {...buildBomColumns(currency), ...buildShortfallColumn(lines), ...buildInstallerColumn(lines)},
       numberFormats: {...numberFormats, "Object storage (TB)": "tenths"},
       products,
       sums

@@ -9,6 +9,7 @@ const parse = (csv: string) => csvParse(csv.slice(1));
 describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
   const plan = buildPricedPlan(input);
   const rows = parse(formatBomAsCsv(buildBom(plan)));
+  const columns = rows.columns.filter((column) => column !== "Installation");
   const total = (column: string) => sum(rows, (row) => Number(row[column]));
   const [[code, rate] = ["USD", 1]] = Object.entries(input.currency ?? {});
 
@@ -23,14 +24,14 @@ describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
     const headings = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${code})`);
     const {upfront, eachMonth, month} = plan.cost ?? {};
 
-    expect(rows.columns.slice(-3)).toEqual(headings);
+    expect(columns.slice(-3)).toEqual(headings);
     expect(headings.map(total)).toEqual(
       [upfront, eachMonth, month].map((usd) => expect.closeTo((usd?.plan ?? 0) * rate, rate === 1 ? 2 : 0))
     );
   });
 
   test("names a BOM tier in every row and has only numbers in the numeric columns", () => {
-    const numeric = rows.columns.slice(rows.columns.indexOf("Quantity"));
+    const numeric = columns.slice(columns.indexOf("Quantity"));
     for (const row of rows) {
       expect(row.Tier).not.toBe("");
       expect(row[`Monthly (${code})`]).not.toBe("");

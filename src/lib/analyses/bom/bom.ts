@@ -20,6 +20,7 @@ import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.j
 import type {PoolViolation} from "../../model/evaluation/violations.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
 import {describePoolShortfall, findPoolShortfalls} from "../../notices/pool-notices.js";
+import {isOmittedByNkpInstaller} from "./installer-support.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets, listPrerequisites} from "./prerequisites.js";
 import {listVmManagersForBomLine} from "./vm-managers.js";
 
@@ -65,6 +66,8 @@ export interface BomLine extends BomCosts, EtcdDiskTargets {
   readonly runsOn: string;
   /** What the pool lacks with the hardware that the user chose. It is absent if the pool is large enough. */
   readonly shortfall?: string;
+  /** It is present if the platform is NKP and its installer does not build the line's tier. */
+  readonly isOmittedByInstaller?: true;
   /** The unpriced items that a management cluster requires. Only its control plane line lists them. */
   readonly prerequisites?: readonly string[];
 }
@@ -114,6 +117,9 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
       ...describeLine(item, plan),
       ...toBomCosts(findLineCost(plan, item.id)),
       ...(shortfalls.has(item.id) && {shortfall: describePoolShortfall(shortfalls.get(item.id) as PoolViolation)}),
+      ...(isOmittedByNkpInstaller(getBomTierContainingRole(item.role).id, plan.scenario) && {
+        isOmittedByInstaller: true
+      }),
       prerequisites: [...listVmManagersForBomLine(item.id, plan), ...listPrerequisiteNames(item)]
     })
   );

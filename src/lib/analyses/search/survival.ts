@@ -28,7 +28,13 @@ export const survivedFailureLabels = {
 
 type Obstacle = readonly [messageId: string, params?: MessageParams];
 
-const resourceLabels = {vcpu: "CPU", memoryGiB: "memory", nodes: "nodes", storageGB: "disk"} as const;
+const resourceLabels = {
+  vcpu: "CPU",
+  memoryGiB: "memory",
+  pods: "pod slots",
+  nodes: "nodes",
+  storageGB: "disk"
+} as const;
 
 /** Returns a clause that says why a plan does not survive the required failure, or "" if it does. */
 export function findSurvivalObstacle(plan: Plan, catalog: Catalog): string {

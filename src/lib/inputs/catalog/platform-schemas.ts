@@ -40,7 +40,7 @@ export const platformSchema = createVersionedRowSchema({
 
 /**
  * A table row for the resources of a platform component such as Velero: a base amount per management cluster or node,
- * plus amounts per workload cluster and per object.
+ * plus amounts per workload cluster, per machine and per object.
  */
 export const platformComponentSchema = createVersionedRowSchema({
   id: enumCellSchema(componentIds),
@@ -54,6 +54,7 @@ export const platformComponentSchema = createVersionedRowSchema({
   memoryGiBPerCluster: nonNegativeNumberCellSchema,
   coresPerObject: nonNegativeNumberCellSchema,
   memoryGiBPerObject: nonNegativeNumberCellSchema,
+  memoryGiBPerMachine: nonNegativeNumberCellSchema,
   /**
    * The object count at which an autoscaled component reaches three replicas, starting from one. The row's base CPU and
    * memory are for three replicas. The cell is empty for a component that does not autoscale.
@@ -71,6 +72,14 @@ export const platformComponentSchema = createVersionedRowSchema({
   standsFor: nullableCellSchema(enumCellSchema(["prometheus"])),
   measuredUnit: nullableCellSchema(enumCellSchema(["clusters", "objects"])),
   measuredTo: nullableCellSchema(integerCellSchema)
+});
+
+/** A table row for the pods of a platform component: a fixed number, plus a number per workload cluster. */
+export const componentPodsSchema = createVersionedRowSchema({
+  id: enumCellSchema(componentIds),
+  label: textCellSchema,
+  pods: nonNegativeNumberCellSchema,
+  podsPerCluster: nonNegativeNumberCellSchema
 });
 
 /** A table row for a pod that caches every Secret or every object in its cluster, with its memory per item in kB. */

@@ -55,6 +55,7 @@ export const sizingTableDefinitions = {
   tenants: defineTable("demand/tenants.csv", demand.addonOperatorApiLoadSchema),
   platforms: defineTable("platform/platforms.csv", platform.platformSchema),
   components: defineTable("platform/components.csv", platform.platformComponentSchema),
+  componentPods: defineTable("platform/pods.csv", platform.componentPodsSchema),
   watchers: defineTable("platform/watchers.csv", platform.podMemoryPerCachedObjectRowSchema),
   makerSizes: defineTable("platform/sizes.csv", platform.vendorRecommendedNodeSizeRowSchema),
   platformUse: defineTable("platform/use.csv", platform.measuredPlatformUsageSchema),

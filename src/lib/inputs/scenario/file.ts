@@ -2,6 +2,7 @@
 
 import {
   extractSettingsDocument,
+  findNestedObjects,
   isObject,
   makeUniqueName,
   parseJson,
@@ -48,7 +49,10 @@ export function parseScenarioFile(text: string, catalog?: Catalog): ScenarioWith
   if (schema === planSchemaId || schema === firstPlanId) {
     // Plan files up to release 0.4.0 record no version.
     const isEarlier = typeof version !== "number" || version < CURRENT_DEFAULTS_VERSION;
-    return {input: extractPlanScenario(rest, catalog), ...(isEarlier && {earlierRelease: extractPlanResults(rest)})};
+    return {
+      input: extractPlanScenario(rest, isEarlier, catalog),
+      ...(isEarlier && {earlierRelease: extractPlanResults(rest)})
+    };
   }
   if (schema !== undefined && schema !== scenarioSchemaId && schema !== firstScenarioId)
     throw new Error(`schema must be ${scenarioSchemaId} or ${planSchemaId}, got ${JSON.stringify(schema)}`);
@@ -73,12 +77,19 @@ function checkVersion(version: unknown): number {
  * Extracts the scenario from a plan file, resetting the values that Headroom calculated to "auto". A plan file lists
  * every field that existed when it was written, so a missing field gets its legacy default.
  */
-function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
+function extractPlanScenario(
+  {scenario, auto, platform}: Readonly<Record<string, unknown>>,
+  isEarlier: boolean,
+  catalog?: Catalog
+): ScenarioInput {
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
 
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
   const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)}, catalog);
-  const withDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
+  const withLegacyDefaults = applyLegacyDefaults(planned, planned.platform ? 3 : 1);
+  // A plan from the library records no version, but every plan lists the components that it was sized with.
+  const keepsComponents = !isEarlier || findNestedObjects(platform, ({id}) => id === "nkp-autoscaler").length > 0;
+  const withDefaults = {...withLegacyDefaults, ...(keepsComponents && {components: planned.components ?? {}})};
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
 }
 

@@ -2,6 +2,7 @@
 
 import {getProviderMetadata} from "../catalog/vocabulary.js";
 import {type ScenarioInput, scenarioFields} from "./fields.js";
+import {resolvePlatformId} from "./platform.js";
 import {
   findConflictBetweenScenarioFields,
   getDefaultControlPlaneMachines,
@@ -43,7 +44,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
   {}, // 10, release 0.4.0: see getVersion10FleetSize()
-  {} // 11
+  {components: {"nkp-autoscaler": 0}} // 11
 ];
 
 /**
@@ -118,6 +119,12 @@ function reliesOnRegionCount({layout, regions = [], managementTopology}: Scenari
   return layout === "multi" && regions.length > 1 && managementTopology === undefined;
 }
 
+const platformDefaults = {
+  platform: scenarioFields.platform.default,
+  provider: scenarioFields.provider.default,
+  edition: scenarioFields.edition.default
+};
+
 /** Fills in omitted fields with an earlier version's defaults, where those defaults affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
   const retired = getLegacyDefaults(version);
@@ -131,6 +138,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     matchRegionCount,
     vmManagerScope,
     vmSizes,
+    components,
     ...defaults
   } = retired;
 
@@ -150,6 +158,8 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const count = matchRegionCount && reliesOnRegionCount(input) && {matchRegionCount};
   const {vmManager} = getProviderMetadata(input.provider ?? scenarioFields.provider.default);
   const scope = vmManagerScope && vmManager && {vmManagerScope};
+  const isNkp = resolvePlatformId({...platformDefaults, ...defaults, ...input}) === "nkp";
+  const platform = components && isNkp && {components: {...components, ...input.components}};
   const merged = {
     ...defaults,
     ...retention,
@@ -163,6 +173,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...fleetSize,
     ...input,
     ...prices,
+    ...platform,
     ...capi
   };
 

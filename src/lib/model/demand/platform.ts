@@ -134,8 +134,9 @@ function getInstanceCount(id: string, count: number | undefined): ModelValue | u
 }
 
 function growsWithFleet({row, watchers}: InstalledPlatformComponent): boolean {
-  const {coresPerCluster, coresPerObject, memoryGiBPerCluster, memoryGiBPerObject} = row;
-  return coresPerCluster + coresPerObject + memoryGiBPerCluster + memoryGiBPerObject + watchers.length > 0;
+  const cores = row.coresPerCluster + row.coresPerObject;
+  const memoryGiB = row.memoryGiBPerCluster + row.memoryGiBPerObject + row.memoryGiBPerMachine;
+  return cores + memoryGiB + watchers.length > 0;
 }
 
 const requestColumns = {
@@ -162,6 +163,25 @@ export function getComponentResourceRequestsAtIdle({row, count}: InstalledPlatfo
       cpuAndMemoryUnits[key]
     )
   );
+}
+
+const PODS_FILE = "platform/pods.csv";
+
+/** Counts the pods that all instances of a component run, or returns `undefined` if it has no pods of its own. */
+export function countComponentPods(
+  {row, count}: InstalledPlatformComponent,
+  clusters: ModelValue,
+  {catalog}: ClusterContext
+): ModelValue | undefined {
+  const pods = catalog.componentPods.find(({id}) => id === row.id);
+  if (!pods) return undefined;
+
+  const fixed = createValueCitingTableCell(PODS_FILE, pods, "pods");
+  const perInstance = pods.podsPerCluster
+    ? figure(`${row.label}: total pods`, "pods")`
+      {base pods}${fixed} + {pods per cluster}${createValueCitingTableCell(PODS_FILE, pods, "podsPerCluster")} × {clusters}${clusters}`
+    : fixed;
+  return multiplyByInstances(count, perInstance, row, "pods");
 }
 
 type HubLoad = ManagedMachineCountsByRole & {readonly objects: LowLikelyHigh<ModelValue>};
@@ -194,12 +214,17 @@ export function estimateComponentRequests(
           / {object threshold for 3 replicas}${createValueCitingTableCell(COMPONENTS_FILE, row, "replicasFrom")})) / 3`;
     const forObject = key === "memoryGiB" ? scaleMemoryPerObject(row.id, cell(perObject), context) : cell(perObject);
     const terms = [replicas, cell(perCluster), load.clusters, ...(objects === undefined ? [] : [forObject, objects])];
-    const perInstance = figure(
+    const withoutMachines = figure(
       `${row.label}: ${cpuAndMemoryLabels[key]}`,
       cpuAndMemoryUnits[key],
       growingRequestFormula,
       ...terms
     );
+    const perInstance =
+      key === "memoryGiB" && row.memoryGiBPerMachine > 0
+        ? figure(`${row.label}: memory with caches`, "GiB")`{base memory}${withoutMachines}
+          + {memory per machine}${createValueCitingTableCell(COMPONENTS_FILE, row, "memoryGiBPerMachine")} × {machines}${load.machines}`
+        : withoutMachines;
     const withRendering =
       row.id === "argo-cd" && key === "memoryGiB"
         ? includeRenderingMemory(perInstance, estimateArgoCdRendering(load, context), context)

@@ -86,8 +86,9 @@ function markIfChosen(usage: PoolUsage, {choice}: Partial<NodePool> = {}): PoolU
 
 function compareWithLoad(pool: NodePool, pools: readonly NodePool[], {load, context}: ClusterDemand): PoolUsage[] {
   const disk = compareDisk(pool, () => computeRequiredDisk(pool, pools, load(), context));
-  if (!isQuorumPool(pool.role))
-    return [...compareWithPods(pool, getWorkerPoolLoad(pool.role, pools, load(), context)), ...disk];
+  const podLoad = getWorkerPoolLoad(pool.role, pools, load(), context);
+  const slots = compareWithPodSlots(pool, podLoad);
+  if (!isQuorumPool(pool.role)) return [...compareWithPods(pool, podLoad), ...slots, ...disk];
 
   const required = computeQuorumNodeSize(pool, pools, load(), context);
   const nodes = likely(pool.nodes);
@@ -95,6 +96,7 @@ function compareWithLoad(pool: NodePool, pools: readonly NodePool[], {load, cont
     ...resources.map((resource) => compare(pool.role, resource, required[resource], getNodeSize(pool, resource))),
     // An even number of etcd members tolerates no more failures than one member fewer.
     ...(pool.choice?.count && pool.hostsEtcd && nodes % 2 === 0 ? [compare(pool.role, "nodes", nodes + 1, nodes)] : []),
+    ...slots,
     ...disk
   ];
 }
@@ -120,6 +122,12 @@ function compareWithPods(pool: NodePool, load: PoolLoad): PoolUsage[] {
   const needsMore = required > likely(nodes) && !usages.some(isPoolOverloaded);
   if (load.minNodes === undefined && !needsMore) return usages;
   return [...usages, compare(role, "nodes", Math.max(needsMore ? required : 0, likely(load.minNodes ?? 0)), nodes)];
+}
+
+function compareWithPodSlots(pool: NodePool, {slots}: PoolLoad): PoolUsage[] {
+  if (!slots) return [];
+  const required = slots.computeRequiredPerNode(getNodeOrInstanceCount(pool).plan);
+  return [compare(pool.role, "pods", likely(required), slots.perNode)];
 }
 
 /** Returns whether a pod needs a second node to move to. */

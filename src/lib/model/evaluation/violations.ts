@@ -41,8 +41,11 @@ export interface PoolUtilization {
   /** The ID of the pool's BOM line. */
   readonly lineId: string;
   readonly role: BomComponentRole;
-  readonly resource: CpuOrMemoryKey | "nodes" | "storageGB";
-  /** The vCPU or GiB that each node needs with headroom and one node down, the number of nodes, or the GB of each disk. */
+  readonly resource: CpuOrMemoryKey | "pods" | "nodes" | "storageGB";
+  /**
+   * The vCPU, GiB or pod slots that each node needs with headroom and one node down, the number of nodes, or the GB of
+   * each disk.
+   */
   readonly required: number;
   /** What the pool has, in the unit of `required`. */
   readonly available: number;

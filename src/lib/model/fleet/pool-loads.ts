@@ -34,7 +34,7 @@ export interface NodeUsageWithOneNodeDown extends Readonly<Record<CpuOrMemoryKey
 /** Identical pods of a node pool, with the likely CPU (cores) and memory (GiB) that all replicas use together. */
 export interface PodUsage extends Readonly<Record<CpuOrMemoryKey, ModelValue>> {
   readonly name: string;
-  /** The number of replicas, or `null` for many small pods. */
+  /** The number of replicas, or `null` for an unknown number of small pods. */
   readonly replicas: ModelValue | null;
 }
 
@@ -114,7 +114,7 @@ function estimatePoolLoad(
         ? figure(`${pod.name} on all nodes`, cpuAndMemoryUnits[key], productFormula, nodes, likely)
         : likely;
     });
-    const replicas = isOnEveryNode ? nodes : (pod.replicas ?? null);
+    const replicas = isOnEveryNode ? nodes : (pod.replicas ?? pod.podCount ?? null);
     return {name: pod.name, replicas, ...totals};
   });
   return {id: `${fleetShare.id}-${pool.role}`, role: pool.role, ...usage, pods};

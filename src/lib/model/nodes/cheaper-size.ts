@@ -15,7 +15,7 @@ import type {NodeOffer} from "./node-catalog.js";
 import {holds} from "./node-catalog.js";
 import {countNodesForPlacement} from "./pod-placement.js";
 import type {PoolLoad} from "./pool-load.js";
-import {countNodesForTotalLoad} from "./pool-load.js";
+import {countNodesAtAnySize, countNodesForTotalLoad} from "./pool-load.js";
 
 type NodeCountAndShape = CpuAndMemory<Operand> & {readonly nodes: Operand};
 
@@ -52,7 +52,7 @@ export function findCheaperNodeSize(
     largestPod: toLikely(largestPod ?? floor),
     reserved: mapCpuAndMemory((key) => toLikely(load.reserved()[key])),
     vendorTotal: load.vendorTotal && toLikely(load.vendorTotal),
-    minNodes: likely(load.minNodes)
+    minNodes: likely(countNodesAtAnySize(load))
   };
 
   return branchOnNestedModelValues(values, ({usual, floor, largestPod, reserved, vendorTotal, minNodes}) => {

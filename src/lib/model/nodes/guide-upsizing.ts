@@ -32,7 +32,7 @@ import {
   sizeGeneralPurposeWorkerDiskGB,
   withHeadroom
 } from "./node-sizes.js";
-import {getControllerTargets} from "./pool-pods.js";
+import {getControllerTargets, getWorkerPoolLoad, type PoolRoles} from "./pool-pods.js";
 import {AUTOMATIC_POOL, buildPoolLine} from "./size-pool.js";
 import {applyVendorSizing, hasVendorRecommendedNodeSize, isPlatformOnControlPlane} from "./vendor-sizes.js";
 
@@ -60,7 +60,7 @@ export function upsizeScalingGuideBomToFitLoad(
 
   const sizeByDemand = (row: BomLineHardware) => {
     const group = {row, demand, context, platformReservation, maxNodeSize, guideMinNodes: row.nodes.low};
-    const calculated = sizeGroupByRole(group, row.nodes, !dedicated);
+    const calculated = addNodesForPodSlots(sizeGroupByRole(group, row.nodes, !dedicated), group, rows);
     if (runsOnControlPlane && row.role === "control-plane") return applyVendorSizing(calculated, group, platform, null);
     return hasVendorWorkers && runsControllers(row) ? sizeVendorWorkers(calculated, group, platform) : calculated;
   };
@@ -72,6 +72,15 @@ export function upsizeScalingGuideBomToFitLoad(
       ? mergeBomLinesKeepingLargerSizes(merged, {...merged, ...forHostedNodes})
       : merged;
   });
+}
+
+function addNodesForPodSlots(size: NodeCountAndSize, group: NodeGroupSizingInput, pools: PoolRoles): NodeCountAndSize {
+  // Hosted control planes get a pool of their own.
+  const allPools = [...pools, {role: "hosted-control-planes"} as const];
+  const required = getWorkerPoolLoad(group.row.role, allPools, group.demand, group.context).slots?.requiredNodes;
+  return required === undefined
+    ? size
+    : {...size, nodes: evaluateNodeGroupSizeFormula(group, "nodes", maxFormula, size.nodes, required)};
 }
 
 function sizeGroupByRole(

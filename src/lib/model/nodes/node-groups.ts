@@ -2,10 +2,12 @@
 
 import {maxFormula, sumValues} from "../../common/engine/common-formulas.js";
 import {
+  branchOnModelValues,
   createValueCitingScenarioField,
   figure,
   type ModelValue,
   type Operand,
+  toLowLikelyHigh,
   toLowPlanHigh
 } from "../../common/engine/value.js";
 import {formatList} from "../../common/text/format.js";
@@ -13,6 +15,7 @@ import type {BomComponentRole} from "../../inputs/catalog/vocabulary.js";
 import {poolRoles} from "../../inputs/scenario/pool-choices.js";
 import type {BomLineHardware, BomLineIdentity} from "../base/bill.js";
 import type {ClusterContext} from "../base/context.js";
+import {isWithinUsableCapacity} from "../base/limits.js";
 import {applyFormulaToCpuAndMemory, cpuAndMemoryUnits, mapCpuAndMemory} from "../base/resources.js";
 import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {getPlatformWithEnabledComponents} from "../demand/platform.js";
@@ -32,6 +35,7 @@ import {
   sizeDedicatedEtcdNodes
 } from "./node-sizes.js";
 import type {PoolRoles} from "./pool-pods.js";
+import {getWorkerPoolLoad} from "./pool-pods.js";
 import {computeQuorumNodeSize, computeRequiredDisk} from "./required-size.js";
 import {buildPoolLine, chooseDisk, chooseNodeSize, citeChosenCount} from "./size-pool.js";
 import {hasVendorRecommendedNodeSize, isPlatformOnControlPlane, sizeControlPlaneWithPlatform} from "./vendor-sizes.js";
@@ -71,13 +75,11 @@ export function sizeNodeGroupsForEstimatedLoad(
     const workloads = platform.components.length ? label : "Cluster API";
     const allInOne = toGroup({...controlPlane, component: `Control plane, etcd and ${workloads}`});
     const size = sizeCompactClusterNodes(allInOne, platform, {nodes: chosenCount, isRequired: isLocked});
-    if (size)
-      return [
-        {
-          ...buildQuorumPool(allInOne.row, size, withHostingPool([controlPlane], input), input),
-          unsharedVcpu: size.unsharedVcpu
-        }
-      ];
+    const compactPools = withHostingPool([controlPlane], input);
+    if (size && (isLocked || !lacksPodSlots(size.nodes, compactPools, input))) {
+      const pool = buildQuorumPool(allInOne.row, addNodesForPodSlots(size, compactPools, input), compactPools, input);
+      return [{...pool, unsharedVcpu: size.unsharedVcpu}];
+    }
   }
 
   const hasPodsForWorkers =
@@ -106,11 +108,34 @@ export function sizeNodeGroupsForEstimatedLoad(
     const group = toGroup(controlPlane);
     const size = sizeControlPlaneNodes(group, chosenCount ?? (hostsEtcd ? getEtcdMemberCount(context) : undefined));
     if (!runsOnControlPlane) return buildQuorumPool(controlPlane, size, pools, input);
+
+    const withPlatform = sizeControlPlaneWithPlatform(size, group, platform);
     return {
-      ...buildQuorumPool(controlPlane, sizeControlPlaneWithPlatform(size, group, platform), pools, input),
+      ...buildQuorumPool(controlPlane, addNodesForPodSlots(withPlatform, pools, input), pools, input),
       source: platform.row.source
     };
   });
+}
+
+/** Adds control plane nodes if the pods that have no other pool need more slots, unless the user fixed the count. */
+function addNodesForPodSlots(size: NodeCountAndSize, pools: PoolRoles, input: ClusterSizingInput): NodeCountAndSize {
+  const {choice, canGrow} = getPoolConstraint("control-plane", input.choices);
+  if ((choice?.count && !canGrow) || !lacksPodSlots(size.nodes, pools, input)) return size;
+
+  const {slots} = getWorkerPoolLoad("control-plane", pools, input.demand, input.context);
+  const nodes = figure(
+    "Control plane nodes",
+    "nodes"
+  )`next odd({nodes for pod slots}${slots?.requiredNodes ?? size.nodes})`;
+  return {...size, nodes};
+}
+
+function lacksPodSlots(nodes: Operand, pools: PoolRoles, input: ClusterSizingInput): boolean {
+  const {slots} = getWorkerPoolLoad("control-plane", pools, input.demand, input.context);
+  if (slots?.requiredNodes === undefined) return false;
+
+  const {likely: required} = toLowLikelyHigh(slots.computeRequiredPerNode(nodes));
+  return branchOnModelValues((pods, limit) => !isWithinUsableCapacity(pods / limit), required, slots.perNode);
 }
 
 /** Gives a tier dedicated nodes if its rules require them, or if the user chose hardware for it without ruling them out. */

@@ -19,6 +19,8 @@ export interface PodGroup {
   readonly scheduling: PodScheduling;
   /** The number of replicas, which is 1 by default. For a "sharded" group, it is the minimum. */
   readonly replicas?: ModelValue;
+  /** The number of pods in a "summed" group, if it is known. */
+  readonly podCount?: ModelValue | undefined;
   /** The CPU (cores) and memory (GiB). */
   readonly requests: Readonly<Record<"vcpu" | "memoryGiB", Operand>>;
   /** The highest utilization (%) of the capacity that is reserved for the pods. By default, it leaves the headroom. */

@@ -31,6 +31,14 @@ interface LoadTerms {
   readonly zones: ModelValue | undefined;
 }
 
+/** The number of pods that each node of a pool accepts, and what the pool's pods need with headroom and one node down. */
+export interface PodSlots {
+  readonly perNode: ModelValue;
+  /** It is `undefined` if the pods that run on every node leave no slot. */
+  readonly requiredNodes: Operand | undefined;
+  readonly computeRequiredPerNode: (nodes: Operand) => Operand;
+}
+
 /** What a node pool runs. */
 export interface PoolLoad {
   readonly pods: readonly PodGroup[];
@@ -46,11 +54,12 @@ export interface PoolLoad {
   readonly largestPod: () => CpuAndMemory<Operand> | undefined;
   /** The total capacity that the platform's vendor requires of the pool. */
   readonly vendorTotal?: CpuAndMemory<Operand> | undefined;
-  /** The nodes that a limit other than CPU and memory requires, such as the pods per node. */
+  /** The nodes that hosted control planes require for their pods, volumes and network interfaces. */
   readonly minNodes?: Operand | undefined;
+  readonly slots?: PodSlots | undefined;
 }
 
-export type PoolContents = Pick<PoolLoad, "pods" | "overhead" | "vendorTotal" | "minNodes">;
+export type PoolContents = Pick<PoolLoad, "pods" | "overhead" | "vendorTotal" | "minNodes" | "slots">;
 
 export function createPoolLoad(contents: PoolContents, context: ClusterContext): PoolLoad {
   const headroomPercent = context.input("headroomPercent");
@@ -215,13 +224,17 @@ export function countNodesForTotalLoad(
       )`ceil({vendor total}${load.vendorTotal[key]} / {node size}${size[key]})`;
     return [countNodesForResource(name, cpuAndMemoryUnits[key], load.reserved()[key], capacity[key]), forVendor];
   });
-  return takeLargest(label, "nodes", [minimum, load.minNodes, ...counts]);
+  return takeLargest(label, "nodes", [minimum, countNodesAtAnySize(load), ...counts]);
 }
+
+/** Counts the nodes that a pool needs however large they are, or returns `undefined` if only CPU and memory matter. */
+export const countNodesAtAnySize = ({minNodes, slots}: PoolLoad): Operand | undefined =>
+  minNodes ?? slots?.requiredNodes;
 
 const isLarger = (size: number, overhead: number) => size > overhead;
 
 /** Solves `computeLoadPerNode()` for the node count. Returns `undefined` if no count would be enough. */
-function countNodesForResource(
+export function countNodesForResource(
   label: string,
   unit: string,
   {perNode, sharded, movable, zones}: LoadTerms,

@@ -18,12 +18,13 @@ import type {TraceableManagementClusterDemand} from "../demand/demand.js";
 import {
   computeHostedControlPlaneResourceTotals,
   countHostedControlPlaneNodes,
+  countHostedControlPlanePods,
   countHostedControlPlanes,
   getHostedNodeTargetPercent
 } from "../demand/hosted-control-planes.js";
 import {interpolateBenchmarkedCpuAndMemory} from "../demand/measured-platform.js";
-import type {PlatformWithEnabledComponents} from "../demand/platform.js";
 import {
+  countComponentPods,
   estimateComponentRequestRange,
   getComponentResourceRequestsAtIdle,
   getComponentVolumeGB,
@@ -32,6 +33,7 @@ import {
 } from "../demand/platform.js";
 import {lowerTargetForHeadroom} from "./margins.js";
 import {listMonitoringPods} from "./monitoring-pods.js";
+import {countPodSlots} from "./pod-slots.js";
 import type {PodGroup} from "./pods.js";
 import type {PoolContents, PoolLoad} from "./pool-load.js";
 import {createPoolLoad, getTotalRequests} from "./pool-load.js";
@@ -153,22 +155,29 @@ function listWorkerContents(
   const controllerPods = runs.controllers ? listControllerPods(demand, context) : [];
   const monitoringPods = hasMonitoring ? listMonitoringPods(demand, role === "observability", context) : [];
   const hostedPods = hosted?.pods ?? [];
-  if (!runsPlatform) return {pods: [...controllerPods, ...monitoringPods, ...hostedPods], overhead};
+  const platformPods = runsPlatform ? listPlatformPods(demand, context) : [];
+  const bundled = runsPlatform && hasMonitoring ? listBundledMonitoringPods(monitoringPods, demand, context) : [];
+  const slots = countPodSlots(
+    [...controllerPods, ...monitoringPods, ...bundled, ...platformPods, ...hostedPods],
+    role === "control-plane",
+    context.rule(hosted ? "hosted-node-pods" : "node-pods"),
+    demand.clusters,
+    context
+  );
+  if (!runsPlatform) return {pods: [...controllerPods, ...monitoringPods, ...hostedPods], overhead, slots};
 
-  const platformPods = listPlatformPods(demand, context);
   if (isVendorSized) {
     const pods = [...controllerPods, ...monitoringPods, ...hostedPods];
-    return {pods, overhead, vendorTotal: computeVendorWorkerTotal(demand, context)};
+    return {pods, overhead, slots, vendorTotal: computeVendorWorkerTotal(demand, context)};
   }
   if (!platformPods.length || usesScaleTiers)
-    return {pods: [...controllerPods, ...monitoringPods, ...platformPods, ...hostedPods], overhead};
+    return {pods: [...controllerPods, ...monitoringPods, ...platformPods, ...hostedPods], overhead, slots};
 
   // Among many other pods, these need only the pool's headroom, and their replicas are rescheduled like the rest.
   const shared = [...controllerPods, ...monitoringPods].map(
     ({targetPercent: _, ...pod}): PodGroup => (pod.scheduling === "stateful" ? {...pod, scheduling: "movable"} : pod)
   );
-  const bundled = hasMonitoring ? listBundledMonitoringPods(monitoringPods, platform) : [];
-  return {pods: [...shared, ...bundled, ...platformPods, ...hostedPods], overhead};
+  return {pods: [...shared, ...bundled, ...platformPods, ...hostedPods], overhead, slots};
 }
 
 /** Returns the highest CPU and memory utilization (%) that the controllers are sized for. */
@@ -228,6 +237,7 @@ export function listPlatformPods(demand: TraceableManagementClusterDemand, conte
     id: component.row.id,
     name: component.row.label,
     scheduling: "summed",
+    podCount: countComponentPods(component, demand.clusters, context),
     requests: estimateComponentRequestRange(component, demand, context),
     ...(component.row.storageGB > 0 && {volumeGB: getComponentVolumeGB(component)})
   }));
@@ -236,10 +246,13 @@ export function listPlatformPods(demand: TraceableManagementClusterDemand, conte
 /** Lists what the platform's own monitoring stack requests beyond the estimate for Prometheus. */
 function listBundledMonitoringPods(
   estimated: readonly PodGroup[],
-  {prometheus}: PlatformWithEnabledComponents
+  {clusters}: TraceableManagementClusterDemand,
+  context: ClusterContext
 ): PodGroup[] {
+  const {prometheus} = getPlatformWithEnabledComponents(context);
   if (!prometheus) return [];
 
+  const podCount = countComponentPods(prometheus, clusters, context);
   const bundled = getComponentResourceRequestsAtIdle(prometheus);
   const name = "Rest of the monitoring stack";
   const requests = evaluateCpuAndMemoryFormulas(name, (tag, key) => {
@@ -250,7 +263,7 @@ function listBundledMonitoringPods(
     );
     return tag`max(0, {bundled requests}${bundled[key]} − {estimated requests}${total})`;
   });
-  return [{id: prometheus.row.id, name, scheduling: "summed", requests}];
+  return [{id: prometheus.row.id, name, scheduling: "summed", podCount, requests}];
 }
 
 /** Describes the hosted control planes as pods, with the nodes that their pod and volume counts require. */
@@ -258,7 +271,8 @@ function describeHostedControlPlanes(
   demand: TraceableManagementClusterDemand,
   context: ClusterContext
 ): Pick<PoolContents, "pods" | "minNodes"> | undefined {
-  if (countHostedControlPlanes(demand, context) === null) return undefined;
+  const clusters = countHostedControlPlanes(demand, context);
+  if (clusters === null) return undefined;
 
   const totals = buildLowPlanHigh((bound) => computeHostedControlPlaneResourceTotals(demand, context, bound));
   const requests = mapCpuAndMemory((key) =>
@@ -269,6 +283,7 @@ function describeHostedControlPlanes(
     id: "hosted-control-planes",
     name: "Hosted control planes",
     scheduling: "summed",
+    podCount: countHostedControlPlanePods(clusters, context),
     requests,
     targetPercent: {vcpu: target, memoryGiB: target}
   };

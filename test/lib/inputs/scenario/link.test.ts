@@ -103,7 +103,8 @@ describe("scenario share links", () => {
       basis: "demand",
       purchaseMonths: 3,
       vmManagerScope: "management-cluster",
-      vmSizes: ["any"]
+      vmSizes: ["any"],
+      components: {"nkp-autoscaler": 0}
     });
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
     expect(stored("?provider=metal3&v=6")).toEqual({provider: "metal3", startsOnDelivery: false, vmSizes: ["any"]});

@@ -53,6 +53,7 @@ const files: Record<string, keyof Catalog> = {
   "rollout/constants.csv": "rolloutConstants",
   "platform/platforms.csv": "platforms",
   "platform/components.csv": "components",
+  "platform/pods.csv": "componentPods",
   "platform/watchers.csv": "watchers"
 };
 

@@ -157,7 +157,11 @@ describe("maximum node size", () => {
 describe("platform worker sizing", () => {
   test("fits all pods with the configured headroom, plus one spare worker", () => {
     for (const headroomPercent of [0, 20, 40]) {
-      const shared = {observabilityNodes: "shared", controllerNodes: "shared"} as const;
+      const shared = {
+        observabilityNodes: "shared",
+        controllerNodes: "shared",
+        components: {"nkp-autoscaler": 0}
+      } as const;
       const {bill, platform} = plan({clusters: 500, layout: "single", headroomPercent, ...shared}, catalog);
       const parts = platform?.parts ?? [];
       const needed = (key: "vcpu" | "memoryGiB", size: number) => {

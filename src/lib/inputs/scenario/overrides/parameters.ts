@@ -47,8 +47,9 @@ const overridableTables = {
   components: table(
     "component",
     "platform/components.csv",
-    "cores memoryGiB storageGB coresPerCluster memoryGiBPerCluster coresPerObject memoryGiBPerObject"
+    "cores memoryGiB storageGB coresPerCluster memoryGiBPerCluster coresPerObject memoryGiBPerObject memoryGiBPerMachine"
   ),
+  componentPods: table("pods", "platform/pods.csv", "pods podsPerCluster"),
   watchers: table("cache", "platform/watchers.csv", "likely"),
   makerSizes: table("vendor-size", "platform/sizes.csv", "vcpu memoryGiB storageGB"),
   platformUse: table("platform-usage", "platform/use.csv", "cores memoryGiB etcdDbMB"),

@@ -1,0 +1,56 @@
+// Counts the pods of a node pool against the kubelet's limit of pods per node, which larger nodes do not raise.
+
+import {sumValues} from "../../common/engine/common-formulas.js";
+import {
+  createValueCitingScenarioField,
+  figure,
+  labelValueWithPlanSection,
+  type ModelValue,
+  type Operand
+} from "../../common/engine/value.js";
+import type {ClusterContext} from "../base/context.js";
+import {countComponentPods, getPlatformWithEnabledComponents} from "../demand/platform.js";
+import type {PodGroup} from "./pods.js";
+import {computeLoadPerNode, countNodesForResource, type PodSlots} from "./pool-load.js";
+import {getZonesToSurvive} from "./zone-failure.js";
+
+/**
+ * Counts the pod slots that a pool needs. Returns `undefined` if it has no pods to schedule.
+ *
+ * @param hasStaticPods Whether the nodes also run a Kubernetes control plane.
+ * @param perNode The most pods that one node accepts.
+ */
+export function countPodSlots(
+  pods: readonly PodGroup[],
+  hasStaticPods: boolean,
+  perNode: ModelValue,
+  clusters: ModelValue,
+  context: ClusterContext
+): PodSlots | undefined {
+  const counts = pods.flatMap(({name, scheduling, replicas, podCount}) => {
+    const count = scheduling === "summed" ? podCount : replicas;
+    return count === undefined ? [] : labelValueWithPlanSection(name, count);
+  });
+  const singles = pods.filter(({scheduling, replicas}) => scheduling !== "summed" && replicas === undefined).length;
+  if (singles)
+    counts.push(createValueCitingScenarioField("platform", "Controllers and other single pods", "pods", singles));
+  if (!counts.length) return undefined;
+
+  const {onNodes} = getPlatformWithEnabledComponents(context);
+  const daemonSets = onNodes.flatMap((component) => countComponentPods(component, clusters, context) ?? []);
+  const staticPods = hasStaticPods ? [context.rule("control-plane-static-pods")] : [];
+  const onEveryNode = [context.rule("network-pods-per-node"), ...daemonSets, ...staticPods];
+  const movable = figure("Pods to schedule, with headroom", "pods")`
+    {pods}${sumValues("Pods to schedule", "pods", counts)} / (1 − {headroom}${context.input("headroomPercent")}%)`;
+  const terms = {
+    perNode: sumValues("Pods on every node", "pods", onEveryNode),
+    sharded: undefined,
+    movable,
+    zones: getZonesToSurvive(context)
+  };
+  return {
+    perNode,
+    requiredNodes: countNodesForResource("Nodes required for pod slots", "pods", terms, perNode),
+    computeRequiredPerNode: (nodes: Operand) => computeLoadPerNode("Required pod slots per node", "pods", terms, nodes)
+  };
+}

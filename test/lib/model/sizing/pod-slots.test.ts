@@ -1,0 +1,121 @@
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
+import {parseScenarioQuery} from "../../../../src/lib/inputs/scenario/link.js";
+import {planInstalledNodes} from "../../../../src/lib/model/plan/existing-design.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {formatBomAsCsv} from "../../../../src/lib/outputs/bom.js";
+import {catalog} from "../../../support/library.js";
+
+const hub = {clusters: 600, machines: 15_000, observabilityNodes: "own"} as const;
+const OFF = {"nkp-autoscaler": 0};
+const countNodes = (input: ScenarioInput, role = "platform") =>
+  plan(input, catalog).bill.find((line) => line.role === role)?.nodes.plan;
+const findAutoscaler = (input: ScenarioInput) =>
+  plan(input, catalog).platform?.parts.find(({id}) => id === "nkp-autoscaler");
+const listPoolViolations = (input: ScenarioInput) => plan(input, catalog).evaluation.violations.pools;
+
+describe("Cluster Autoscaler", () => {
+  test("matches the memory reported for 5,875 pods, at 30 pods per machine", () => {
+    const memoryMiB = 1024 * (findAutoscaler({clusters: 1, machines: 196})?.memoryGiB.plan ?? 0);
+    expect(memoryMiB / 613).toBeCloseTo(1, 1);
+  });
+
+  test("can be turned off", () => {
+    expect(findAutoscaler({...hub, components: OFF})).toBeUndefined();
+    expect(countNodes({...hub, components: OFF})).toBe(5);
+  });
+
+  test.each([
+    ["?clusters=600&basis=demand&v=11", OFF],
+    ["?components=harbor:1&basis=demand&v=10", {...OFF, harbor: 1}],
+    ["?provider=vsphere&platform=nkp&basis=demand&v=10", OFF],
+    ["?provider=aws&basis=demand&v=10", undefined],
+    ["?clusters=600&basis=demand&v=12", undefined]
+  ])("the link %s keeps its components", (query, components) => {
+    expect(parseScenarioQuery(query, catalog).input.components).toEqual(components);
+  });
+
+  test("stays out of a plan file that was sized without it", () => {
+    const file = JSON.stringify({schema: "headroom.plan/2", scenario: {platform: "nkp", components: {}}});
+    expect(parseScenarioFile(file).input.components).toEqual(OFF);
+  });
+
+  test("stays in a plan file that was sized with it", () => {
+    expect(parseScenarioFile(JSON.stringify(plan(hub, catalog))).input.components).toEqual({});
+  });
+});
+
+describe("pod slots", () => {
+  // About 70 other pods join the 600 autoscalers, and each node has 4 DaemonSet pods: 670 / 0.8 / 106 = 7.9.
+  test("set the worker count, with headroom and a spare", () => {
+    expect(countNodes(hub)).toBe(8 + 1);
+    expect(listPoolViolations(hub)).toEqual([]);
+  });
+
+  test("follow a higher maxPods", () => {
+    expect(countNodes({...hub, overrides: {"rule/node-pods": 250}})).toBeLessThan(9);
+  });
+
+  test("survive the loss of a zone", () => {
+    expect(countNodes({...hub, survive: "zone"})).toBe(3 * 4);
+  });
+
+  test("mark a chosen pool that has enough CPU and memory", () => {
+    const input = {...hub, pools: ["platform=5:16x128"]};
+    expect(listPoolViolations(input)).toMatchObject([{resource: "pods", available: 110, isChosen: true}]);
+    expect(countNodes(input)).toBe(5);
+  });
+
+  test("enlarge the guide's pools under the larger of the two methods", () => {
+    const input = {clusters: 300, basis: "larger", overrides: {"rule/node-pods": 30}} as const;
+    const {bill, poolLoads} = plan(input, catalog);
+    const pool = poolLoads.find(({pods}) => pods.some(({name}) => name === "Cluster Autoscaler"));
+    expect(bill.find(({id}) => id === pool?.id)?.nodes.plan).toBeGreaterThan(300 / 0.8 / 26);
+  });
+
+  test("are added when a chosen pool is enlarged", () => {
+    const {bill} = plan({...hub, pools: ["platform=5:16x128"]}, catalog, {enlargesChosenPools: true});
+    expect(bill.find(({role}) => role === "platform")?.nodes.plan).toBe(9);
+  });
+
+  test("mark existing workers", () => {
+    const controlPlane = {controlPlanes: 3, controlPlaneVcpu: 16, controlPlaneGiB: 64};
+    const ownNodes = {...controlPlane, workers: 4, workerVcpu: 32, workerGiB: 256};
+    const installed = planInstalledNodes(plan({clusters: 600, ownNodes}, catalog));
+    expect(installed?.evaluation.violations.pools).toMatchObject([{role: "platform", resource: "pods"}]);
+  });
+
+  test.each(["flux", "argo-cd", "cluster-api", "rancher", "acm", "palette"] as const)("count on %s", (platform) => {
+    const input = {clusters: 400, provider: "vsphere", platform, components: {"nkp-autoscaler": 1}} as const;
+    const slots = plan(input, catalog).evaluation.pools.filter(({resource}) => resource === "pods");
+    expect(Math.max(...slots.map(({required}) => required))).toBeGreaterThan(70);
+    expect(listPoolViolations(input)).toEqual([]);
+  });
+
+  test("give a compact cluster workers when they run out", () => {
+    const input = {clusters: 5, provider: "vsphere", platform: "flux", managementTopology: "compact"} as const;
+    expect(countNodes(input)).toBeUndefined();
+    expect(countNodes({...input, overrides: {"rule/node-pods": 30}})).toBeGreaterThan(1);
+  });
+});
+
+describe("the BOM's CSV", () => {
+  const readRows = (input: ScenarioInput) =>
+    formatBomAsCsv(buildBom(plan(input, catalog)))
+      .trim()
+      .split(/\r?\n/);
+
+  test("marks the tiers that the NKP installer does not build in a last column", () => {
+    const [header, ...rows] = readRows({etcdNodes: "own"});
+    expect(header).toMatch(/,Installation$/);
+    expect(rows.filter((row) => row.endsWith(",Not built by the NKP installer"))).toEqual([
+      expect.stringContaining("Dedicated etcd")
+    ]);
+  });
+
+  test("has no such column on another platform", () => {
+    expect(readRows({etcdNodes: "own", platform: "flux"})[0]).not.toContain("Installation");
+  });
+});
