@@ -290,8 +290,14 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
 
   const key = findFieldKey(flag) ?? "name";
   const isFile =
-    key === "milestones" ? !INLINE_MILESTONES.test(text) : /^(?:classes|ownHosts)$/.test(key) && TABLE_FILE.test(text);
+    key === "milestones"
+      ? !INLINE_MILESTONES.test(text)
+      : /^(?:classes|ownHosts|vmSizes)$/.test(key) && TABLE_FILE.test(text);
   if (isFile) return {lists: {...command.lists, [key]: text}};
+  if (key === "ownNodes" && TABLE_FILE.test(text))
+    throw new Error(
+      `takes key:number pairs, not a file. To read the nodes and their usage from a running cluster, take a snapshot (see "headroom cluster --help") and pass it to --cluster. The output of "kubectl top" is not enough, because it has no node sizes`
+    );
 
   if (key === "pools") {
     const entries = [...(input.pools ?? []), text].join(",");
@@ -330,8 +336,8 @@ function findConflict(command: ParsedCommand): string | undefined {
   const mismatch = implied.find((entry) => entry.format !== format);
   if (mismatch) return `${mismatch.flag} requires --format ${mismatch.format}`;
 
-  if (command.columns && !(command.lists?.classes ?? command.lists?.ownHosts ?? command.book))
-    return "--columns requires a file for --classes, --existing-hosts or --price-file";
+  if (command.columns && !(command.lists?.classes ?? command.lists?.ownHosts ?? command.lists?.vmSizes ?? command.book))
+    return "--columns requires a file for --classes, --existing-hosts, --vm-sizes or --price-file";
   if (out === "") return `--out requires a ${name === "config" ? "directory" : "file"} name`;
   if (force && out === undefined && job === undefined) return "--force requires --out";
   return conflictChecks[name]?.(command);

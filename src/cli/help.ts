@@ -216,6 +216,11 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
     case "environments":
       return entry("LIST", `Up to ${field.maxItems} environments.`);
     case "names":
+      if (flag === "vmSizes")
+        return entry(
+          "LIST|FILE",
+          `Up to ${field.maxItems} sizes. FILE is a table of sizes, or the output of "openstack flavor list" or "kubectl get virtualmachineclass".`
+        );
       return entry("LIST", `Up to ${field.maxItems} names.`);
     case "classes":
       return entry(
@@ -236,7 +241,11 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       const lead = field.entryUnits ? "You can also enter key:number pairs with these keys" : "Keys";
       const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.maxItems} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
-      return entry("LIST|FILE", accepted, `Up to ${field.sizes} host types. FILE is a host list or an RVTools export.`);
+      return entry(
+        "LIST|FILE",
+        accepted,
+        `Up to ${field.sizes} host types per region. FILE is a host list, an RVTools export or a response of Prism's host APIs.`
+      );
     }
   }
 }

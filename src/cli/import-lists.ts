@@ -1,5 +1,6 @@
 // Imports the files that list flags such as --classes name, and prints how each file was interpreted.
 
+import {sort} from "d3-array";
 import {normalizeColumnHeading} from "../importers/column-mapping.js";
 import {describeInventoryFormatAndColumns} from "../importers/list.js";
 import {
@@ -23,11 +24,13 @@ export async function importScenarioListsFromFiles(
   files: CliEnvironment
 ): Promise<ScenarioInput> {
   const {lists = {}, columns = {}} = command;
-  const options = {columns, scenario, keepsRegions: command.input.regions !== undefined};
   const input: ScenarioInput = {};
   const appliedPairs = new Set<string>();
 
-  for (const [key, file] of Object.entries(lists) as [ImportableScenarioFieldKey, string][]) {
+  // A cluster list can set the regions that hosts are assigned to, so it comes first.
+  const entries = Object.entries(lists) as [ImportableScenarioFieldKey, string][];
+  for (const [key, file] of sort(entries, ([key]) => key !== "classes")) {
+    const options = {columns, scenario: {...scenario, ...input}, keepsRegions: command.input.regions !== undefined};
     const label = `${formatFlagAsTyped(key, command)} ${file}`;
     try {
       const contents = await files.readTable(

@@ -80,7 +80,9 @@ export function addFileImportButton(
     text,
     `${scenarioFields[key].label} file`,
     importFile,
-    key === "milestones" ? ACCEPTED_SPREADSHEET_FILE_TYPES : `${ACCEPTED_SPREADSHEET_FILE_TYPES},.json,.yaml,.yml,.md`
+    key === "milestones"
+      ? `${ACCEPTED_SPREADSHEET_FILE_TYPES},.md`
+      : `${ACCEPTED_SPREADSHEET_FILE_TYPES},.json,.yaml,.yml,.md`
   );
   return Object.assign(html`<div class="listed">${input}${importButton}${message}</div>`, {show});
 }

@@ -3,7 +3,7 @@
 import {formatList} from "../lib/common/text/format.js";
 import {quoteForMessage, throwInvalidValue} from "../lib/common/text/parse.js";
 
-export type InventoryFileKind = "classes" | "ownHosts" | "quote";
+export type InventoryFileKind = "classes" | "ownHosts" | "vmSizes" | "quote";
 
 /** Maps the column headings of an imported table to field IDs, such as "workers", or to "ignore" to skip a column. */
 export type FieldIdByColumnHeading = Readonly<Record<string, string>>;
@@ -23,7 +23,7 @@ export interface InventoryColumnDefinition {
   readonly convertsTo?: string;
 }
 
-/** The fields, by ID, that the columns of an imported cluster list, host list or vendor quote can map to. */
+/** The fields, by ID, that the columns of each kind of imported list can map to. */
 export const inventoryFieldsByFileKind: Readonly<
   Record<InventoryFileKind, Readonly<Record<string, InventoryColumnDefinition>>>
 > = {
@@ -52,6 +52,7 @@ export const inventoryFieldsByFileKind: Readonly<
     memoryMiB: {label: "Memory (MiB)", unitGiB: 2 ** -10, convertsTo: "memoryGiB"},
     memoryBytes: {label: "Memory (bytes)", unitGiB: 2 ** -30, convertsTo: "memoryGiB"},
     usedPercent: {label: "Memory used (%)"},
+    usedPpm: {label: "Memory used (ppm)"},
     usedGiB: {label: "Memory used (GiB)", unitGiB: 1},
     usedMiB: {label: "Memory used (MiB)", unitGiB: 2 ** -10, convertsTo: "usedGiB"},
     usedBytes: {label: "Memory used (bytes)", unitGiB: 2 ** -30, convertsTo: "usedGiB"},
@@ -60,18 +61,28 @@ export const inventoryFieldsByFileKind: Readonly<
     freeMiB: {label: "Memory free (MiB)", unitGiB: 2 ** -10, convertsTo: "freeGiB"},
     cpuPercent: {label: "CPU used (%)"},
     cpuFraction: {label: "CPU used (0 to 1)"},
+    cpuPpm: {label: "CPU used (ppm)"},
     cpuUsedMHz: {label: "CPU used (MHz)"},
     cpuTotalMHz: {label: "CPU capacity (MHz)"},
     diskTB: {label: "Disk (TB)"},
     pool: {label: "Host cluster", type: "text"},
+    region: {label: "Data center or region", type: "text"},
     resourceType: {label: "Resource type", type: "filter"},
     state: {label: "State", type: "filter"},
     maintenance: {label: "In maintenance (yes/no)", type: "filter"},
     available: {label: "Available (yes/no)", type: "filter"}
   },
+  vmSizes: {
+    name: {label: "Size name", type: "text"},
+    vcpu: {label: "vCPU"},
+    memoryGiB: {label: "Memory (GiB)", unitGiB: 1},
+    memoryMiB: {label: "Memory (MiB)", unitGiB: 2 ** -10, convertsTo: "memoryGiB"},
+    memoryBytes: {label: "Memory (bytes)", unitGiB: 2 ** -30, convertsTo: "memoryGiB"}
+  },
   quote: {
     name: {label: "Description", type: "text"},
     price: {label: "Unit price"},
+    discountPercent: {label: "Discount on the list price (%)"},
     quantity: {label: "Quantity"},
     currency: {label: "Currency", type: "text"}
   }
@@ -92,6 +103,7 @@ export const requiredInventoryFieldsByFileKind: Readonly<Record<InventoryFileKin
     ["name", "sockets", "coresPerSocket", "memoryGiB"],
     ["name", "threads", "memoryGiB"]
   ],
+  vmSizes: [["name", "vcpu", "memoryGiB"]],
   quote: [["name", "price"]]
 };
 

@@ -1,9 +1,11 @@
 // Imports the user's list of existing hosts and groups the hosts by size.
 
 import {groups, sum} from "d3-array";
-import {appendHostTypeIndexToKey, type NameToNumberMap} from "../lib/inputs/scenario/field-kinds.js";
+import type {MessageParams} from "../lib/common/text/message-template.js";
+import {joinHostTypes, type NameToNumberMap} from "../lib/inputs/scenario/field-kinds.js";
 import {scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {formatFieldAsEditableText} from "../lib/inputs/scenario/link.js";
+import {assignHostsToRegions} from "./host-regions.js";
 import {
   formatInventoryImportMessage,
   type InventoryImportLookupTables,
@@ -20,7 +22,7 @@ const MAX_HOST_MEMORY_GIB = 30_000;
 const THREADS_PER_CORE = 2;
 
 /**
- * Parses a table with one row per host or host size. Returns the hosts grouped by size, and notes for the user.
+ * Parses a table with one row per host or host size. Returns the hosts grouped by region and size, and notes for the user.
  *
  * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
@@ -31,47 +33,42 @@ export function parseHostList(
 ): InventoryImportResult<NameToNumberMap> {
   const table = parseInventoryTable(text, "ownHosts", tables, options);
   const {notes, has, layout} = table;
-  const {rows, duplicates} = removeDuplicateHosts(table);
-  const listed = rows.map(parseHost);
+  const note = (id: string, params?: MessageParams) => notes.push(formatInventoryImportMessage(tables, id, params));
 
-  if (duplicates.length)
-    notes.push(formatInventoryImportMessage(tables, "hosts/twice", {names: listQuotedRowNames(duplicates)}));
-  if (!has("cores") && !(has("sockets") && has("coresPerSocket")))
-    notes.push(formatInventoryImportMessage(tables, "hosts/threads", {threads: THREADS_PER_CORE}));
-  if (has("cpuUsedMHz") && listed[0]?.cpuPercent === undefined)
-    notes.push(formatInventoryImportMessage(tables, "hosts/no-cpu-total"));
-
-  const sizes = groups(listed, ({cores, memoryGiB, diskTB}) => [cores, memoryGiB, diskTB].join());
-  const maxSizes = scenarioFields.ownHosts.sizes;
-  if (sizes.length > maxSizes)
-    throw new Error(formatInventoryImportMessage(tables, "hosts/sizes", {most: maxSizes, sizes: sizes.length}));
-
-  const entries = sizes.flatMap(([, sameSize], size) => {
-    const hosts = sum(sameSize, (row) => row.hosts);
-    const mean = (key: "usedPercent" | "cpuPercent") =>
-      sameSize[0]?.[key] === undefined
-        ? undefined
-        : Math.round((10 * sum(sameSize, (row) => row.hosts * (row[key] ?? 0))) / hosts) / 10;
-    const amounts = Object.entries({
-      ...sameSize[0],
-      hosts,
-      usedPercent: mean("usedPercent"),
-      cpuPercent: mean("cpuPercent")
-    });
-    return amounts.flatMap(([name, amount]) =>
-      amount === undefined ? [] : [[appendHostTypeIndexToKey(name, size), amount]]
-    );
+  const nonHosts = table.tool?.listsNonHosts ? table.rows.filter(({cell}) => !cell("cores")) : [];
+  if (nonHosts.length) note("hosts/non-hosts", {names: listQuotedRowNames(nonHosts)});
+  const {rows, duplicates} = removeDuplicateHosts({
+    ...table,
+    rows: table.rows.filter((row) => !nonHosts.includes(row))
   });
-  const value: NameToNumberMap = Object.fromEntries(entries);
+  if (!rows.length) throw new Error([formatInventoryImportMessage(tables, "empty"), ...notes].join("; "));
+  if (duplicates.length) note("hosts/twice", {names: listQuotedRowNames(duplicates)});
 
-  const pools = [...new Set(rows.map(({cell}) => cell("pool")).filter(Boolean))];
-  notes.push(
-    formatInventoryImportMessage(tables, "hosts/read", {
-      sizes: formatFieldAsEditableText("ownHosts", {ownHosts: value}),
-      isEmpty: value.usedPercent === undefined
-    })
-  );
-  if (pools.length > 1) notes.push(formatInventoryImportMessage(tables, "hosts/pools", {pools}));
+  const assigned = assignHostsToRegions(rows, options.scenario ?? {}, tables);
+  const regions = [...assigned.rowsByRegion].map(([region, rows]) => ({region, rows, hosts: rows.map(parseHost)}));
+  const listed = regions.flatMap(({hosts}) => hosts);
+  notes.push(...assigned.notes);
+  if (!has("cores") && !(has("sockets") && has("coresPerSocket"))) note("hosts/threads", {threads: THREADS_PER_CORE});
+  if (has("cpuUsedMHz") && listed[0]?.cpuPercent === undefined) note("hosts/no-cpu-total");
+
+  const types = regions.flatMap(({region, hosts}) => {
+    const specs = groupHostsBySize(hosts);
+    const most = scenarioFields.ownHosts.sizes;
+    if (specs.length > most)
+      throw new Error(formatInventoryImportMessage(tables, "hosts/sizes", {most, region, sizes: specs.length}));
+    return specs.map((spec) => ({region, spec}));
+  });
+  const value = joinHostTypes(types);
+  note("hosts/read", {
+    sizes: formatFieldAsEditableText("ownHosts", {ownHosts: value}),
+    isByRegion: !assigned.rowsByRegion.has(""),
+    isEmpty: listed[0]?.usedPercent === undefined
+  });
+
+  for (const region of regions) {
+    const pools = [...new Set(region.rows.map(({cell}) => cell("pool")).filter(Boolean))];
+    if (pools.length > 1) note("hosts/pools", {pools});
+  }
 
   const totals = formatInventoryImportMessage(tables, "hosts/totals", {
     hosts: sum(listed, ({hosts}) => hosts),
@@ -81,14 +78,31 @@ export function parseHostList(
   return {value, notes, totals, layout};
 }
 
+/** Merges hosts of the same size, and averages their utilization. */
+function groupHostsBySize(listed: readonly ReturnType<typeof parseHost>[]): NameToNumberMap[] {
+  return groups(listed, ({cores, memoryGiB, diskTB}) => [cores, memoryGiB, diskTB].join()).map(([, sameSize]) => {
+    const hosts = sum(sameSize, (row) => row.hosts);
+    const mean = (key: "usedPercent" | "cpuPercent") =>
+      sameSize[0]?.[key] === undefined
+        ? undefined
+        : Math.round((10 * sum(sameSize, (row) => row.hosts * (row[key] ?? 0))) / hosts) / 10;
+    const spec = {...sameSize[0], hosts, usedPercent: mean("usedPercent"), cpuPercent: mean("cpuPercent")};
+    return Object.fromEntries(
+      Object.entries(spec).flatMap(([name, amount]) => (amount === undefined ? [] : [[name, amount]]))
+    );
+  });
+}
+
 /**
- * Removes the host rows that repeat an earlier row's name, cluster and size. The name alone does not identify a host,
+ * Removes the host rows that repeat an earlier row's name, location and size. The name alone does not identify a host,
  * because it may be truncated or be a server model's name.
  */
 function removeDuplicateHosts({rows, has, getHeading}: ParsedInventoryTable) {
   if (has("hosts") || /model/i.test(getHeading("name"))) return {rows, duplicates: []};
   const byHost = groups(rows, ({name, place, cell}) =>
-    /(?:\.\.\.|…)$/.test(name) ? place : [name.toLowerCase(), cell("pool"), cell("cores"), cell("memoryGiB")].join()
+    /(?:\.\.\.|…)$/.test(name)
+      ? place
+      : [name.toLowerCase(), cell("region"), cell("pool"), cell("cores"), cell("memoryGiB")].join()
   );
   return {rows: byHost.flatMap(([, same]) => same[0] ?? []), duplicates: byHost.flatMap(([, same]) => same[1] ?? [])};
 }
@@ -104,9 +118,15 @@ function parseHost(row: ParsedInventoryRow) {
     cores: number("cores", COUNT) ?? deriveCores(row),
     memoryGiB: Math.round(memoryGiB),
     diskTB: number("diskTB", {unit: "TB"}),
-    usedPercent: number("usedPercent", PERCENT) ?? deriveMemoryPercent(row, memoryGiB),
-    cpuPercent: number("cpuPercent", PERCENT) ?? deriveCpuPercent(row)
+    usedPercent:
+      number("usedPercent", PERCENT) ?? parsePpmAsPercent(row, "usedPpm") ?? deriveMemoryPercent(row, memoryGiB),
+    cpuPercent: number("cpuPercent", PERCENT) ?? parsePpmAsPercent(row, "cpuPpm") ?? deriveCpuPercent(row)
   };
+}
+
+function parsePpmAsPercent({number}: ParsedInventoryRow, field: string): number | undefined {
+  const ppm = number(field, {integer: true, max: 1_000_000, unit: "ppm"});
+  return ppm === undefined ? undefined : ppm / 10_000;
 }
 
 function deriveCores({number}: ParsedInventoryRow): number {

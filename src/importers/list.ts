@@ -2,6 +2,7 @@
 // columns to fields, and skips total rows and rows that should not count.
 
 import {group} from "d3-array";
+import {isKubectlTopOutput} from "../lib/common/text/kubectl-top.js";
 import type {MessageParams} from "../lib/common/text/message-template.js";
 import {type NumberParseOptions, parseLocalizedNumber} from "../lib/common/text/numbers.js";
 import {quoteForMessage} from "../lib/common/text/parse.js";
@@ -71,6 +72,8 @@ export interface ParsedInventoryRow extends RawImportedTableRow {
   readonly cell: (field: string) => string;
   /** Parses a field as a number. Returns `undefined` if the table has no such column, and throws if it is invalid. */
   readonly number: (field: string, options: NumberParseOptions) => number | undefined;
+  /** Parses the cell in any column as a number, even if the column is ignored. Throws if it is invalid. */
+  readonly numberIn: (column: ColumnToFieldMapping, options: NumberParseOptions) => number;
 }
 
 /** The data rows of an imported table. */
@@ -145,6 +148,7 @@ export function parseInventoryTable(
   tables: InventoryImportLookupTables,
   options: InventoryImportOptions = {}
 ): ParsedInventoryTable {
+  if (isKubectlTopOutput(text)) throw new Error(formatInventoryImportMessage(tables, "kubectl-top"));
   const inventory = detectInventoryFormatAndColumns(text, list, tables, options);
   const {source, layout, tool} = inventory;
   if (!inventory.hasRequiredFields) throw new Error(describeMissingColumns(inventory, list, tables));
@@ -163,7 +167,9 @@ export function parseInventoryTable(
       const column = columns.get(field);
       return column && parseCell(row, column, constraints);
     };
-    return {...row, name: cell("name") || row.place, cell, number};
+    const numberIn = (column: ColumnToFieldMapping, constraints: NumberParseOptions) =>
+      parseCell(row, column, constraints);
+    return {...row, name: cell("name") || row.place, cell, number, numberIn};
   });
 
   notes.push(...totalNotes);

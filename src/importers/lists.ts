@@ -1,4 +1,4 @@
-// Fills a scenario field from an imported file of clusters, hosts or growth milestones.
+// Fills a scenario field from an imported file of clusters, hosts, VM sizes or growth milestones.
 
 import type {DecodedTableText} from "../lib/common/text/files.js";
 import {formatCount} from "../lib/common/text/format.js";
@@ -6,6 +6,7 @@ import type {TableParseOptions} from "../lib/common/text/tables.js";
 import {type ScenarioInput, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {milestonesImportRules, parseMilestonesTable} from "../lib/inputs/scenario/milestones-table.js";
 import {validateFieldValue} from "../lib/inputs/scenario/parse.js";
+import {expandRegionShorthands} from "../lib/inputs/scenario/region-counts.js";
 import {findConflictBetweenScenarioFields} from "../lib/inputs/scenario/scenario.js";
 import {parseClusterList} from "./clusters.js";
 import {parseHostList} from "./hosts.js";
@@ -15,11 +16,17 @@ import {
   type InventoryImportOptions,
   type InventoryImportResult
 } from "./list.js";
+import {parseVmSizeList} from "./vm-sizes.js";
 
 /** The scenario fields that can be imported from a file. */
 export type ImportableScenarioFieldKey = keyof typeof readers;
 
-const readers = {classes: parseClusterList, ownHosts: parseHostList, milestones: parseMilestoneList};
+const readers = {
+  classes: parseClusterList,
+  ownHosts: parseHostList,
+  vmSizes: parseVmSizeList,
+  milestones: parseMilestoneList
+};
 
 /**
  * The scenario settings that were read from an imported file, with notes for the user on how the file was interpreted.
@@ -29,7 +36,7 @@ export interface ScenarioFieldImportResult extends Omit<InventoryImportResult<un
 }
 
 /**
- * Returns the options that recognize a table of clusters, hosts or growth milestones by its header row. They are used
+ * Returns the options that recognize a table of clusters, hosts, VM sizes or milestones by its header row. They are used
  * to pick the right sheet of an Excel workbook.
  */
 export function getTableParseOptionsForField(
@@ -41,7 +48,7 @@ export function getTableParseOptionsForField(
 }
 
 /**
- * Imports a scenario's cluster profiles, existing hosts or growth milestones from a file, and validates them.
+ * Imports a scenario's cluster profiles, existing hosts, VM sizes or growth milestones from a file, and validates them.
  *
  * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
@@ -55,7 +62,9 @@ export function importScenarioFieldFromFile(
 
   const checked = validateFieldValue(scenarioFields[key], value);
   const input: ScenarioInput = {...settings, [key]: value};
-  const problem = "problem" in checked ? checked.problem : findConflictBetweenScenarioFields(input)?.message;
+  const {regions} = expandRegionShorthands(options?.scenario ?? {});
+  const withRegions = key === "ownHosts" && regions ? {regions, ...input} : input;
+  const problem = "problem" in checked ? checked.problem : findConflictBetweenScenarioFields(withRegions)?.message;
   if (problem) throw new Error(problem);
   return {...summary, input, notes: [...notes, ...summary.notes]};
 }

@@ -17,6 +17,7 @@ import {
   parseInventoryTable
 } from "./list.js";
 import {findCurrencyMentions, resolveQuoteCurrency} from "./quote-currency.js";
+import {findNetUnitPrices, getQuotedQuantity} from "./quote-prices.js";
 
 const SERVER_PRICE_ID = "onprem/server-usd";
 const CORES_ID = "onprem/cores";
@@ -103,7 +104,10 @@ export function parseVendorQuote(
   const currencies = pricedRows.map((row) =>
     withErrorPrefix(row.place, () => resolveQuoteCurrency(findRowCurrency(row, table, documentMentions), userCurrency))
   );
-  const items = pricedRows.map((row, index) => parseQuoteItem(row, currencies[index]?.rate ?? 1, tables));
+  const {getPrice, notes: priceNotes} = findNetUnitPrices(table, tables, options);
+  const items = pricedRows.map((row, index) =>
+    parseQuoteItem(row, getPrice(row) / (currencies[index]?.rate ?? 1), tables)
+  );
 
   // A support contract can mention a server and cost more, so prefer rows that list cores.
   const servers = items.filter(({amounts}) => amounts.has(SERVER_PRICE_ID));
@@ -138,7 +142,7 @@ export function parseVendorQuote(
         })
       ]
     : [];
-  const notes = [...lines, ...table.notes, ...conversion];
+  const notes = [...lines, ...table.notes, ...priceNotes, ...conversion];
   return {
     lines: [formatInventoryImportMessage(tables, "quote/asked"), ...notes, ...offer],
     prices,
@@ -176,13 +180,9 @@ function findRowCurrency(
   return [...mentions, ...documentMentions.filter(isCompatible)];
 }
 
-function parseQuoteItem(
-  {place, name, number}: ParsedInventoryRow,
-  rate: number,
-  tables: InventoryImportLookupTables
-): QuoteItem {
-  const count = number("quantity", {integer: true, min: 1}) ?? 1;
-  const usd = (number("price", {min: -1e12, requirement: "must be a price such as 8589.95"}) ?? 0) / rate;
+function parseQuoteItem(row: ParsedInventoryRow, usd: number, tables: InventoryImportLookupTables): QuoteItem {
+  const {place, name} = row;
+  const count = getQuotedQuantity(row);
   const amounts = tables.quoted.flatMap(({id, pattern}) => {
     const [match, times = 1, size = "1"] =
       new RegExp(pattern, "i").exec(normalizePastedText(name.slice(0, MAX_NAME_LENGTH))) ?? [];

@@ -78,18 +78,23 @@ function collectRecords(syntax: string, documents: readonly unknown[], isRow: Ro
   const notes: string[] = [];
   if (kept.length < lists.length)
     notes.push(`skipped ${syntax} documents that have no rows (${lists.length - kept.length})`);
-  if (findNestedObjects(documents.at(-1), pointsToNextPage, 2).length)
+  const records = kept.flat();
+  if (findNestedObjects(documents.at(-1), (object) => hasMorePages(object, records.length), 2).length)
     notes.push("the response has more pages, so the list may be incomplete. Append the remaining pages to the file");
-  return {syntax, records: kept.flat(), notes};
+  return {syntax, records, notes};
 }
 
 const hasName = (record: ParsedJsonOrYamlObject) => "name" in record || "Name" in record;
 /** The number of leading items that decide whether an array is the list. */
 const SAMPLED_ITEMS = 20;
 const NEXT_PAGE_KEY = /^(?:continue|next_?(?:page)?_?(?:token|link)?)$/i;
+/** Matches the properties in which Prism's APIs state the number of results on all pages. */
+const TOTAL_KEY = /^(?:total_?entities|total_matches|totalAvailableResults)$/i;
 
-function pointsToNextPage(object: ParsedJsonOrYamlObject): boolean {
-  return object.rel === "next" || Object.entries(object).some(([key, value]) => value && NEXT_PAGE_KEY.test(key));
+function hasMorePages(object: ParsedJsonOrYamlObject, count: number): boolean {
+  const pointsToMore = ([key, value]: [string, unknown]) =>
+    (value && NEXT_PAGE_KEY.test(key)) || (TOTAL_KEY.test(key) && Number(value) > count);
+  return object.rel === "next" || Object.entries(object).some(pointsToMore);
 }
 
 /**
@@ -136,6 +141,8 @@ export function parseKeyValueRecords(text: string, maxRecords: number): ParsedJs
 }
 
 const MAX_PROPERTY_DEPTH = 2;
+/** The deeper objects that describe a host in Prism Central's API v3, or the size of a vSphere VM class. */
+const DEEPER_OBJECTS = new Set(["status.resources", "status.cluster_reference", "spec.hardware"]);
 
 /**
  * Flattens a record into cells with dotted headings. An array yields its length and the sum of each numeric property,
@@ -155,7 +162,8 @@ export function flattenRecord(record: ParsedJsonOrYamlObject): Map<string, strin
     for (const [key, value] of Object.entries(object)) {
       if (Array.isArray(value)) addArray(prefix + key, value);
       else if (!isObject(value)) cells.set(prefix + key, String(value ?? ""));
-      else if (depth < MAX_PROPERTY_DEPTH) addProperties(value, `${prefix}${key}.`, depth + 1);
+      else if (depth < MAX_PROPERTY_DEPTH || DEEPER_OBJECTS.has(prefix + key))
+        addProperties(value, `${prefix}${key}.`, depth + 1);
     }
   };
 

@@ -21,6 +21,8 @@ export interface InventoryToolOutputFormat {
   readonly hasDecimalMemory?: true;
   /** The command to recommend if the output has no node counts. */
   readonly commandWithCounts?: string;
+  /** Whether the tool also lists entries that have no hardware, as Prism Central lists itself among the hosts. */
+  readonly listsNonHosts?: true;
 }
 
 export const CAPI_LIST_CLUSTERS_COMMAND =
@@ -94,6 +96,44 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
   ],
   ownHosts: [
     {name: "PowerCLI Get-VMHost", signatures: [["NumCpu", "MemoryTotalGB"]], hasDecimalMemory: true},
+    {
+      // API v1 has the same properties in camel case.
+      name: "Prism Element hosts",
+      signatures: [["num_cpu_cores", "memory_capacity_in_bytes"]],
+      columns: {
+        num_cpu_cores: "cores",
+        memory_capacity_in_bytes: "memoryBytes",
+        "stats.hypervisor_memory_usage_ppm": "usedPpm",
+        "stats.hypervisor_cpu_usage_ppm": "cpuPpm",
+        cluster_uuid: "pool",
+        acropolis_connection_state: "state",
+        host_in_maintenance_mode: "maintenance"
+      }
+    },
+    {
+      name: "Prism Central hosts, API v3",
+      signatures: [["status.resources.num_cpu_cores", "status.resources.memory_capacity_mib"]],
+      columns: {
+        "status.name": "name",
+        "status.resources.num_cpu_cores": "cores",
+        "status.resources.memory_capacity_mib": "memoryMiB",
+        "status.cluster_reference.uuid": "pool"
+      },
+      listsNonHosts: true
+    },
+    {
+      name: "Prism Central hosts, API v4",
+      signatures: [["numberOfCpuCores", "memorySizeBytes"]],
+      columns: {
+        numberOfCpuCores: "cores",
+        memorySizeBytes: "memoryBytes",
+        "cluster.name": "pool",
+        nodeStatus: "state",
+        maintenanceState: "state",
+        "hypervisor.acropolisConnectionState": "state"
+      },
+      listsNonHosts: true
+    },
     {name: "RVTools vHost", signatures: [["# Cores", "# Memory"]]},
     {
       name: "openstack hypervisor list --long",
@@ -111,6 +151,18 @@ export const toolOutputFormatsByFileKind: Readonly<Record<InventoryFileKind, rea
         type: "resourceType",
         node: "name"
       }
+    }
+  ],
+  vmSizes: [
+    {
+      name: "openstack flavor list",
+      signatures: [["RAM", "VCPUs", "Ephemeral"]],
+      columns: {RAM: "memoryMiB"}
+    },
+    {
+      name: "kubectl get virtualmachineclass",
+      signatures: [["NAME", "CPU", "MEMORY", "AGE"], ["spec.hardware.cpus"]],
+      columns: {"metadata.name": "name", "spec.hardware.cpus": "vcpu", "spec.hardware.memory": "memoryBytes"}
     }
   ],
   quote: []

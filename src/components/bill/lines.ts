@@ -36,7 +36,8 @@ export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
   const isSeriesCountEstimated = listNotices(plan).some(({code}) => code === "series-not-measured");
   const notes = [
     scope === "reserve" && "Monthly costs apply at this fleet size. The rest of this page describes today's fleet.",
-    existingHosts && convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, catalog), currency),
+    existingHosts &&
+      convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog), currency),
     plan.cost && describeRegionsUsingDefaultPrices(plan.cost, catalog),
     isSeriesCountEstimated && "Thanos sizing uses an estimated series count; measure yours before you order.",
     describeVmManagers(plan),

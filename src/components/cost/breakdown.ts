@@ -73,7 +73,7 @@ export function renderCostAllocationFootnote({plan, catalog, currency}: PlanRend
   const notes = [
     formatMessage(catalog, "cost-shares"),
     describeCostOnSharedHosts(cost, scenario, catalog),
-    existingHostFit && describeExistingHostCapacityCheck(existingHostFit, catalog)
+    existingHostFit && describeExistingHostCapacityCheck(existingHostFit, plan.scenario, catalog)
   ];
   return el("p", "footnote", convertDollarAmountsInText(notes.filter(Boolean).join(" "), currency));
 }

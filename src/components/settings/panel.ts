@@ -77,6 +77,7 @@ const formHelp: Partial<Record<FieldKey, string>> = {
 const importButtons = {
   classes: "Import cluster list",
   ownHosts: "Import host list",
+  vmSizes: "Import VM sizes",
   milestones: "Import spreadsheet"
 };
 
@@ -215,9 +216,9 @@ function createInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioField
   if (select) return createScenarioDropdown(select, apply);
 
   const form = forms[key];
-  if (!form) return createScenarioFieldControl(key, apply);
-
-  const editor = createMultiValueSettingEditor(form, formHelp[key] ?? scenarioFields[key].help, apply);
-  const canImport = key === "classes" || key === "ownHosts" || key === "milestones";
+  const editor = form
+    ? createMultiValueSettingEditor(form, formHelp[key] ?? scenarioFields[key].help, apply)
+    : createScenarioFieldControl(key, apply);
+  const canImport = key === "classes" || key === "ownHosts" || key === "vmSizes" || key === "milestones";
   return canImport ? addFileImportButton(key, importButtons[key], editor, apply) : editor;
 }

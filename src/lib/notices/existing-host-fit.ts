@@ -3,6 +3,7 @@
 import {greatest, sum} from "d3-array";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import {listHostTypes} from "../inputs/scenario/field-kinds.js";
 import type {Design} from "../model/design/design.js";
 import type {HostedLoad, ListedHosts} from "../model/design/hosts.js";
 import type {HostUtilization} from "../model/evaluation/host-usage.js";
@@ -103,11 +104,25 @@ function summarizeRegion(listed: ListedHosts, design: Design, catalog: Catalog):
 }
 
 /** Describes in a sentence or two whether the plan fits on the existing hosts, and what is missing if it does not. */
-export function describeExistingHostCapacityCheck(fit: ExistingHostCapacityCheck, catalog: Catalog): string {
+export function describeExistingHostCapacityCheck(
+  fit: ExistingHostCapacityCheck,
+  {ownHosts}: Plan["scenario"],
+  catalog: Catalog
+): string {
   const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = fit;
   const verdict = fitsWithOneLost ? "safe" : fits ? "full" : "short";
   const inAll = hostsInAll > hosts && hostsInAll;
-  const sentence = formatMessage(catalog, `own-hosts/${verdict}`, {hosts, inAll, lack, more, usd: more * usd});
+  const region = listHostTypes(ownHosts).some((type) => type.region) && fit.region;
+  const isUniform = Boolean(inAll) && !region;
+  const sentence = formatMessage(catalog, `own-hosts/${verdict}`, {
+    hosts,
+    inAll,
+    region,
+    isUniform,
+    lack,
+    more,
+    usd: more * usd
+  });
   const isKnown = free.storageGB !== null;
   return objectsFit ? sentence : `${sentence} ${formatMessage(catalog, "own-hosts/objects", {isKnown})}`;
 }

@@ -234,7 +234,7 @@ function formatDetails(
     existingHosts &&
       formatTitledSection(
         "Existing hosts",
-        wrapText(convert(describeExistingHostCapacityCheck(existingHosts, catalog)))
+        wrapText(convert(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog)))
       ),
     requirementsSection(plan),
     optionalTiersSection(plan, catalog, bom.currency, given),

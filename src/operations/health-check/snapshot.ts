@@ -1,6 +1,7 @@
 // Parses the snapshot that headroom-cluster.sh collects from a management cluster, and derives scenario inputs from it.
 
 import {greatest, least, sum} from "d3-array";
+import {isKubectlTopOutput} from "../../lib/common/text/kubectl-top.js";
 import {getModelParameterRow} from "../../lib/inputs/catalog/lookup.js";
 import type {HealthCheckQuery} from "../../lib/inputs/catalog/operations-schemas.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
@@ -95,6 +96,10 @@ export function parseClusterSnapshot(text: string): ManagementClusterSnapshot {
     .replace(/^\ufeff/, "")
     .trim()
     .split(/\s*\n\s*/);
+  if (lines[0] !== "headroom-cluster 1" && isKubectlTopOutput(text))
+    throw new Error(
+      'is the output of "kubectl top", which has no node sizes or object counts. Take a snapshot with headroom-cluster.sh instead (see "headroom cluster --help")'
+    );
   if (lines[0] !== "headroom-cluster 1")
     throw new Error(
       `not a snapshot from headroom-cluster.sh: expected "headroom-cluster 1" on line 1, got ${JSON.stringify((lines[0] ?? "").slice(0, 40))}`

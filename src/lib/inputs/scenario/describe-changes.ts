@@ -4,7 +4,7 @@ import {sum} from "d3-array";
 import {getDisplayCurrency, USD} from "../../common/text/currency.js";
 import {formatCount, formatDelta, formatPercent, formatUpToTenDecimals} from "../../common/text/format.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type NameToNumberMap, splitHostSpecsByHostType} from "./field-kinds.js";
+import {listHostTypes, type NameToNumberMap} from "./field-kinds.js";
 import {type FieldKey, fieldKeys, type Scenario, type ScenarioInput, scenarioFields} from "./fields.js";
 import {getSettingEntryLabel} from "./forms/amount-labels.js";
 import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
@@ -64,7 +64,7 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
     return currency === USD ? USD.code : `${currency.code} (${formatUpToTenDecimals(currency.rate)} per USD)`;
   }
   if (key === "ownHosts") {
-    const hosts = sum(splitHostSpecsByHostType(scenario.ownHosts), (size) => size.hosts);
+    const hosts = sum(listHostTypes(scenario.ownHosts), ({spec}) => spec.hosts);
     return hosts ? formatCount(hosts, "hosts") : "";
   }
   if (scenarioFields[key].type !== "amounts") return "";

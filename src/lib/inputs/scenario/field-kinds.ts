@@ -65,21 +65,49 @@ export interface NameToNumberMapField extends BaseField<"amounts", NameToNumberM
   /** The display unit of each entry, and a pattern that recognizes the unit in typed text such as "512 GiB". */
   readonly entryUnits?: Readonly<Record<string, readonly [unit: string, pattern: RegExp]>>;
   readonly example?: string;
-  /** The maximum number of host types that the field can describe. The second type's keys end in 2, as in "cores2". */
+  /**
+   * The maximum number of host types per region. The second type's keys end in 2, as in "cores2". The keys of hosts
+   * that only one region has end in its name, as in "cores2@eu".
+   */
   readonly sizes?: number;
 }
 
 /** Returns a property's key for the host type at a zero-based index: "cores" for index 0, and "cores2" for index 1. */
 export const appendHostTypeIndexToKey = (name: string, size: number): string => (size ? `${name}${size + 1}` : name);
 
-/** Splits a record such as `{cores: 16, cores2: 64}` into one record per host type: `[{cores: 16}, {cores: 64}]`. */
-export function splitHostSpecsByHostType(amounts: NameToNumberMap): NameToNumberMap[] {
-  const sizes: Record<string, number>[] = [];
+/** Identical existing hosts. */
+export interface HostType {
+  /** The region that has these hosts, or "" if every region does. */
+  readonly region: string;
+  readonly spec: NameToNumberMap;
+}
+
+/** Splits a key such as "cores2@eu" into the property, the one-based host type and the region, which may be "". */
+export function parseHostKey(key: string): {name: string; type: number; region: string} {
+  const [, name = "", type = "", region = ""] = /^([^@]*?)(\d*)(?:@(.*))?$/s.exec(key) ?? [];
+  return {name, type: Number(type || 1), region};
+}
+
+/** Splits a record such as `{cores: 16, cores2: 64, "cores@eu": 32}` into its host types. */
+export function listHostTypes(amounts: NameToNumberMap): HostType[] {
+  const specsByRegion = new Map<string, NameToNumberMap[]>();
   for (const [key, amount] of Object.entries(amounts)) {
-    const [name = "", size = 1] = key.split(/(\d+)$/);
-    sizes[Number(size) - 1] = {...sizes[Number(size) - 1], [name]: amount};
+    const {name, type, region} = parseHostKey(key);
+    const specs = specsByRegion.get(region) ?? [];
+    specs[type - 1] = {...specs[type - 1], [name]: amount};
+    specsByRegion.set(region, specs);
   }
-  return sizes.filter(Boolean);
+  return [...specsByRegion].flatMap(([region, specs]) => specs.flatMap((spec) => ({region, spec})));
+}
+
+/** Joins host types into one record. It is the inverse of `listHostTypes()`. */
+export function joinHostTypes(types: readonly HostType[]): NameToNumberMap {
+  const entries = types.flatMap(({region, spec}, position) => {
+    const index = types.slice(0, position).filter((other) => other.region === region).length;
+    const toKey = (name: string) => appendHostTypeIndexToKey(name, index) + (region && `@${region}`);
+    return Object.entries(spec).map(([name, amount]) => [toKey(name), amount]);
+  });
+  return Object.fromEntries(entries);
 }
 
 /** The size that the fleet reaches on a given date. */

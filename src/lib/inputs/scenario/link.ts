@@ -12,8 +12,8 @@ import {
   type FieldDefinition,
   type FleetSizeMilestone,
   formatFieldLabelWithUnit,
-  type NameToNumberMap,
-  splitHostSpecsByHostType
+  listHostTypes,
+  type NameToNumberMap
 } from "./field-kinds.js";
 import {type FieldKey, fieldKeys, findFieldKey, type ScenarioInput, scenarioFields} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
@@ -101,8 +101,8 @@ export function formatFieldAsEditableText(key: FieldKey, input: ScenarioInput): 
   const units = Object.entries(field.entryUnits);
   const formatSize = (size: NameToNumberMap) =>
     units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
-  return splitHostSpecsByHostType((input[key] ?? {}) as NameToNumberMap)
-    .map((size) => formatSize(size).join(", "))
+  return listHostTypes((input[key] ?? {}) as NameToNumberMap)
+    .map(({region, spec}) => formatSize(spec).join(", ") + (region && ` @${region}`))
     .join("; ");
 }
 

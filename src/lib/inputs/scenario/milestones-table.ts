@@ -14,9 +14,15 @@ import {MAX_MILESTONES, type MilestonesParseResult, milestoneColumns, parseMiles
 /** The columns that a milestones table must have. The machine count is optional, because it can be derived. */
 const requiredColumns = ["date", "clusters"] as const;
 
+/** Takes a "year" column as the dates, unless another column says when in the year a milestone falls. */
+function renameYearColumn(names: readonly string[]): readonly string[] {
+  const isOnlyDate = !names.some((name) => ["date", "month", "quarter"].includes(name));
+  return isOnlyDate ? names.map((name) => (name === "year" ? "date" : name)) : names;
+}
+
 export const milestonesImportRules: TableParseOptions = {
   columns: formatList(milestoneColumns),
-  isHeader: (names) => requiredColumns.every((column) => names.includes(column)),
+  isHeader: (names) => requiredColumns.every((column) => renameYearColumn(names).includes(column)),
   dates: "date",
   maxRows: 2 * MAX_MILESTONES
 };
@@ -35,7 +41,7 @@ export function parseMilestonesTable(text: string): MilestonesParseResult {
       problem: `${bodyRows[0]?.place}: the header must include the columns ${formatList(requiredColumns)} (missing: ${missing.join(", ")})`
     };
 
-  const names = header?.cells.map(normalizeColumnName);
+  const names = header && renameYearColumn(header.cells.map(normalizeColumnName));
   const columnIndexes = milestoneColumns.map((column) => names?.indexOf(column) ?? -1);
   const reorderCells = ({place, cells}: ImportedTableRow) => ({
     place,
@@ -45,7 +51,7 @@ export function parseMilestonesTable(text: string): MilestonesParseResult {
 
   const counts = dataRows.flatMap(({cells}) => cells.slice(1, milestoneColumns.length));
   const parsed = parseMilestoneRows(dataRows, detectNumberFormat(counts, separator));
-  return notes.length ? {...parsed, notes} : parsed;
+  return notes.length && "milestones" in parsed ? {...parsed, notes: [...notes, ...(parsed.notes ?? [])]} : parsed;
 }
 
 function findMissingColumns(first: ImportedTableRow | undefined): string[] {

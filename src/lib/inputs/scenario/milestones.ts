@@ -71,8 +71,13 @@ export function parseMilestoneRows(
     if (typeof parsed === "string") return {problem: `${row.place}: ${parsed}`};
     milestones.push(parsed);
   }
-  return {milestones};
+  return dateTexts.some(isYear)
+    ? {milestones, notes: ["read each year as January 1. For year-end counts, write months such as 2027-12"]}
+    : {milestones};
 }
+
+/** Data frames write a year as "2027.0". */
+const isYear = (text: string) => /^\d{4}(?:\.0)?$/.test(text.trim());
 
 /** The number and date conventions that were detected for a table of milestones. */
 interface CellFormats {
@@ -91,7 +96,10 @@ function parseMilestoneRow(
   const surplus = extraCells.find(Boolean)?.slice(0, 40);
   if (surplus !== undefined)
     return `must contain only date, clusters and machines, got the extra value ${JSON.stringify(surplus)}`;
-  const parsed = expandToFullDate(formats.parseDateCell(dateText), dateText);
+  const parsed = expandToFullDate(
+    isYear(dateText) ? {date: `${Number(dateText)}-01`} : formats.parseDateCell(dateText),
+    dateText
+  );
   if ("problem" in parsed) return `date ${parsed.problem}`;
   const {date} = parsed;
   if (previous && date <= previous.date)

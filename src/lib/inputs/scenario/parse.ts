@@ -23,10 +23,14 @@ import {
   type DateField,
   type FieldDefinition,
   getAutoOrNoneKeyword,
+  type HostType,
+  joinHostTypes,
+  listHostTypes,
   type NamesField,
   type NameToNumberMap,
   type NameToNumberMapField,
   type NumberField,
+  parseHostKey,
   type Region,
   type RegionsField
 } from "./field-kinds.js";
@@ -260,7 +264,7 @@ const isRegionText = createShapeGuard<RegionInput>({name: "string", share: "numb
 /** Parses a list of name:number pairs. The last colon in each pair separates the name from the number. */
 function parseAmounts(field: NameToNumberMapField, text: string, source: TextSource): FieldValidationResult {
   if (text.trim() === "") return {value: {}};
-  if (field.entryUnits && !text.includes(":")) return parseAmountsWithUnits(field, field.entryUnits, text, source);
+  if (field.entryUnits && !text.includes(":")) return parseAmountsByRegion(field, field.entryUnits, text, source);
 
   const pairs = splitCommaSeparatedList(text).map((item) => /^(.*):([^:]*)$/s.exec(item) ?? [item]);
   const [unpaired] = pairs.find(([, name]) => name === undefined) ?? [];
@@ -270,6 +274,27 @@ function parseAmounts(field: NameToNumberMapField, text: string, source: TextSou
     };
   const entries = pairs.map(([, name = "", number = ""]) => [name.trim(), number] as const);
   return readAmounts(field, entries, getNumberOrigin(source));
+}
+
+/** Parses numbers with units. Each host type can end in a region, as in "4 x 64 cores @eu; 3 x 32 cores @us". */
+function parseAmountsByRegion(
+  field: NameToNumberMapField,
+  units: NonNullable<NameToNumberMapField["entryUnits"]>,
+  text: string,
+  source: TextSource
+): FieldValidationResult {
+  if (!field.sizes || !text.includes("@")) return parseAmountsWithUnits(field, units, text, source);
+
+  const types: HostType[] = [];
+  for (const part of text.split(";")) {
+    const [amounts = "", ...region] = part.split("@");
+    const parsed = parseAmountsWithUnits(field, units, amounts.trim(), source);
+    if ("problem" in parsed) return parsed;
+    types.push(
+      ...listHostTypes(parsed.value as NameToNumberMap).map(({spec}) => ({region: region.join("@").trim(), spec}))
+    );
+  }
+  return checkAmounts(field, joinHostTypes(types));
 }
 
 /** Parses numbers with units, such as "4 x 64 cores, 512 GiB, 60% used". A repeated unit starts the next host type. */
@@ -314,8 +339,9 @@ function readAmounts(
   entries: readonly (readonly [name: string, number: string])[],
   origin: NumberOrigin
 ): FieldValidationResult {
-  const {unit = "", sizes = 1} = field;
-  const maxCount = field.maxItems * sizes;
+  const {unit = "", sizes} = field;
+  const regions = sizes ? new Set(entries.map(([key]) => parseHostKey(key).region)).size : 1;
+  const maxCount = field.maxItems * (sizes ?? 1) * regions;
   if (entries.length > maxCount)
     return {problem: `must have at most ${formatCount(maxCount, "values")}, got ${entries.length}`};
 
@@ -356,9 +382,12 @@ export function getAllowedRangeForMapKey(
 
 const MAX_AMOUNT_NAME_LENGTH = 100;
 
-function findAmountNameProblem(name: string, {names, sizes = 1}: NameToNumberMapField): string | undefined {
-  const matchesSize = (size: number) => names?.some((known) => appendHostTypeIndexToKey(known, size) === name);
-  if (names && !range(sizes).some(matchesSize))
+function findAmountNameProblem(name: string, {names, sizes}: NameToNumberMapField): string | undefined {
+  const key = sizes ? name.replace(/@.+/s, "") : name;
+  const matchesSize = (size: number) => names?.some((known) => appendHostTypeIndexToKey(known, size) === key);
+  if (sizes && parseHostKey(name).type > sizes && name !== key)
+    return `must have at most ${sizes} host types per region`;
+  if (names && !range(sizes ?? 1).some(matchesSize))
     return `must use only the keys ${formatList(names)}, got ${JSON.stringify(name)}`;
   return findInvalidNameError(name, ", :", MAX_AMOUNT_NAME_LENGTH);
 }

@@ -103,7 +103,7 @@ export const priceFields = {
     },
     {}
   )`
-    Hosts in each region and their utilization, such as "4 x 64 cores, 512 GiB, 60% used". Separate different host types with semicolons. Headroom then checks whether the plan fits, and for how long.`,
+    Hosts in each region and their utilization, such as "4 x 64 cores, 512 GiB, 60% used". Separate different host types with semicolons, and end a type with @REGION if only that region has it. Headroom then checks whether the plan fits, and for how long.`,
   free: defineField(
     "Hosts and prices",
     "Available host capacity",

@@ -5,7 +5,7 @@ import {getProviderPriceBookId, type PriceBookId} from "../catalog/price-books.j
 import type {Catalog} from "../catalog/tables.js";
 import {isVersionAtLeast} from "../catalog/versions.js";
 import {getProviderMetadata, type InfrastructureProviderId} from "../catalog/vocabulary.js";
-import {splitHostSpecsByHostType} from "./field-kinds.js";
+import {joinHostTypes, listHostTypes} from "./field-kinds.js";
 import {
   autoResolvedChoiceFieldKeys,
   capiVersions,
@@ -203,7 +203,7 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
   if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
     return {field: "free", message: `must specify a whole number of hosts (at least 1), got ${free.hosts}`};
 
-  const sizes = splitHostSpecsByHostType(ownHosts);
+  const sizes = listHostTypes(ownHosts).map(({spec}) => spec);
   const [message] = sizes.flatMap((size, index) => {
     const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
     const used = Math.max(usedPercent, cpuPercent);
@@ -225,11 +225,12 @@ function findRegionReferenceProblem(input: ScenarioInput): FieldValidationError 
   const known = listRegionNames(input);
   const region = input.residency?.find((name) => !known.includes(name));
   const pair = Object.keys(input.regionRtt ?? {}).find((pair) => !isKnownRegionPair(known, pair));
-  const details = `(${known.join(", ")}), got ${JSON.stringify(region ?? pair)}`;
+  const hosts = listHostTypes(input.ownHosts ?? {}).find((type) => type.region && !known.includes(type.region));
+  const details = `(${known.join(", ")}), got ${JSON.stringify(region ?? pair ?? hosts?.region)}`;
   if (region !== undefined) return {field: "residency", message: `must refer to the fleet's regions ${details}`};
   if (pair !== undefined)
     return {field: "regionRtt", message: `must use region/region pairs from the fleet's regions ${details}`};
-  return undefined;
+  return hosts && {field: "ownHosts", message: `must refer to the fleet's regions ${details}`};
 }
 
 function findProfileTotalProblem({clusters, machines, classes = []}: ScenarioInput): FieldValidationError | undefined {
@@ -302,11 +303,15 @@ export function omitFieldsSupersededByOthers(input: ScenarioInput): ScenarioInpu
 }
 
 function withoutUnknownRegions(input: ScenarioInput): ScenarioInput {
-  const {residency = [], regionRtt = {}} = input;
-  if (!(residency.length || Object.keys(regionRtt).length) || !findRegionReferenceProblem(input)) return input;
+  const {residency = [], regionRtt = {}, ownHosts} = input;
+  const hasReferences = residency.length || Object.keys({...regionRtt, ...ownHosts}).length;
+  if (!hasReferences || !findRegionReferenceProblem(input)) return input;
   const known = listRegionNames(input);
   return {
     ...input,
+    ...(ownHosts && {
+      ownHosts: joinHostTypes(listHostTypes(ownHosts).filter(({region}) => !region || known.includes(region)))
+    }),
     residency: residency.filter((name) => known.includes(name)),
     regionRtt: Object.fromEntries(Object.entries(regionRtt).filter(([pair]) => isKnownRegionPair(known, pair)))
   };

@@ -33,6 +33,9 @@ export function parseNodeShape(text: string): NodeShape | undefined {
 
 export const formatNodeShape = ({vcpu, memoryGiB}: NodeShape): string => `${vcpu}x${memoryGiB}`;
 
+/** Returns whether a name can label a size in the `vmSizes` setting. */
+export const isValidVmSizeName = (name: string): boolean => parseVmSize(`${name}=1x1`)?.name === name;
+
 function parseVmSize(text: string): VmSize | undefined {
   const [, name, size = "", price] =
     /^(?:([a-z][\w.-]{0,59}) ?= ?)?([^@]+?)(?: ?@ ?\$?(\d{1,7}(?:\.\d+)?))?$/i.exec(text) ?? [];
@@ -61,6 +64,8 @@ export function validateVmSizes(entries: readonly string[]): {value: string[]} |
   if (keyword === ANY_VM_SIZE) return {value: [ANY_VM_SIZE]};
 
   const invalid = entries.find((text) => !parseVmSize(text));
+  if (invalid !== undefined && /[x×] ?0\.\d/i.test(invalid))
+    return {problem: `must list only sizes with at least 1 GiB of memory. Remove ${quoteForMessage(invalid)}`};
   if (invalid !== undefined)
     return {
       problem: `must be standard, any, or a list of sizes (vCPU x GiB), such as 4x16,8x32 or small=4x16@120,large=8x32@230, got ${quoteForMessage(invalid)}`

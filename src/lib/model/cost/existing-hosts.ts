@@ -2,7 +2,7 @@
 
 import {least} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
-import {type NameToNumberMap, splitHostSpecsByHostType} from "../../inputs/scenario/field-kinds.js";
+import {listHostTypes, type NameToNumberMap} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {ListedHosts} from "../design/hosts.js";
 import {getLikelyCostParameter, type PricingContext} from "./pricing.js";
@@ -17,8 +17,9 @@ export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Sce
 export function getListedHosts(region: string, pricing: PricingContext): ListedHosts {
   const {ownHosts, free} = pricing.scenario;
   const build = (size: NameToNumberMap) => evaluateAsNumbers(() => buildExistingHostGroup(size, pricing));
-  const [largest = build({}), ...smaller] = splitHostSpecsByHostType(ownHosts)
-    .map(build)
+  const [largest = build({}), ...smaller] = listHostTypes(ownHosts)
+    .filter((type) => !type.region || type.region === region)
+    .map(({spec}) => build(spec))
     .sort((a, b) => b.installed.memoryGiB - a.installed.memoryGiB || b.installed.cores - a.installed.cores);
   return {kind: "listed", region, sizes: [largest, ...smaller], free, added: 0, objectTB: 0};
 }

@@ -9,7 +9,7 @@ import {
   parseClusterProfileFormRows,
   toClusterProfileFormRows
 } from "../drafts.js";
-import {appendHostTypeIndexToKey, type FleetSizeMilestone, splitHostSpecsByHostType} from "../field-kinds.js";
+import {type FleetSizeMilestone, joinHostTypes, listHostTypes} from "../field-kinds.js";
 import {type Scenario, scenarioFields} from "../fields.js";
 import {parseMilestoneRows} from "../milestones.js";
 import {parseMilestonesTable} from "../milestones-table.js";
@@ -247,30 +247,45 @@ const hostColumns = [
 const hostsForm: SettingFormDefinition = {
   label: scenarioFields.ownHosts.label,
   layout: "cards",
-  hint: () =>
-    "Enter the hosts in one region. Headroom assumes the same hosts in every region, and checks whether the plan fits and for how long.",
-  list: {noun: "host type", maxRows: scenarioFields.ownHosts.sizes, add: (rows) => [...rows, {}]},
-  columns: () => hostColumns.map(({name, label}) => ({name, label})),
+  hint: () => "Enter the hosts that each region has. Headroom checks whether the plan fits, and for how long.",
+  list: {
+    noun: "host type",
+    maxRows: scenarioFields.ownHosts.sizes * scenarioFields.regions.maxItems,
+    add: (rows) => [...rows, {}]
+  },
+  columns({scenario}) {
+    const columns = hostColumns.map(({name, label}) => ({name, label}));
+    if (scenario.regions.length < 2) return columns;
+    const options = toFormOptions(scenario.regions.map(({name}) => name));
+    return [
+      ...columns,
+      {name: "region", label: "Region", control: "select", options: [["", "Every region"], ...options]}
+    ];
+  },
   toRows: ({scenario}) =>
-    splitHostSpecsByHostType(scenario.ownHosts).map((size) =>
-      Object.fromEntries(hostColumns.map(({name}) => [name, formatNumberCell(size[name])]))
-    ),
+    listHostTypes(scenario.ownHosts).map(({region, spec}) => ({
+      ...Object.fromEntries(hostColumns.map(({name}) => [name, formatNumberCell(spec[name])])),
+      ...(region && {region})
+    })),
   toChanges(rows) {
     const nonEmptyRows = [...rows.keys()].filter((row) => hostColumns.some(({name}) => rows[row]?.[name]?.trim()));
-    const entries = nonEmptyRows.flatMap((row, size) =>
+    const parseRow = (row: number) =>
       hostColumns.flatMap(({name, label, ...options}) => {
         const cell = {row, column: name};
         const subject = `${scenarioFields.ownHosts.label}, row ${row + 1}: ${label}`;
         const value = parseNumberCell(rows, cell, subject, options);
-        if (value !== undefined) return [[appendHostTypeIndexToKey(name, size), value] as const];
+        if (value !== undefined) return [[name, value] as const];
 
         if (name === "hosts") throw new FormError(`${subject} is required, such as 4.`, cell);
         if (rows.some((other) => other[name]?.trim()))
           throw new FormError(`${subject} is required, because another row has it.`, cell);
         return [];
-      })
-    );
-    return toValidatedScenarioChanges("ownHosts", Object.fromEntries(entries));
+      });
+    const types = nonEmptyRows.map((row) => ({
+      region: rows[row]?.region ?? "",
+      spec: Object.fromEntries(parseRow(row))
+    }));
+    return toValidatedScenarioChanges("ownHosts", joinHostTypes(types));
   }
 };
 

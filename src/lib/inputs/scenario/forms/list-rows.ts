@@ -22,6 +22,7 @@ export function followRenames(
   const rename = (name: string) => next[before.indexOf(name)]?.name ?? name;
   const renameKeys = (amounts: Scenario["quota"], renameKey: (name: string) => string) =>
     Object.fromEntries(Object.entries(amounts).map(([name, value]) => [renameKey(name), value]));
+  const renameSuffix = (id: string) => id.replace(/@(.*)/, (_, region) => `@${rename(region)}`);
   const environments = scenario.environments.map((environment) =>
     environment[key] ? {...environment, [key]: environment[key].map(rename)} : environment
   );
@@ -32,7 +33,8 @@ export function followRenames(
       regionMachines: renameKeys(scenario.regionMachines, rename),
       residency: scenario.residency.map(rename),
       regionRtt: renameKeys(scenario.regionRtt, (pair) => pair.split("/").map(rename).join("/")),
-      quota: renameKeys(scenario.quota, (id) => id.replace(/@(.*)/, (_, region) => `@${rename(region)}`))
+      quota: renameKeys(scenario.quota, renameSuffix),
+      ownHosts: renameKeys(scenario.ownHosts, renameSuffix)
     })
   };
   return Object.fromEntries(Object.entries(changes).filter(([, value]) => Object.keys(value).length));

@@ -1,0 +1,84 @@
+// Imports the VM sizes that a team can order, such as OpenStack flavors or vSphere VM classes.
+
+import {groups, sort} from "d3-array";
+import {formatCount} from "../lib/common/text/format.js";
+import {formatNodeShape, isValidVmSizeName, parseNodeShape} from "../lib/inputs/scenario/vm-sizes.js";
+import {
+  formatInventoryImportMessage,
+  type InventoryImportLookupTables,
+  type InventoryImportOptions,
+  type InventoryImportResult,
+  listQuotedRowNames,
+  type ParsedInventoryRow,
+  type ParsedInventoryTable,
+  parseInventoryTable
+} from "./list.js";
+
+interface ListedVmSize {
+  readonly name: string;
+  /** The vCPU and GiB, such as "8x32". */
+  readonly shape: string;
+}
+
+/** No catalog has this much memory per vCPU in GiB, so a column without a unit that reaches it is in MiB. */
+const MIN_MIB_PER_VCPU = 256;
+
+/**
+ * Parses a table with one row per VM size. Returns the entries of the `vmSizes` setting, and notes for the user.
+ *
+ * @throws Error if the text is invalid. The caller should prefix the message with the file name.
+ */
+export function parseVmSizeList(
+  text: string,
+  tables: InventoryImportLookupTables,
+  options: InventoryImportOptions = {}
+): InventoryImportResult<string[]> {
+  const table = parseInventoryTable(text, "vmSizes", tables, options);
+  const {rows, notes, layout} = table;
+  const note = (id: string, skipped: readonly ListedVmSize[]) => {
+    if (skipped.length) notes.push(formatInventoryImportMessage(tables, id, {names: listQuotedRowNames(skipped)}));
+  };
+
+  const isInMiB = hasUnlabeledMiB(table);
+  if (isInMiB) notes.push(formatInventoryImportMessage(tables, "sizes/mib", {heading: table.getHeading("memoryGiB")}));
+  const listed = rows.map((row): ListedVmSize => {
+    const {vcpu, memoryGiB} = parseSize(row);
+    const roundedGiB = Math.floor((100 * memoryGiB) / (isInMiB ? 1024 : 1) + 1e-9) / 100;
+    return {name: row.name, shape: formatNodeShape({vcpu, memoryGiB: roundedGiB})};
+  });
+
+  const usable = listed.filter(({shape}) => parseNodeShape(shape));
+  note(
+    "sizes/unusable",
+    listed.filter((size) => !usable.includes(size))
+  );
+  if (!usable.length) throw new Error([formatInventoryImportMessage(tables, "empty"), ...notes].join("; "));
+
+  // vSphere has each size as a best-effort class and as a guaranteed one, whose CPU and memory are reserved.
+  const byShape = groups(usable, ({shape}) => shape).map(([, same]) =>
+    sort(same, ({name}) => /^best-effort/.test(name))
+  );
+  const sizes = byShape.flatMap((same) => same[0] ?? []);
+  note(
+    "sizes/twice",
+    byShape.flatMap((same) => same.filter(({name}) => name !== same[0]?.name))
+  );
+
+  const unnamed = sizes.filter(({name}) => !isValidVmSizeName(name));
+  note("sizes/unnamed", unnamed);
+  const value = sizes.map((size) => (unnamed.includes(size) ? size.shape : `${size.name}=${size.shape}`));
+  notes.push(formatInventoryImportMessage(tables, "sizes/read", {sizes: value.join(", ")}));
+  return {value, notes, totals: formatCount(value.length, "VM sizes"), layout};
+}
+
+function parseSize({number}: ParsedInventoryRow) {
+  return {vcpu: number("vcpu", {integer: true}) ?? 0, memoryGiB: number("memoryGiB", {}) ?? 0};
+}
+
+function hasUnlabeledMiB({rows, getHeading}: ParsedInventoryTable): boolean {
+  if (/gi?b/i.test(getHeading("memoryGiB"))) return false;
+  return rows.some((row) => {
+    const {vcpu, memoryGiB} = parseSize(row);
+    return /\d$/.test(row.cell("memoryGiB")) && vcpu > 0 && memoryGiB / vcpu >= MIN_MIB_PER_VCPU;
+  });
+}
