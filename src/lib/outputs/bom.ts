@@ -37,6 +37,7 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchas
       Tier: (row) => (row.purchase && isHardwarePurchase(row.purchase) ? "Servers" : columns.Tier?.(row)),
       ...(overrides && {Overrides: () => overrides}),
       ...buildShortfallColumn(lines),
+      ...buildInstallerColumn(lines),
       ...(purchases.length > 0 && {...buildCostNoteColumn(purchases), ...buildPurchaseColumns(currency)})
     },
     purchases.some(isHardwarePurchase) ? [...purchaseRows, ...otherRows] : [...otherRows, ...purchaseRows]
@@ -100,6 +101,13 @@ function buildPurchaseColumns({code, rate}: Currency): ColumnDefinitions<BomCsvR
 /** Returns the column that says what a chosen pool lacks, or no column if every pool is large enough. */
 export function buildShortfallColumn(lines: readonly BomLine[]): ColumnDefinitions<BomLine> {
   return lines.some(({shortfall}) => shortfall) ? {Shortfall: ({shortfall}) => shortfall} : {};
+}
+
+/** Returns the column that marks what the NKP installer does not build, or no column if there is nothing to mark. */
+export function buildInstallerColumn(lines: readonly BomLine[]): ColumnDefinitions<BomLine> {
+  return lines.some(({isOmittedByInstaller}) => isOmittedByInstaller)
+    ? {Installation: ({isOmittedByInstaller}) => isOmittedByInstaller && "Not built by the NKP installer"}
+    : {};
 }
 
 /** Returns the BOM's columns for the CSV file and for the BOM sheet of the workbook. */

@@ -11,6 +11,7 @@ import {
   groupBom,
   sumBomLines
 } from "../analyses/bom/groups.js";
+import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support.js";
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
@@ -184,6 +185,7 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
     ),
     reserve && wrapText(reserve),
     wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
+    wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
     wrapText(describeNkpClusterGuidance(plan, catalog, forecast?.growth.today))
   );
 }
@@ -234,7 +236,7 @@ function formatDetails(
     existingHosts &&
       formatTitledSection(
         "Existing hosts",
-        wrapText(convert(describeExistingHostCapacityCheck(existingHosts, catalog)))
+        wrapText(convert(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog)))
       ),
     requirementsSection(plan),
     optionalTiersSection(plan, catalog, bom.currency, given),

@@ -11,7 +11,7 @@ import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import type {Plan} from "../model/plan/plan.js";
-import {buildBomColumns, buildCostNoteColumn, buildShortfallColumn} from "./bom.js";
+import {buildBomColumns, buildCostNoteColumn, buildInstallerColumn, buildShortfallColumn} from "./bom.js";
 import {type buildPurchaseOrderRows, purchaseOrderSheetDefinition, renderItemText} from "./order.js";
 import {definePurchaseSheet, getPurchasesTitle} from "./purchases.js";
 import {buildQuoteRequestRows} from "./quote-request.js";
@@ -94,6 +94,7 @@ function buildBomRows(plan: Plan, purchases: readonly Purchase[], {money}: Growt
       columns: {
         ...buildBomColumns(currency),
         ...buildShortfallColumn(lines),
+        ...buildInstallerColumn(lines),
         ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases))
       },
       numberFormats: {...numberFormats, "Object storage (TB)": "tenths"},

@@ -2,6 +2,7 @@
 
 import {
   extractSettingsDocument,
+  findNestedObjects,
   isObject,
   makeUniqueName,
   parseJson,
@@ -82,7 +83,7 @@ function checkVersion(version: unknown): number {
  * every field that existed when it was written, so a missing field gets its legacy default.
  */
 function extractPlanScenario(
-  {scenario, auto}: Readonly<Record<string, unknown>>,
+  {scenario, auto, platform}: Readonly<Record<string, unknown>>,
   version: number,
   catalog?: Catalog
 ): ScenarioInput {
@@ -91,7 +92,13 @@ function extractPlanScenario(
   const autoEntries = Array.isArray(auto) ? auto.map((name) => [name, "auto"]) : [];
   const planned = validateScenario({...scenario, ...Object.fromEntries(autoEntries)}, catalog);
   const stated = version <= 11 ? omitRedefinedDefaults(planned) : planned;
-  const withDefaults = {...planned, ...applyLegacyDefaults(stated, planned.platform ? 3 : 1)};
+  // A plan from the library records no version, but every plan lists the components that it was sized with.
+  const keepsComponents = version > 11 || findNestedObjects(platform, ({id}) => id === "nkp-autoscaler").length > 0;
+  const withDefaults = {
+    ...planned,
+    ...applyLegacyDefaults(stated, planned.platform ? 3 : 1),
+    ...(keepsComponents && {components: planned.components ?? {}})
+  };
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;
 }
 

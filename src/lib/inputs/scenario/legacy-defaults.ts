@@ -2,6 +2,7 @@
 
 import {getProviderMetadata} from "../catalog/vocabulary.js";
 import {type ScenarioInput, scenarioFields} from "./fields.js";
+import {resolvePlatformId} from "./platform.js";
 import {
   findConflictBetweenScenarioFields,
   getDefaultControlPlaneMachines,
@@ -43,7 +44,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
   {}, // 10, release 0.4.0: see getVersion10FleetSize()
-  {failoverReserve: "spread", minManagementClusters: 1} // 11
+  {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}} // 11
 ];
 
 /**
@@ -142,6 +143,12 @@ export function omitRedefinedDefaults({failoverReserve, minManagementClusters, .
   };
 }
 
+const platformDefaults = {
+  platform: scenarioFields.platform.default,
+  provider: scenarioFields.provider.default,
+  edition: scenarioFields.edition.default
+};
+
 /** Fills in omitted fields with an earlier version's defaults, where those defaults affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
   const retired = getLegacyDefaults(version);
@@ -157,6 +164,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     vmSizes,
     failoverReserve,
     minManagementClusters,
+    components,
     ...defaults
   } = retired;
 
@@ -178,6 +186,8 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const scope = vmManagerScope && vmManager && {vmManagerScope};
   const reserve = failoverReserve && mayGetStandby(input) && {failoverReserve};
   const minimum = minManagementClusters && mayGetSeveralHubs({...defaults, ...input}) && {minManagementClusters};
+  const isNkp = resolvePlatformId({...platformDefaults, ...defaults, ...input}) === "nkp";
+  const platform = components && isNkp && {components: {...components, ...input.components}};
   const merged = {
     ...defaults,
     ...retention,
@@ -193,6 +203,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...fleetSize,
     ...input,
     ...prices,
+    ...platform,
     ...capi
   };
 

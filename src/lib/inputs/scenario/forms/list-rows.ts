@@ -22,6 +22,7 @@ export function followRenames(
   const rename = (name: string) => next[before.indexOf(name)]?.name ?? name;
   const renameKeys = (amounts: Scenario["quota"], renameKey: (name: string) => string) =>
     Object.fromEntries(Object.entries(amounts).map(([name, value]) => [renameKey(name), value]));
+  const renameSuffix = (id: string) => id.replace(/@(.*)/, (_, region) => `@${rename(region)}`);
   const environments = scenario.environments.map((environment) =>
     environment[key] ? {...environment, [key]: environment[key].map(rename)} : environment
   );
@@ -33,7 +34,8 @@ export function followRenames(
       residency: scenario.residency.map(rename),
       serverCount: scenario.serverCount.map((entry) => entry.replace(/^.*(?=:)/, rename)),
       regionRtt: renameKeys(scenario.regionRtt, (pair) => pair.split("/").map(rename).join("/")),
-      quota: renameKeys(scenario.quota, (id) => id.replace(/@(.*)/, (_, region) => `@${rename(region)}`))
+      quota: renameKeys(scenario.quota, renameSuffix),
+      ownHosts: renameKeys(scenario.ownHosts, renameSuffix)
     })
   };
   return Object.fromEntries(Object.entries(changes).filter(([, value]) => Object.keys(value).length));

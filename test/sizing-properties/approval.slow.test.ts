@@ -1,0 +1,85 @@
+// Approves generated fleets, and reopens them unchanged and later.
+
+import fc from "fast-check";
+import {describe, expect, test} from "vitest";
+import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
+import type {OrderItem} from "../../src/lib/analyses/growth/orders/item.js";
+import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
+import {addDays} from "../../src/lib/model/base/forecast-dates.js";
+import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
+
+const TODAY = "2026-12-29";
+const HORIZON = 30;
+
+const variants: ScenarioInput[] = [
+  {},
+  {hosts: "new", oneTimeCosts: {network: 5_000}},
+  {commitment: "1yr"},
+  {ownHosts: {hosts: 4, cores: 32, memoryGiB: 256, usedPercent: 50}},
+  {survive: "management-cluster"}
+];
+
+// Linear growth in whole clusters gives the same fleets from any month onward.
+const scenarios = fc
+  .sample(
+    realisticFleet.filter(({clusters}) => clusters <= 2_000),
+    {numRuns: 50, seed: 94}
+  )
+  .map(
+    (fleet, index): ScenarioInput => ({
+      ...toScenario(fleet),
+      ...variants[index % variants.length],
+      mode: "linear",
+      per: "month",
+      clustersNumber: Math.ceil(fleet.clusters / 50),
+      horizon: HORIZON
+    })
+  );
+
+const forecast = (input: ScenarioInput, today = TODAY): GrowthForecast =>
+  forecastGrowth(input, getCatalog(input), today);
+
+/** Approves a forecast, and passes the result through a link. */
+function approve(input: ScenarioInput, original: GrowthForecast): ScenarioInput {
+  const catalog = getCatalog(input);
+  const {input: reopened, problems} = parseScenarioQuery(
+    formatScenarioQuery({...input, ...approvePlan(original)}, catalog),
+    catalog
+  );
+  expect(problems).toEqual([]);
+  return reopened;
+}
+
+const describeItems = (items: readonly OrderItem[]): string[] =>
+  items
+    .map(({neededBy, quantity, name, specification, region}) =>
+      [neededBy, quantity, name, specification, region].join(" ")
+    )
+    .sort();
+
+describe.each(scenarios)("%j", (input) => {
+  test("orders nothing new when it is reopened unchanged, and has the same TCO", () => {
+    const original = forecast(input);
+    const reopened = forecast(approve(input, original));
+
+    expect(describeItems(reopened.orders)).toEqual(describeItems(original.orders.filter(({month}) => month > 0)));
+    expect(reopened.money?.atStart).toBe(0);
+    expect(Math.abs(Number(reopened.money?.tco) - Number(original.money?.tco))).toBeLessThan(1);
+  });
+
+  test("has the remaining orders when it is reopened on its forecast, before the second one is due", () => {
+    const original = forecast(input);
+    const [second = HORIZON] = original.orders.flatMap(({month}) => month || []);
+    const month = Math.min(6, second - 1);
+    const {date, clusters, machines} = original.months[month]?.fleet ?? expect.unreachable();
+    const later = forecast(
+      {...approve(input, original), clusters, machines, horizon: HORIZON - month},
+      addDays(date, -1)
+    );
+
+    expect(later.growth.start).toBe(date);
+    expect(describeItems(later.orders)).toEqual(describeItems(original.orders.filter((item) => item.month > 0)));
+  });
+});
