@@ -1,5 +1,6 @@
 // Approves generated fleets, and reopens them unchanged and later.
 
+import {range} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
@@ -52,6 +53,7 @@ function approve(input: ScenarioInput, original: GrowthForecast): ScenarioInput 
   return reopened;
 }
 
+/** Load balancers follow the workload clusters, so a later fleet already has its own. */
 const describeItems = (items: readonly OrderItem[]): string[] =>
   items
     .map(({neededBy, quantity, name, specification, region}) =>
@@ -69,10 +71,11 @@ describe.each(scenarios)("%j", (input) => {
     expect(Math.abs(Number(reopened.money?.tco) - Number(original.money?.tco))).toBeLessThan(1);
   });
 
-  test("has the remaining orders when it is reopened on its forecast, before the second one is due", () => {
+  test("has the remaining orders when it is reopened on its forecast, before its hardware first changes", () => {
     const original = forecast(input);
-    const [second = HORIZON] = original.orders.flatMap(({month}) => month || []);
-    const month = Math.min(6, second - 1);
+    const isChange = (index: number) =>
+      original.months[index]?.change || original.orders.some((item) => item.month === index);
+    const month = (range(1, 12).find(isChange) ?? 12) - 1;
     const {date, clusters, machines} = original.months[month]?.fleet ?? expect.unreachable();
     const later = forecast(
       {...approve(input, original), clusters, machines, horizon: HORIZON - month},
