@@ -236,7 +236,9 @@ function* forecastFinalists(
     const best = least(forecasts.values(), (a, b) => compare(a, b, scenario)) as DesignAssessment;
     const correction = min(forecasts, ([estimate, {tco}]) => tco - estimate.tco) ?? 0;
     const tco = candidate.tco + correction - ESTIMATE_MARGIN * best.tco;
-    if (index > 0 && compare({...forgiveEstimate(candidate, scenario), tco}, best, scenario) > 0) return;
+    // The estimates are corrected only by the current design so far, so the leader is forecast in any case.
+    const isUncorrected = forecasts.size === 1 && index === 0;
+    if (!isUncorrected && compare({...forgiveEstimate(candidate, scenario), tco}, best, scenario) > 0) return;
 
     if (!forecasts.has(candidate)) forecast(candidate);
     yield (index + 1) / (index + 3);

@@ -2,10 +2,12 @@
 // but it is recommended only if no other design meets the requirements.
 
 import {formatList, upperFirst} from "../../common/text/format.js";
+import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {FieldKey, Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
+import {countLargestShare} from "../failure/resilience.js";
 import type {CheckedMonth} from "./requirements.js";
 
 /** The settings that let Headroom place the fewest management clusters that the fleet needs. */
@@ -32,9 +34,11 @@ export const hasOnlyControlPlaneNodes = ({design}: Plan): boolean =>
 export function describeTradeOff(months: readonly CheckedMonth[], catalog: Catalog): string {
   const plans = [...new Set([months[0], months.at(-1)])].flatMap((month) => month?.plan ?? []);
   const regions = new Set(plans.flatMap((planned) => listRegionsMadeRemote(planned, catalog)));
+  const testedClusters = getModelParameterRow(catalog, "hub-clusters").value;
   const params = {
     regions: formatList([...regions]),
-    dropsWorkers: plans.some((planned) => dropsWorkers(planned, catalog))
+    dropsWorkers: plans.some((planned) => dropsWorkers(planned, catalog)),
+    tested: plans.some((planned) => exceedsTestedSize(planned, testedClusters, catalog)) && testedClusters
   };
   return upperFirst(formatMessage(catalog, "design/trade-off", params));
 }
@@ -47,6 +51,13 @@ function listRegionsMadeRemote({management, scenario}: Plan, catalog: Catalog): 
 
   const {regions} = plan({...scenario, ...automaticManagement}, catalog).management;
   return regions.flatMap(({name, managementClusters}) => (managementClusters && remote.includes(name) ? name : []));
+}
+
+/** Returns whether a plan puts more workload clusters on one management cluster than were tested, and need not. */
+function exceedsTestedSize(planned: Plan, testedClusters: number, catalog: Catalog): boolean {
+  const {scenario} = planned;
+  if (countLargestShare(planned) <= testedClusters || scenario.lockHardware) return false;
+  return countLargestShare(plan({...scenario, ...automaticManagement}, catalog)) <= testedClusters;
 }
 
 /** Returns whether the compact topology removes workers that the standard topology has. */

@@ -69,6 +69,19 @@ describe("a cheaper design that gives something up", () => {
     });
   });
 
+  test("is not recommended if it outgrows the largest tested hub", () => {
+    // Red Hat measured 3,619 clusters on one hub.
+    const input = {
+      clusters: 3_700,
+      machines: 11_100,
+      controlPlaneMachines: 1,
+      platform: "nkp-starter",
+      horizon: 1
+    } as const;
+    expect(assessDesign({...input, layout: "sharded"}, onprem, TODAY).tradeOff).toContain("3,619");
+    expect(assessDesign(input, onprem, TODAY).tradeOff).toBe("");
+  });
+
   test("includes one hub in each provider of a hybrid fleet", () => {
     const input = {
       clusters: 180,

@@ -71,7 +71,8 @@ describe("the search", () => {
       TODAY
     );
 
-    expect(searchDesigns(input, catalogs.oci, TODAY).designs[0]?.tco).toBeLessThanOrEqual(cheapest.tco);
+    const {designs} = searchDesigns(input, catalogs.oci, TODAY);
+    expect(designs.find(({isLowestCost}) => isLowestCost)?.tco).toBeLessThanOrEqual(cheapest.tco);
   });
 
   test("keeps chosen node pools and server sizes in every design", () => {

@@ -59,17 +59,17 @@ describe("the automatic failover reserve", () => {
   });
 
   test.each([2, 3, 5])(
-    "costs about the least of both kinds in %i regions, and never shrinks with growth",
+    "is the cheaper kind that adds no management cluster in %i regions, and never shrinks with growth",
     (regions) => {
       const fleets = range(300, 6_000, 450).map((clusters) => inRegions(clusters, regions));
       const counts = fleets.map(count);
 
       expect(counts).toEqual(counts.toSorted((a, b) => a - b));
-      for (const fleet of fleets)
-        expect(getUsd(fleet)).toBeLessThanOrEqual(
-          1.05 *
-            Math.min(...(["spread", "standby"] as const).map((failoverReserve) => getUsd({...fleet, failoverReserve})))
-        );
+      for (const fleet of fleets) {
+        const kinds = (["spread", "standby"] as const).map((failoverReserve) => ({...fleet, failoverReserve}));
+        const rivals = kinds.filter((kind) => count(kind) <= count(fleet));
+        expect(getUsd(fleet)).toBeLessThanOrEqual(1.05 * Math.min(...rivals.map(getUsd)));
+      }
     }
   );
 
