@@ -190,8 +190,9 @@ describe("fleet growth", () => {
           // With N+1, another number of nodes can need less in total. They can also be of a cheaper size, which has half
           // as much of the resource that the load does not need.
           const lowestShares = current[1] === previous[1] ? [1, 1, 1, 1, 1] : [1, 0, 0.5, 0.5, 0.75];
+          // Each cost line is rounded to the cent, so the total for the same servers can differ by a few cents.
           for (const [index, figure] of figures.entries())
-            expect(figure).toBeGreaterThanOrEqual((lowestShares[index] ?? 1) * (previous[index] ?? 0));
+            expect(figure).toBeGreaterThanOrEqual((lowestShares[index] ?? 1) * (previous[index] ?? 0) - 0.05);
           compared++;
           previous = current;
         }
