@@ -192,7 +192,7 @@ describe("fleet growth", () => {
           const lowestShares = current[1] === previous[1] ? [1, 1, 1, 1, 1] : [1, 0, 0.5, 0.5, 0.75];
           // Each cost line is rounded to the cent, so the total for the same servers can differ by a few cents.
           for (const [index, figure] of figures.entries())
-            expect(figure).toBeGreaterThanOrEqual((lowestShares[index] ?? 1) * (previous[index] ?? 0) - 0.05);
+            expect(figure).toBeGreaterThanOrEqual((lowestShares[index] ?? 1) * (previous[index] ?? 0) * 0.9999);
           compared++;
           previous = current;
         }

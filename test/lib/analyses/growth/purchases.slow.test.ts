@@ -240,7 +240,7 @@ describe("purchase schedule", () => {
   });
 
   test("reserves the peak vCPU and the peak memory of the months that a reservation covers", () => {
-    const forecast = forecastGrowth({clusters: 1_500, horizon: 12}, onprem, DECEMBER);
+    const forecast = forecastGrowth({clusters: 1_990, centraliseMetrics: true, horizon: 12}, onprem, DECEMBER);
     const {months} = forecast;
     const purchases = listReleasedPurchases(forecast);
     const listTotals = (key: "vcpu" | "memoryGiB") => months.map(({plan}) => getPlanHardwareTotals(plan)[key].plan);
@@ -292,7 +292,11 @@ describe("purchase schedule", () => {
 
   test("orders the hosts that are missing today first, and hosts for growth later", () => {
     const ownHosts = {hosts: 4, cores: 64, memoryGiB: 512};
-    const forecast = forecastGrowth({...inThreeRegions, metricsFilter: "all", ownHosts}, onprem, DECEMBER);
+    const forecast = forecastGrowth(
+      {...inThreeRegions, machines: 56_250, metricsFilter: "all", ownHosts},
+      onprem,
+      DECEMBER
+    );
     const [now, next] = buildActionPlan(forecast, onprem).filter(({what}) => what.includes("more host"));
     // Each region needs its VMs' memory on hosts with 472 usable GiB, and a spare. The smallest server with 512 GiB
     // costs $33,300.
