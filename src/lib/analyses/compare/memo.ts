@@ -369,6 +369,7 @@ function compareAlternative(
     label: getTcoLabel(chosen),
     affected: regionShare(other) !== regionShare(chosen) && regionShare(other),
     selectedAffected: regionShare(chosen),
+    addsFailover: Boolean(cheaper.redundancyGap) && !costlier.redundancyGap,
     parts: gained.map((scope) => failureScopeLabels[scope])
   });
 }

@@ -28,6 +28,8 @@ export interface DecisionMemoTableRow {
   readonly isMoney?: boolean;
   /** The dotted path to the value in each option's plan, such as `cost.month.plan`, used to show its formula. */
   readonly path?: string | undefined;
+  /** Whether a printout of the ready-made options omits the row, so that the memo fits on two sheets. */
+  readonly isDetail?: boolean;
 }
 
 /** A titled group of rows in the table that compares a decision memo's candidate plans. */
@@ -50,7 +52,7 @@ export function buildDecisionMemoTable(
     {name: "Inputs that differ", rows: settingRows(options, catalog)},
     {name: "Required today", rows: hardwareRows(options, totals)},
     {name: "Cost", rows: costRows(options, totals, currency)},
-    {name: "Growth and limits", rows: capacityRows(options)},
+    {name: "Growth and limits", rows: capacityRows(options).map(asDetail)},
     {name: "Failures", rows: buildOutageComparisonRows(options)}
   ];
   return sections.filter(({rows}) => rows.length > 0);
@@ -74,6 +76,8 @@ function buildOptionBom({plan, money}: AnalyzedCandidatePlan, currency: Currency
   return buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)});
 }
 
+const asDetail = (row: DecisionMemoTableRow): DecisionMemoTableRow => ({...row, isDetail: true});
+
 const hasValue = ({values}: DecisionMemoTableRow) => values.some(Boolean);
 
 /**
@@ -87,7 +91,8 @@ function settingRows(options: readonly AnalyzedCandidatePlan[], catalog: Catalog
     name: scenarioFields[key].label,
     values: plans.map(({scenario}) =>
       key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario)
-    )
+    ),
+    isDetail: key === "minManagementClusters"
   }));
 }
 
@@ -107,9 +112,9 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
     {name: "New servers", values: options.map(({plan}) => getPurchasedServerCount(plan.provisioned)?.plan ?? 0)},
     total("VMs", "vms", "bought.totals.instances.plan"),
     total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
-    total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
-    total("Disk (GiB)", "diskGiB", getTotalDiskGiBExplanationPath("")),
-    total("Object storage (TB)", "objectTB", "totals.objectTB.plan")
+    asDetail(total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan")),
+    asDetail(total("Disk (GiB)", "diskGiB", getTotalDiskGiBExplanationPath(""))),
+    asDetail(total("Object storage (TB)", "objectTB", "totals.objectTB.plan"))
   ];
   return rows.filter(hasValue);
 }
@@ -154,8 +159,8 @@ function costRows(
       formatTcoLabelForComparedPlans(options),
       options.map(({money}) => convert(money?.tco))
     ),
-    ...(depreciation.some(Boolean) ? [row("Depreciation in the TCO", depreciation)] : []),
-    ...(lastMonth.join() !== monthly.join() ? [row(lastMonthName, lastMonth)] : [])
+    ...(depreciation.some(Boolean) ? [asDetail(row("Depreciation in the TCO", depreciation))] : []),
+    ...(lastMonth.join() !== monthly.join() ? [asDetail(row(lastMonthName, lastMonth))] : [])
   ];
 }
 
@@ -198,7 +203,8 @@ export function buildOutageComparisonRows(options: readonly AnalyzedCandidatePla
     {name: "Failover capacity", values: options.map(({redundancyGap}) => (redundancyGap ? "No" : "Yes"))},
     ...failureScopes.map((scope) => ({
       name: `If ${failureScopeLabels[scope]} fails`,
-      values: options.map(({losses}) => upperFirst(losses[scope] ?? ""))
+      values: options.map(({losses}) => upperFirst(losses[scope] ?? "")),
+      isDetail: scope === "site"
     }))
   ];
 }
