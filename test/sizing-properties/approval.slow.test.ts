@@ -56,6 +56,7 @@ function approve(input: ScenarioInput, original: GrowthForecast): ScenarioInput 
 /** Load balancers follow the workload clusters, so a later fleet already has its own. */
 const describeItems = (items: readonly OrderItem[]): string[] =>
   items
+    .filter(({kind}) => kind !== "service")
     .map(({neededBy, quantity, name, specification, region}) =>
       [neededBy, quantity, name, specification, region].join(" ")
     )
