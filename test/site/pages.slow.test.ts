@@ -10,7 +10,7 @@ import {desktopViewport, explainsNumber, phoneViewport, readHeadline, resize, ty
 import {findClippedElements} from "./clipped-elements.js";
 import {open} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
-import {waitUntilStable} from "./rendering.js";
+import {revealSection, waitUntilStable} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 describe("every page", () => {
@@ -18,6 +18,12 @@ describe("every page", () => {
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
       const {page, problems, requests} = await visit(path, {colorScheme: "light"});
       await waitUntilStable(page);
+      expect.soft(scriptBytes(requests), "before the page is scrolled").toBeLessThan(400_000);
+      for (const section of await page.locator("section:has(.pending)").all())
+        await revealSection(page, (await section.getAttribute("id")) ?? "");
+      await waitUntilStable(page);
+      await page.evaluate(() => scrollTo(0, 0));
+
       expect.soft((await readHeadline(page)).length).toBeGreaterThan(20);
       expect.soft(await page.locator(".observablehq--error").allTextContents()).toEqual([]);
       expect.soft(await page.locator("#observablehq-main").textContent()).not.toMatch(/undefined|NaN/);
@@ -45,7 +51,6 @@ describe("every page", () => {
       expect.soft(await findAxeViolations(page, ["color-contrast"]), "axe, dark").toEqual([]);
       expect.soft(problems).toEqual([]);
       expect.soft(requests.filter(({url}) => !url.startsWith(inject("site")))).toEqual([]);
-      expect.soft(scriptBytes(requests)).toBeLessThan(400_000);
     });
 });
 
