@@ -117,7 +117,7 @@ describe("estimated cost, compared with publicly reported bills,", () => {
   });
 
   test("is near $13,000 for a 256 GiB, 8 TB server (openstreetmap/operations#1372)", () => {
-    const [server] = priced({...vsphere, hosts: "new"}).lines(/\/server$/);
+    const [server] = priced({...vsphere, hosts: "new", server: ["256GiB:7.68TB"]}).lines(/\/server$/);
     expect(Math.abs(Math.log((server?.upfront?.plan ?? 0) / (server?.quantity.plan ?? 1) / 13_000))).toBeLessThan(
       Math.log(1.7)
     );

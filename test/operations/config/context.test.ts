@@ -12,7 +12,7 @@ describe("workload cluster namespaces", () => {
     expect(listNamespaces({clusters: 60, machines: 1_200})).toEqual(["fleet-clusters"]);
     expect(listNamespaces({clusters: 140, machines: 2_800})).toEqual(["fleet-clusters-1", "fleet-clusters-2"]);
     // Each of the two management clusters has 9,000 machines.
-    expect(listNamespaces({clusters: 900, machines: 18_000})).toHaveLength(6);
+    expect(listNamespaces({clusters: 900, machines: 18_000, managementClusters: 2})).toHaveLength(6);
     expect(listNamespaces({clusters: 2, machines: 8_000})).toHaveLength(2);
   });
 

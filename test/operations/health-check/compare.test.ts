@@ -168,7 +168,7 @@ describe("comparison of measurements with the plan", () => {
     expect(compareWithPlan(healthyResponses, regional).managementCluster).toBe(regional.selectedClusterId);
     expect(compareWithPlan(healthyResponses, regional, "mc2").managementCluster).toBe("mc2");
     expect(() => compareWithPlan(healthyResponses, regional, "mc9")).toThrowErrorMatchingInlineSnapshot(
-      `[Error: management cluster "mc9" is not in the plan. The plan has mc1, mc2, mc3]`
+      `[Error: management cluster "mc9" is not in the plan. The plan has mc1, mc2]`
     );
   });
 

@@ -19,12 +19,14 @@ import {computeFnv1aHash} from "../../common/text/parse.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {capacityLimitSeverities, type LimitSeverity, scalingGuideTierIds} from "../../inputs/catalog/vocabulary.js";
 import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
-import {completeScenario, getDefaultMachineCount} from "../../inputs/scenario/scenario.js";
+import {completeScenario, getDefaultMachineCount, usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {computeCostTotals} from "../../model/cost/cost.js";
 import {createPricingContext} from "../../model/cost/pricing.js";
 import type {DesignConstraints} from "../../model/design/design.js";
 import {sizeFleet, type TraceableUnpricedPlan} from "../../model/fleet/size-fleet.js";
 import {chooseHubCount} from "../../model/plan/hub-count.js";
+import {plan} from "../../model/plan/plan.js";
+import {getServerModel} from "../growth/steps.js";
 import {
   createMonteCarloInputReaders,
   type ScalarOrMonteCarloSamples,
@@ -79,7 +81,7 @@ export interface PlanResultsPerSimulation {
 const MIN_BATCH_SIZE = 3;
 
 /**
- * Computes one plan per Monte Carlo simulation. Each result equals what `plan()` returns for the same parameter values.
+ * Computes one plan per Monte Carlo simulation. Each result equals what `plan()` returns for the same parameter values and server.
  */
 export function simulatePlans(
   input: ScenarioInput,
@@ -87,14 +89,20 @@ export function simulatePlans(
   draws: ParameterValuesPerSimulation
 ): PlanResultsPerSimulation {
   const recorder = createRecorder(draws.count, catalog);
+  const servers = keepPlannedServer(input, catalog);
   const used = runSimulations(
     input,
     catalog,
     draws,
-    (scenario) => computeFleetSizingWithCostTotals(scenario, catalog),
+    (scenario) => computeFleetSizingWithCostTotals(scenario, catalog, servers),
     recorder.record
   );
   return {...recorder.plans(), used};
+}
+
+/** The server is bought before the load is known, so every simulation has the model that the plan chose. */
+export function keepPlannedServer(input: ScenarioInput, catalog: Catalog): DesignConstraints {
+  return usesNewOnPremServers(input) ? {serverModel: getServerModel(plan(input, catalog))} : {};
 }
 
 /** The costs of a set of simulations in USD, with one value per simulation. They are NaN without a price book. */
@@ -108,7 +116,7 @@ export function simulateCosts(
   input: ScenarioInput,
   catalog: Catalog,
   draws: ParameterValuesPerSimulation,
-  constraints: DesignConstraints = {}
+  constraints = keepPlannedServer(input, catalog)
 ): CostsPerSimulation {
   const empty = () => new Float64Array(draws.count);
   const costs = {month: empty(), upfront: empty(), eachMonth: empty()};
@@ -273,11 +281,15 @@ export interface FleetSizingWithCostTotals {
 }
 
 /** Sizes and prices a scenario without formatting any text, for callers that evaluate many plans. */
-export function computeFleetSizingWithCostTotals(scenario: Scenario, catalog: Catalog): FleetSizingWithCostTotals {
+export function computeFleetSizingWithCostTotals(
+  scenario: Scenario,
+  catalog: Catalog,
+  constraints: DesignConstraints = {}
+): FleetSizingWithCostTotals {
   const figures = sizeFleet(scenario, catalog, chooseHubCount(scenario, catalog));
   // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
   const {tier, management, totals, limits, needed} = figures;
-  return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog)};
+  return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog, constraints)};
 }
 
 function computePlanCosts(

@@ -82,7 +82,8 @@ export function isSpreadAcrossServers(role: BomComponentRole): boolean {
 
 /** Returns the rules for placing VMs on new servers, in plain numbers. */
 export function getServerPlacementRules(pricing: PricingContext): ServerPlacementRules {
-  const input = (name: string) => Math.ceil(toNumberFromOneSample(getLikelyCostParameter(`onprem/${name}`, pricing)));
+  const input = (name: string) =>
+    branchOnModelValues((count) => Math.ceil(count), getLikelyCostParameter(`onprem/${name}`, pricing));
   return {
     spares: input("reserve-hosts"),
     vmsPerRule: input("vms-per-rule"),

@@ -90,9 +90,9 @@ export function priceNewServers(
   const machines = plan.bill.map((line) => roundUpToVmSizes(line, pricing));
   const {size, hasDrives} = chooseServerModel(machines, pricing);
   const host = computeHostCapacityAndWatts(pricing, size, hasDrives);
-  // A simulated VM counts with its load, whatever its size. The evaluation marks a chosen server that is too small.
-  const isChosen = listChosenServerModels(pricing)?.includes(size) === true;
-  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isChosen || pricing.packing !== undefined);
+  // A server that is given is priced even if a VM is too large for it. The evaluation marks that.
+  const isGiven = pricing.serverModel !== undefined || listChosenServerModels(pricing)?.includes(size) === true;
+  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isGiven);
 
   const regions = hosted.flatMap((regionLines, index) =>
     regionLines.lines.length ? [{place: index + 1, ...countRegionHosts(regionLines, host, pricing)}] : []

@@ -3,10 +3,10 @@
 import {greatest, groups, least, max, mean, sort, sum} from "d3-array";
 import {formula} from "../../common/engine/formula.js";
 import {
+  branchOnNestedModelValues,
   evaluateAsNumbers,
   type ModelValue,
   type ModelValuesAsNumbers,
-  toNumberFromOneSample,
   toNumbersFromOneSample
 } from "../../common/engine/value.js";
 import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
@@ -59,10 +59,10 @@ export interface SelectedServerModel {
   readonly hasDrives: boolean;
 }
 
-/** The price of one piece of equipment and its monthly cost without depreciation, in USD. */
+/** The price of one piece of equipment and its amortized monthly cost, in USD. */
 interface Costs {
   readonly usd: number;
-  readonly runningUsd: number;
+  readonly monthlyUsd: number;
 }
 
 interface Offer extends Costs {
@@ -77,13 +77,17 @@ interface RegionLoad {
   readonly chosenCount: number | undefined;
 }
 
-interface Problem {
+interface Terms {
+  /** The depreciation period in months. */
+  readonly lifetime: number;
+  readonly drives: Costs & {readonly copies: number};
+}
+
+interface Problem extends Terms {
   readonly regions: readonly RegionLoad[];
   readonly rules: ServerPlacementRules;
-  readonly drives: Costs & {readonly copies: number};
-  /** The months that the TCO covers, and how many times the hardware is bought within them. */
+  /** The months that the TCO covers. */
   readonly months: number;
-  readonly purchases: number;
 }
 
 /**
@@ -94,13 +98,17 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
   const {serverModel, packing} = pricing;
   if (packing) return {size: serverModel ?? "", hasDrives: packing.hasDrives};
 
-  const today = toNumbersFromOneSample(groupByRegion(machines, pricing));
-  return evaluateAsNumbers(() => {
-    const size = serverModel ?? chooseForForecast(today, pricing);
-    const hasObjects = today.some((lines) => lines.some(isObjectStorageBomLine));
-    const cheapest = hasObjects && findCheapest(listOffers(pricing, [size]), describeProblem([today], pricing));
-    return {size, hasDrives: cheapest ? cheapest.hasDrives : false};
-  });
+  const today = groupByRegion(machines, pricing);
+  const size = serverModel ?? evaluateAsNumbers(() => chooseForForecast(toNumbersFromOneSample(today), pricing));
+  if (!today.some((lines) => lines.some(isObjectStorageBomLine))) return {size, hasDrives: false};
+
+  const rules = getServerPlacementRules(pricing);
+  const values = {today, offer: describeOffer(size, pricing), terms: getTerms(pricing)};
+  const hasDrives = branchOnNestedModelValues(
+    values,
+    ({today, offer, terms}) => findCheapest([[offer]], describeProblem([today], terms, rules, pricing)).hasDrives
+  );
+  return {size, hasDrives};
 }
 
 type LinesByRegion = readonly (readonly BomLineHardwareNeeds[])[];
@@ -138,14 +146,16 @@ function chooseForForecast(today: LinesByRegion, pricing: PricingContext): strin
     )
   );
   const shapes = listOffers(pricing, models);
+  const describe = (samples: readonly LinesByRegion[]) =>
+    describeProblem(samples, toNumbersFromOneSample(getTerms(pricing)), getServerPlacementRules(pricing), pricing);
   for (const samples of [[today, ...later], [today]]) {
     const fitting = listFitting(shapes, samples);
-    if (fitting.length) return findCheapest(fitting, describeProblem(samples, pricing)).model;
+    if (fitting.length) return findCheapest(fitting, describe(samples)).model;
   }
 
   // No server holds the largest VM, so the plan gets the largest server and reports the shortage.
   const largest = greatest(shapes, ([{setting}]) => setting.host.memoryGiB * setting.host.cores) as Shape;
-  return findCheapest([largest], describeProblem([today], pricing)).model;
+  return findCheapest([largest], describe([today])).model;
 }
 
 const holdsVm = ({setting}: Offer, line: BomLineHardwareNeeds): boolean =>
@@ -154,16 +164,17 @@ const holdsVm = ({setting}: Offer, line: BomLineHardwareNeeds): boolean =>
 /** Offers with the same cores and memory. They differ in their SSDs, which do not affect bin-packing. */
 type Shape = readonly [Offer, ...Offer[]];
 
+function describeOffer(model: string, rates: RateContext) {
+  return {
+    model,
+    setting: getHostCapacityAndOvercommit(rates, computeHostCapacityAndWatts(rates, model, true)),
+    usd: getServerModelCostParameter("server-usd", model, rates),
+    monthlyUsd: computeServerMonthlyCost(rates, model)
+  };
+}
+
 const listOffersCached = cacheByRates((rates, models: string): readonly Shape[] => {
-  const offers = models.split(",").map((model): Offer => {
-    const usd = getServerModelCostParameter("server-usd", model, rates);
-    const setting = getHostCapacityAndOvercommit(rates, computeHostCapacityAndWatts(rates, model, true));
-    return {
-      model,
-      setting: toNumbersFromOneSample(setting),
-      ...splitCost(usd, computeServerMonthlyCost(rates, model), rates)
-    };
-  });
+  const offers = models.split(",").map((model): Offer => toNumbersFromOneSample(describeOffer(model, rates)));
   return groups(offers, ({setting: {host}}) => `${host.cores}x${host.memoryGiB}`).map(
     ([, same]) => same as [Offer, ...Offer[]]
   );
@@ -171,31 +182,33 @@ const listOffersCached = cacheByRates((rates, models: string): readonly Shape[] 
 
 const listOffers = (rates: RateContext, models: readonly string[]) => listOffersCached(rates, models.join());
 
-const getDepreciationMonths = (rates: RateContext): number =>
-  Math.max(1, toNumberFromOneSample(getOnPremCostParameter("amortisation-months", rates)));
-
-function splitCost(price: ModelValue, amortizedMonthly: ModelValue, rates: RateContext): Costs {
-  const usd = toNumberFromOneSample(price);
-  return {usd, runningUsd: toNumberFromOneSample(amortizedMonthly) - usd / getDepreciationMonths(rates)};
+function getTerms(pricing: PricingContext) {
+  return {
+    lifetime: getOnPremCostParameter("amortisation-months", pricing),
+    drives: {
+      usd: getHardDrivePriceAndPower(pricing).price,
+      monthlyUsd: computeHardDriveMonthlyCost(pricing),
+      copies: getObjectStorageRedundancy(pricing).copies
+    }
+  };
 }
 
 /** A single sample has no forecast, so it is compared over the depreciation period. */
-function describeProblem(samples: readonly LinesByRegion[], pricing: PricingContext): Problem {
+function describeProblem(
+  samples: readonly LinesByRegion[],
+  terms: Terms,
+  rules: ServerPlacementRules,
+  pricing: PricingContext
+): Problem {
   const {regions, serverCount} = pricing.scenario;
-  const lifetime = getDepreciationMonths(pricing);
-  const months = (samples.length > 1 && pricing.forecast?.().months) || lifetime;
   return {
+    ...terms,
     regions: regions.map(({name}, index) => ({
       samples: samples.map((byRegion) => byRegion[index] ?? []),
       chosenCount: findChosenServerCount(serverCount, name)
     })),
-    rules: getServerPlacementRules(pricing),
-    drives: {
-      ...splitCost(getHardDrivePriceAndPower(pricing).price, computeHardDriveMonthlyCost(pricing), pricing),
-      copies: toNumberFromOneSample(getObjectStorageRedundancy(pricing).copies)
-    },
-    months,
-    purchases: Math.ceil(months / lifetime)
+    rules,
+    months: (samples.length > 1 && pricing.forecast?.().months) || terms.lifetime
   };
 }
 
@@ -258,10 +271,11 @@ function findCheapest(shapes: readonly Shape[], problem: Problem): Outcome {
 
 /** Estimates the TCO of an offer: the most equipment that each region ever needs, plus the average running cost. */
 function computeTco(offer: Offer, hasDrives: boolean, needs: readonly (readonly Need[])[], problem: Problem): Outcome {
-  const {regions, rules, drives, months, purchases} = problem;
+  const {regions, rules, drives, months, lifetime} = problem;
   const {host} = offer.setting;
-  const cost = (counts: readonly number[], {usd, runningUsd}: Costs) =>
-    (max(counts) ?? 0) * usd * purchases + (mean(counts) ?? 0) * runningUsd * months;
+  const cost = (counts: readonly number[], {usd, monthlyUsd}: Costs) =>
+    (max(counts) ?? 0) * usd * Math.ceil(months / lifetime) +
+    (mean(counts) ?? 0) * (monthlyUsd - usd / lifetime) * months;
 
   let missing = 0;
   const tco = sum(needs, (samples, index) => {

@@ -4,7 +4,7 @@
 import {max} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
-import {evaluateAsNumbers} from "../../common/engine/value.js";
+import {evaluateAsNumbers, lazy} from "../../common/engine/value.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
@@ -14,6 +14,7 @@ import {createPricingContext} from "../cost/pricing.js";
 import {listClusters} from "../design/design.js";
 import {type ResolvedDesign, resolveDesign} from "../fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../nodes/existing-nodes.js";
+import {sampleLaterBills} from "./later-bills.js";
 
 /** The multiples of the fewest count that are priced. A multiple keeps the regions in the same proportions. */
 const COUNT_FACTORS = [2, 3];
@@ -60,7 +61,7 @@ function findCheaperCount(scenario: Scenario, catalog: Catalog): number | undefi
   const counts = COUNT_FACTORS.map((factor) => factor * clusters.length).filter((count) => count <= maxCount);
 
   return counts.find((hubCount) => {
-    const split = priceServers(resolveDesign(scenario, catalog, {hubCount}), scenario, catalog);
+    const split = priceServers(resolveDesign(scenario, catalog, {hubCount}), scenario, catalog, hubCount);
     return (
       split.monthlyUsd < current.monthlyUsd * (1 - rule("hub-split-saving") / 100) &&
       split.usdPerServer < current.usdPerServer
@@ -69,9 +70,10 @@ function findCheaperCount(scenario: Scenario, catalog: Catalog): number | undefi
 }
 
 /** Returns a design's amortized monthly cost and its upfront cost per server. They are NaN if a price is missing. */
-function priceServers({design, demand}: ResolvedDesign, scenario: Scenario, catalog: Catalog) {
+function priceServers({design, demand}: ResolvedDesign, scenario: Scenario, catalog: Catalog, hubCount?: number) {
   const {cost, provisioned} = evaluateAsNumbers(() => {
-    const priced = price(design, demand, createPricingContext(scenario, catalog));
+    const forecast = lazy(() => sampleLaterBills(scenario, design, catalog, hubCount));
+    const priced = price(design, demand, createPricingContext(scenario, catalog, {}, forecast));
     return {cost: priced.cost?.(), provisioned: priced.provisioned?.()};
   });
   const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;

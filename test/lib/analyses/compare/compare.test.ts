@@ -103,9 +103,9 @@ async function buildPaymentOptions(): Promise<NamedPlanToCompare[]> {
 describe("comparison reports", () => {
   test("show the upfront cost in every output format", async () => {
     const compared = await buildPaymentOptions();
-    // The commitment covers 3 + 2 m6a.xlarge at $0.076045/hour for 36 months of 730 hours. The 4 servers cost
-    // $14,700 each.
-    const upfrontCosts = [0, 5_995.39 + 3_996.93, 4 * 8_000];
+    // The commitment covers 3 + 2 m6a.xlarge at $0.076045/hour for 36 months of 730 hours. The 4 servers have
+    // 16 cores, 128 GiB and 1.92 TB.
+    const upfrontCosts = [0, 5_995.39 + 3_996.93, 4 * (4_000 + 16 * 85 + 128 * 16 + 1.92 * 150)];
     const row = comparePlanHardwareAndCost(compared.map(({plan}) => plan)).find(({figure}) => figure === "usdAtStart");
     expect(row?.values.map((value) => value?.plan)).toEqual(upfrontCosts);
     // The monthly cost in USD consists of:

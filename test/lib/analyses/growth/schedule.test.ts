@@ -200,10 +200,14 @@ describe("a chosen pool that the fleet outgrows", () => {
         expect(delivered((row) => isPriced(row) && row.name === platform?.item)).toBeGreaterThanOrEqual(
           Number(platform?.quantity)
         );
-      else
-        expect(delivered((row) => isPriced(row) && row.kind === "vcpu")).toBeGreaterThanOrEqual(
+      else {
+        expect(delivered(({kind}) => kind === "vcpu")).toBeGreaterThanOrEqual(
           sum(lines, ({quantity, vcpu}) => quantity * vcpu)
         );
+        expect(delivered((row) => isPriced(row) && row.kind === "vm")).toBeGreaterThanOrEqual(
+          sum(lines, ({quantity}) => quantity)
+        );
+      }
     });
   });
 });

@@ -6,6 +6,7 @@ import {
   selectParametersToSample
 } from "../../../../src/lib/analyses/risk/parameters.js";
 import {
+  keepPlannedServer,
   sampleLatinHypercube,
   sampleParameters,
   simulatedPlanFieldNames,
@@ -39,7 +40,7 @@ function expectPlans(
   for (let draw = 0; draw < count; draw++) {
     const value = (parameter: number) => sample.getValues(parameter)[draw] as number;
     const sampled = applySampledValues(input, priced, parameters, value);
-    const planned = plan(sampled.input, sampled.catalog);
+    const planned = plan(sampled.input, sampled.catalog, keepPlannedServer(input, priced));
     for (const key of simulatedPlanFieldNames)
       expect.soft([key, drawn.results[key][draw]], JSON.stringify(input)).toEqual([key, readResult(planned, key)]);
     for (const {id, utilisation} of planned.limits)

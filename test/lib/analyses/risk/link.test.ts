@@ -18,8 +18,8 @@ describe("the simulated P10 to P90 cost range", () => {
         const {month} = simulatePlanRisk({clusters, hosts, serverSize: "64-cores"}, priced).risk.results;
         const planned = plan({clusters, hosts, serverSize: "64-cores"}, priced);
         const usd = planned.cost?.month;
-        // Every estimate has four servers: three for anti-affinity and one spare.
-        if (hosts === "new") expect(usd?.low).toBe(usd?.high);
+        // At 140 clusters, every estimate has one server for each of the four workers.
+        if (hosts === "new" && clusters === 140) expect(usd?.low).toBe(usd?.high);
         expect(month?.p10).toBeLessThan(usd?.plan ?? 0);
         expect(month?.p50).toBeGreaterThan(month?.p10 ?? Number.NaN);
         expect(month?.p90).toBeGreaterThan(Math.max(usd?.plan ?? Number.NaN, month?.p50 ?? Number.NaN));

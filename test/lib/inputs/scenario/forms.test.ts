@@ -51,6 +51,8 @@ describe("settings forms", () => {
       "pools",
       "vmSizes",
       "instanceFamilies",
+      "approved",
+      "owned",
       "server",
       "serverCount"
     ]);

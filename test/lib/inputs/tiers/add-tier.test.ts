@@ -118,6 +118,8 @@ const existingHostsUsd = ((LOG_GB * 0.0000548) / hostWeight) * amortize(35_000, 
 // S3 charges for capacity in two price tiers, and for 3,000 thousand reads and 30,000 thousand writes.
 const awsUsd = 51_200 * 0.023 + (LOG_GB / 1.073741824 - 51_200) * 0.022 + 3_000 * 0.0004 + 30_000 * 0.005;
 
+const NEW_SERVERS = "hosts=new&serverSize=64-cores&pools=platform=4:16x64";
+
 // A set of drives holds 144 TB / 2 copies × 70% = 50.4 TB, so the logs need four servers with drives, plus a spare.
 // The VMs alone need four one-socket servers, so the logs add one server and five sets of drives.
 const drivesUsd = amortize(9_012, 0.1, 144 * 0.65);
@@ -126,8 +128,7 @@ const newServersUsd = serverUsd + 5 * drivesUsd;
 
 /** Returns the share of all five servers that the BOM allocates to the logs, by their weight next to the VMs. */
 function allocateNewServersUsd(): number {
-  const {vcpu, memoryGiB, storageGB} =
-    planFleet("hosts=new&serverSize=64-cores", onprem).provisioned?.totals ?? expect.unreachable();
+  const {vcpu, memoryGiB, storageGB} = planFleet(NEW_SERVERS, onprem).provisioned?.totals ?? expect.unreachable();
   const vmWeight = vcpu.plan * 0.031611 + memoryGiB.plan * 0.004237 + storageGB.plan * 0.0000548;
   const logWeight = LOG_GB * 0.0000548;
   return (5 * (serverUsd + drivesUsd) * logWeight) / (logWeight + vmWeight);
@@ -137,7 +138,7 @@ describe.each([
   {name: "existing hosts", query: "hosts=existing", catalog: onprem, usd: existingHostsUsd, lineUsd: existingHostsUsd},
   {
     name: "new servers",
-    query: "hosts=new&serverSize=64-cores",
+    query: NEW_SERVERS,
     catalog: onprem,
     usd: newServersUsd,
     lineUsd: allocateNewServersUsd()

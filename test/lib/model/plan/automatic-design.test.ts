@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {explain} from "../../../../src/lib/analyses/explain/explain.js";
 import {analyzeZoneClusterAndRegionOutages} from "../../../../src/lib/analyses/failure/failure.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {computeFleetSizingWithCostTotals} from "../../../../src/lib/analyses/risk/simulate.js";
+import {computeFleetSizingWithCostTotals, keepPlannedServer} from "../../../../src/lib/analyses/risk/simulate.js";
 import {evaluateAsNumbers} from "../../../../src/lib/common/engine/value.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {parseScenarioFile} from "../../../../src/lib/inputs/scenario/file.js";
@@ -111,7 +111,9 @@ describe("the automatic number of hubs on new servers", () => {
 
   test("is the same in the explanation and the simulation", () => {
     const planned = plan(split, onprem);
-    const simulated = evaluateAsNumbers(() => computeFleetSizingWithCostTotals(planned.scenario, onprem));
+    const simulated = evaluateAsNumbers(() =>
+      computeFleetSizingWithCostTotals(planned.scenario, onprem, keepPlannedServer(split, onprem))
+    );
     expect(explain(planned, onprem, "management.clusters").value).toBe(planned.management.clusters);
     expect(simulated.month).toBe(planned.cost?.month.plan);
   });

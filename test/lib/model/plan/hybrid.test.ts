@@ -129,7 +129,7 @@ describe("a hybrid plan", () => {
       ...readPrices("onprem", "likely")
     ]);
     const usd = (id: string) => listed.get(id) ?? Number.NaN;
-    const {cost, provisioned} = plan({...hybrid, hosts: "new"}, catalog);
+    const {cost, provisioned} = plan({...hybrid, hosts: "new", serverSize: "64-cores"}, catalog);
     const lines = cost?.lines ?? [];
     const inCloud = lines.filter(({region}) => region === "eu-central-1");
 

@@ -6,7 +6,7 @@ import {catalog} from "../../../support/library.js";
 describe("rollout estimate", () => {
   test("describes the largest management cluster and sums surge machines across the fleet", () => {
     const {managementCluster, clusters, machines, upgrade, fleet} = estimateCreationAndUpgradeTimes(
-      plan({clusters: 1_801, machines: 60_000}, catalog),
+      plan({clusters: 1_801, machines: 60_000, managementClusters: 4}, catalog),
       catalog
     );
     expect([managementCluster, clusters, machines]).toEqual(["mc1", 451, 15_000]);
