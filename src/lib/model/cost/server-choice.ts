@@ -119,6 +119,35 @@ function groupByRegion(machines: readonly TraceableBomLine[], pricing: PricingCo
   );
 }
 
+function groupLaterBills(pricing: PricingContext): LinesByRegion[] {
+  return (pricing.forecast?.().bills ?? []).map((bill) =>
+    toNumbersFromOneSample(
+      groupByRegion(
+        bill.map((line) => roundUpToVmSizes(line, pricing)),
+        pricing
+      )
+    )
+  );
+}
+
+/** Estimates the TCO in USD of the servers for a BOM over the sampled forecast. Call it with the number evaluator. */
+export function estimateServerTco(bill: readonly TraceableBomLine[], model: string, pricing: PricingContext): number {
+  const today = toNumbersFromOneSample(
+    groupByRegion(
+      bill.map((line) => roundUpToVmSizes(line, pricing)),
+      pricing
+    )
+  );
+  const terms = toNumbersFromOneSample(getTerms(pricing));
+  const problem = describeProblem(
+    [today, ...groupLaterBills(pricing)],
+    terms,
+    getServerPlacementRules(pricing),
+    pricing
+  );
+  return findCheapest(listOffers(pricing, [model]), problem).tco;
+}
+
 function chooseForForecast(today: LinesByRegion, pricing: PricingContext): string {
   const listFitting = (shapes: readonly Shape[], samples: readonly LinesByRegion[]) =>
     shapes.filter(([offer]) => samples.flat(2).every((line) => holdsVm(offer, line)));
@@ -137,14 +166,7 @@ function chooseForForecast(today: LinesByRegion, pricing: PricingContext): strin
   const models = chosen && !isOutgrown ? chosen : listAutomaticServerModels(pricing);
   if (models.length < 2) return models[0] ?? "";
 
-  const later = (pricing.forecast?.().bills ?? []).map((bill) =>
-    toNumbersFromOneSample(
-      groupByRegion(
-        bill.map((line) => roundUpToVmSizes(line, pricing)),
-        pricing
-      )
-    )
-  );
+  const later = groupLaterBills(pricing);
   const shapes = listOffers(pricing, models);
   const describe = (samples: readonly LinesByRegion[]) =>
     describeProblem(samples, toNumbersFromOneSample(getTerms(pricing)), getServerPlacementRules(pricing), pricing);

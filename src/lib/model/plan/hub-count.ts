@@ -1,20 +1,22 @@
 // Decides whether several management clusters cost less than the fewest that the limits allow, because their smaller
 // nodes fit on cheaper servers. See docs/contributing/fleet-sizing.md.
 
-import {max} from "d3-array";
+import {max, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
-import {evaluateAsNumbers, lazy} from "../../common/engine/value.js";
+import {evaluateAsNumbers, lazy, toNumberFromOneSample, toNumbersFromOneSample} from "../../common/engine/value.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
 import {price} from "../cost/price.js";
-import {createPricingContext} from "../cost/pricing.js";
+import {createPricingContext, getRegionPricing, serverCostCategories} from "../cost/pricing.js";
+import {estimateServerTco} from "../cost/server-choice.js";
+import {getServerModelCostParameter} from "../cost/server-models.js";
 import {listClusters} from "../design/design.js";
 import {type ResolvedDesign, resolveDesign} from "../fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../nodes/existing-nodes.js";
-import {sampleLaterBills} from "./later-bills.js";
+import {sampleLaterBills, selectOnPremisesLines} from "./later-bills.js";
 
 /** The multiples of the fewest count that are priced. A multiple keeps the regions in the same proportions. */
 const COUNT_FACTORS = [2, 3];
@@ -62,21 +64,25 @@ function findCheaperCount(scenario: Scenario, catalog: Catalog): number | undefi
 
   return counts.find((hubCount) => {
     const split = priceServers(resolveDesign(scenario, catalog, {hubCount}), scenario, catalog, hubCount);
-    return (
-      split.monthlyUsd < current.monthlyUsd * (1 - rule("hub-split-saving") / 100) &&
-      split.usdPerServer < current.usdPerServer
-    );
+    return split.tco < current.tco * (1 - rule("hub-split-saving") / 100) && split.usdPerServer < current.usdPerServer;
   });
 }
 
-/** Returns a design's amortized monthly cost and its upfront cost per server. They are NaN if a price is missing. */
+/** Returns a design's estimated TCO and the price of one server. They are NaN if a price is missing. */
 function priceServers({design, demand}: ResolvedDesign, scenario: Scenario, catalog: Catalog, hubCount?: number) {
-  const {cost, provisioned} = evaluateAsNumbers(() => {
-    const forecast = lazy(() => sampleLaterBills(scenario, design, catalog, hubCount));
-    const priced = price(design, demand, createPricingContext(scenario, catalog, {}, forecast));
-    return {cost: priced.cost?.(), provisioned: priced.provisioned?.()};
-  });
-  const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
-  if (!cost || !servers || cost.unpriced.length) return {monthlyUsd: Number.NaN, usdPerServer: Number.NaN};
-  return {monthlyUsd: cost.month.plan, usdPerServer: cost.upfront.plan / servers};
+  const forecast = lazy(() => sampleLaterBills(scenario, design, catalog, hubCount));
+  const pricing = createPricingContext(scenario, catalog, {}, forecast);
+  const {bill, cost: getCost} = price(design, demand, pricing);
+  const cost = getCost && toNumbersFromOneSample(getCost());
+  const [servers] = cost?.hosts ?? [];
+  if (!pricing || !cost || !servers || cost.unpriced.length) return {tco: Number.NaN, usdPerServer: Number.NaN};
+
+  const local = getRegionPricing(servers.region, pricing);
+  const otherMonthly = sum(cost.lines, ({kind, month}) => (serverCostCategories.includes(kind) ? 0 : month.plan));
+  return {
+    tco:
+      estimateServerTco(selectOnPremisesLines(bill(), scenario), servers.server, local) +
+      otherMonthly * forecast().months,
+    usdPerServer: toNumberFromOneSample(getServerModelCostParameter("server-usd", servers.server, local))
+  };
 }

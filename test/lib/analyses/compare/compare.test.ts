@@ -118,9 +118,9 @@ describe("comparison reports", () => {
     expect(formatPlanComparisonSummary(compared, catalog)).toMatch(
       /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$189\/month\./
     );
-    expect(formatPlanComparisonReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$32,000 +\+\$9,992 /m);
+    expect(formatPlanComparisonReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$30,784 +\+\$9,992 /m);
     expect(formatPlanDiffPullRequestComment(compared, catalog)).toContain(
-      "| Upfront (CapEx) for today's fleet | $0 | $9,992 (+$9,992) | $32,000 (+$32,000) |"
+      "| Upfront (CapEx) for today's fleet | $0 | $9,992 (+$9,992) | $30,784 (+$30,784) |"
     );
     const records = buildPlanComparisonRecords(compared, catalog).filter(({figure}) => figure === "usdAtStart");
     expect(records.map((record) => record.plan)).toEqual(upfrontCosts);

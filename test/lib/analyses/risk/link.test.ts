@@ -15,11 +15,12 @@ describe("the simulated P10 to P90 cost range", () => {
     const priced = await pricedCatalog("onprem");
     for (const hosts of ["existing", "new"] as const)
       for (const clusters of [140, 300]) {
-        const {month} = simulatePlanRisk({clusters, hosts, serverSize: "64-cores"}, priced).risk.results;
-        const planned = plan({clusters, hosts, serverSize: "64-cores"}, priced);
+        const {month} = simulatePlanRisk({clusters, hosts, serverSize: "64-cores", pools: ["platform=4:16x64"]}, priced)
+          .risk.results;
+        const planned = plan({clusters, hosts, serverSize: "64-cores", pools: ["platform=4:16x64"]}, priced);
         const usd = planned.cost?.month;
-        // At 140 clusters, every estimate has one server for each of the four workers.
-        if (hosts === "new" && clusters === 140) expect(usd?.low).toBe(usd?.high);
+        // Every estimate has one server for each of the four workers.
+        if (hosts === "new") expect(usd?.low).toBe(usd?.high);
         expect(month?.p10).toBeLessThan(usd?.plan ?? 0);
         expect(month?.p50).toBeGreaterThan(month?.p10 ?? Number.NaN);
         expect(month?.p90).toBeGreaterThan(Math.max(usd?.plan ?? Number.NaN, month?.p50 ?? Number.NaN));

@@ -174,7 +174,17 @@ describe.each([
     const rows = model.formatBomAsCsv(bom).trim().split(/\r?\n/);
     const cells = rows.find((row) => row.includes("Log bucket"))?.split(",");
     expect(cells?.slice(1, 6)).toEqual(["global", "", "Log storage", "Log bucket", "Object storage"]);
-    expect(cells?.slice(-8).map(Number)).toEqual([180, 0, 0, 0, 0, line?.upfront, line?.monthly, line?.amortized]);
+    const end = rows[0]?.split(",").indexOf("Amortized monthly (USD)") ?? 0;
+    expect(cells?.slice(end - 7, end + 1).map(Number)).toEqual([
+      180,
+      0,
+      0,
+      0,
+      0,
+      line?.upfront,
+      line?.monthly,
+      line?.amortized
+    ]);
   });
 
   test("has a card in the architecture diagram", () => {

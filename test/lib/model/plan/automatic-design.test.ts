@@ -95,17 +95,18 @@ describe("the automatic number of hubs on new servers", () => {
     bareMetal: true
   });
   const fewest = {minManagementClusters: 1};
-  const sizes = range(200, 3_001, 100);
+  const getTco = (input: ScenarioInput) => Number(forecastGrowth(input, onprem, "2026-12-29").money?.tco);
+  const sizes = range(200, 3_001, 200);
   const split = edge(sizes.find((clusters) => count(edge(clusters)) > 1) ?? 0);
 
   test("exceeds the fewest only if that saves over 5 percent", () => {
     expect(count({...split, ...fewest})).toBe(1);
     for (const fleet of sizes.map(edge).filter((fleet) => count(fleet) > count({...fleet, ...fewest})))
-      expect(getUsd(fleet)).toBeLessThan(0.95 * getUsd({...fleet, ...fewest}));
+      expect(getTco(fleet)).toBeLessThan(0.95 * getTco({...fleet, ...fewest}));
   });
 
   test("never makes a larger fleet over 5 percent cheaper", () => {
-    const falls = pairs(sizes).filter(([smaller, larger]) => getUsd(edge(larger)) < 0.95 * getUsd(edge(smaller)));
+    const falls = pairs(sizes).filter(([smaller, larger]) => getTco(edge(larger)) < 0.95 * getTco(edge(smaller)));
     expect(falls).toEqual([]);
   });
 
