@@ -33,6 +33,7 @@ export const sitePages: readonly SitePage[] = [
     question: "Do you need one management cluster or several?"
   },
   {path: "pages/cost", menu: "Cost", title: "Cost", question: "What does it cost, and what drives the cost?"},
+  {path: "pages/orders", menu: "Orders", title: "Orders", question: "What do you order, and when?"},
   {
     path: "pages/limits",
     menu: "Limits",
