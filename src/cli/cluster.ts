@@ -112,7 +112,9 @@ export function deriveScenarioFromClusterSnapshots(
       `--cluster: ${formatMessage(tables, "faster/unplanned", {what: describeGrowthOutpacingFleet(trend, tables)})}`
     );
 
-  if (specifiesGrowth(input) || Object.keys(flagInput).some(isFieldSpecificToGrowthMode)) return input;
+  // One-time events come on top of the observed growth.
+  if (specifiesGrowth({...input, growthEvents: []}) || Object.keys(flagInput).some(isFieldSpecificToGrowthMode))
+    return input;
   const observedGrowth = toLinearGrowthSettings(pace);
   if (observedGrowth && command.name !== "verify")
     files.log(

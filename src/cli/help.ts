@@ -224,7 +224,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
           "LIST|FILE",
           `Up to ${field.maxItems} sizes. FILE is a table of sizes, or the output of "openstack flavor list" or "kubectl get virtualmachineclass".`
         );
-      return entry("LIST", `Up to ${field.maxItems} names.`);
+      return entry("LIST", `Up to ${field.maxItems} ${flag === "growthEvents" ? "events" : "names"}.`);
     case "classes":
       return entry(
         "LIST|FILE",

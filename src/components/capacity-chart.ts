@@ -5,9 +5,9 @@ import {max, min} from "d3-array";
 import {type ActionPlanStep, formatActionDeadline} from "../lib/analyses/growth/actions.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {type Currency, convertDollarAmountsInText} from "../lib/common/text/currency.js";
-import {formatForecastDate, formatShortMonth} from "../lib/model/base/forecast-dates.js";
 import {formatCount, formatNumber, splitSentences} from "../lib/common/text/format.js";
 import {toSentenceCase} from "../lib/common/text/sentence-case.js";
+import {formatForecastDate, formatShortMonth} from "../lib/model/base/forecast-dates.js";
 import {renderChart} from "./chart.js";
 import {el} from "./dom.js";
 import {getSiteRootUrl} from "./explain.js";
@@ -34,10 +34,11 @@ const parseUtcDate = (date: string) => new Date(`${date}T00:00:00Z`);
 
 /**
  * Charts the forecast cluster count against capacity. The baseline's forecast appears as a dashed line if it differs.
+ * An approved forecast always appears, from its own start.
  */
 export function renderCapacityChart(
   forecast: CapacityChartForecastData,
-  baseline?: Pick<OverviewPageGrowthForecast, "months">
+  baseline?: Pick<OverviewPageGrowthForecast, "months"> & {readonly isApproved?: boolean}
 ): HTMLElement {
   const {enough, months, shortages} = forecast;
   const first = months[0];
@@ -45,7 +46,9 @@ export function renderCapacityChart(
   if (!first || !last) return el("div", {hidden: ""});
 
   const isSame = baseline?.months.every(({clusters}, index) => clusters === months[index]?.clusters) ?? true;
-  const before = isSame ? [] : (baseline?.months ?? []).filter(({date}) => date >= first.date && date <= last.date);
+  const before = (baseline?.months ?? []).filter(
+    ({date}) => date <= last.date && (baseline?.isApproved || (!isSame && date >= first.date))
+  );
   const description = [
     `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${formatForecastDate(last.date)}.`,
     ...(shortages.length || enough === null ? [] : [`Capacity is ${formatCount(enough, "clusters")}.`]),
@@ -68,7 +71,7 @@ export function renderCapacityChart(
       "legend",
       legendEntry("Capacity", "line capacity"),
       legendEntry("Forecast", "line"),
-      before.length > 0 && legendEntry("Baseline forecast", "line dashed"),
+      before.length > 0 && legendEntry(baseline?.isApproved ? "Approved forecast" : "Baseline forecast", "line dashed"),
       hasLeadTime && legendEntry("Lead time", "lead-time")
     )
   );
@@ -100,9 +103,10 @@ function buildPlotOptions(
     return [before, capacity].map((level) => ({date, clusters, capacity: Math.min(top, level ?? top)}));
   });
 
-  const x = ({date}: {readonly date: string}) => parseUtcDate(date < first.date ? first.date : date);
+  const origin = baseline[0] && baseline[0].date < first.date ? baseline[0] : first;
+  const x = ({date}: {readonly date: string}) => parseUtcDate(date < origin.date ? origin.date : date);
   const span = width - margins.marginLeft - margins.marginRight;
-  const toPixel = (item: {readonly date: string}) => (span * (+x(item) - +x(first))) / (+x(last) - +x(first) || 1);
+  const toPixel = (item: {readonly date: string}) => (span * (+x(item) - +x(origin))) / (+x(last) - +x(origin) || 1);
   const levels = months.filter(({capacity}, index) => capacity !== months[index - 1]?.capacity);
   const labeledLevels = clusterByDistance(levels, toPixel, LABEL_WIDTH_PX).flatMap(([level]) => level ?? []);
 
@@ -122,7 +126,7 @@ function buildPlotOptions(
     ...margins,
     x: {
       type: "utc",
-      domain: [x(first), x(last)],
+      domain: [x(origin), x(last)],
       label: null,
       ticks: width / 160,
       tickSize: 0,
@@ -149,7 +153,7 @@ function buildPlotOptions(
       Plot.ruleX(shortages, {x, y1: bottom, y2: "clusters", stroke: "var(--warm)", strokeOpacity: 0.45}),
       Plot.lineY(baseline, {x, y: "clusters", stroke: "var(--edge)", strokeDasharray: "4 3"}),
       Plot.lineY(points, {x, y: ({capacity}) => (capacity < top ? capacity : undefined)}),
-      Plot.lineY(points, {x, y: "clusters", stroke: "var(--accent)", strokeWidth: 2.5}),
+      Plot.lineY([origin, ...points], {x, y: "clusters", stroke: "var(--accent)", strokeWidth: 2.5}),
       Plot.dot(shortages, {x, y: "clusters", r: 3.5, stroke: "var(--warm)", fill: "var(--bg)"}),
       Plot.text(labeledLevels, {
         ...label,
@@ -197,8 +201,8 @@ function clusterByDistance<Item>(items: readonly Item[], toPixel: (item: Item) =
 /** Maps each kind of action plan item, such as a purchase or a quota increase, to the page that has its details. */
 const actionPages: Readonly<Record<ActionPlanStep["kind"], string>> = {
   version: "configuration.html",
-  order: "limits.html#purchases",
-  reserve: "limits.html#purchases",
+  order: "orders.html#purchases",
+  reserve: "orders.html#purchases",
   flags: "configuration.html",
   quota: "limits.html",
   limit: "limits.html",

@@ -4,7 +4,7 @@ import {findPageByUrl} from "./site-pages.js";
 
 /** Maps each removed page under pages/ to the section that replaced it, written as "page#id". */
 export const movedPages: Readonly<Record<string, string>> = {
-  growth: "limits#forecast",
+  growth: "orders#forecast",
   uncertainty: "cost#uncertainty",
   compare: "memo#figures",
   tour: "memo#order",
@@ -33,7 +33,7 @@ const movedSections: Readonly<Record<string, string>> = {
   "cost#uncertainty": "cost#chances cost#detail cost#limits cost#parameters cost#results cost#turning",
   "layouts#failures": "limits#failures",
   "layouts#layouts": "layouts#diagram layouts#scatter layouts#step",
-  "limits#forecast": "growth#fleet growth#growth",
+  "limits#limits": "growth#limits",
   "limits#quotas": "configuration#providers",
   "measurements#beside": "bill#beside cost#bases",
   "measurements#figures":
@@ -44,6 +44,9 @@ const movedSections: Readonly<Record<string, string>> = {
   "measurements#tables":
     "measurements#rules measurements#table-editions measurements#table-prism-central measurements#tiers measurements#about-",
   "memo#figures": "memo#inputs memo#notices memo#parts memo#totals",
+  "orders#forecast": "growth#fleet growth#growth limits#forecast",
+  "orders#have": "limits#inverse",
+  "orders#purchases": "limits#purchases",
   "targets#disks": "targets#hardware targets#published",
   "targets#etcd": "targets#control-plane",
   "verification#queries": "configuration#queries configuration#query- verification#query-",

@@ -6,6 +6,7 @@ import {formatCount, formatList} from "../lib/common/text/format.js";
 import {formatTruncatedList} from "../lib/common/text/message-template.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {getOwnedHardware} from "../lib/inputs/scenario/approval.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioFile} from "../lib/inputs/scenario/file.js";
 import type {ScenarioChanges} from "../lib/inputs/scenario/forms/form.js";
@@ -95,7 +96,13 @@ export function createHealthCheckFileInput(tables: HealthCheckDefinitions, catal
       return;
     }
     const resets = snapshotInput.value.snapshot && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};
-    changeScenario({...resets, ...detected, ...(detected.mode && {to: undefined, growthPercent: undefined})}, message);
+    // The measured nodes replace the recorded ones, which would otherwise take precedence.
+    const recorded = detected.ownNodes && getOwnedHardware(linked);
+    const owned = recorded && {owned: {...recorded, clusters: [], globalTier: []}};
+    changeScenario(
+      {...resets, ...owned, ...detected, ...(detected.mode && {to: undefined, growthPercent: undefined})},
+      message
+    );
   }
 
   function showStatus(): void {

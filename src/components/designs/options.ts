@@ -3,10 +3,13 @@
 import type {BlastRadiusAndRecoveryTime} from "../../lib/analyses/failure/largest.js";
 import type {DesignOption, DesignOptions} from "../../lib/analyses/offers/options.js";
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatLongDate} from "../../lib/common/text/dates.js";
 import {formatDuration, formatPercent} from "../../lib/common/text/format.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
+import {createApproveButton} from "../orders/approve-button.js";
 import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable} from "../table.js";
@@ -45,7 +48,14 @@ export function renderDesignOptions(result: BackgroundCalculationResult<DesignOp
     return regions.length > 1 && design.regionBlastRadius === 1 ? el("span", "warning", text) : text;
   };
   const renderSelection = ({isCurrent, label, changes, roles}: DesignOption) => {
-    if (isCurrent) return el("span", "tag", "This plan");
+    const thisPlan = el("span", "tag", "This plan");
+    if (isCurrent && !roles.includes("recommended")) return thisPlan;
+    if (isCurrent) {
+      const {approved} = plan.scenario;
+      const href = `${getSiteRootUrl()}pages/orders.html#approved`;
+      const status = approved && el("a", {href}, `Approved on ${formatLongDate(approved.date)}`);
+      return [thisPlan, " ", status ?? createApproveButton(input, "primary")];
+    }
     const use = createApplyButton("Use", label, changes, input, roles.includes("recommended") ? "primary" : "");
     return Object.assign(use, {ariaLabel: `Use option: ${label}`});
   };

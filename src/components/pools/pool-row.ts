@@ -4,14 +4,17 @@ import {greatest, least, max, sort, sum} from "d3-array";
 import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import {formatPoolCapacity, getPoolKey} from "../../lib/analyses/hardware/pool-rows.js";
 import type {NodeSizeOption} from "../../lib/analyses/hardware/size-options.js";
+import {describeNodeShape} from "../../lib/analyses/hardware/size-options.js";
 import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber, formatPercent, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
+import {parseNodeShape} from "../../lib/inputs/scenario/vm-sizes.js";
 import {formatBomLineFilterQuery} from "../../lib/model/base/bill.js";
 import type {CpuOrMemoryKey} from "../../lib/model/base/resources.js";
 import type {UpdatablePageSection} from "../dom.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
+import {createWhatYouHaveLink} from "../orders/link.js";
 import {patchChildren} from "../patch.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
@@ -36,6 +39,7 @@ export const POOL_PLAN_NAME = "pools";
 export function createPoolRow(): UpdatablePageSection<PoolRowState> {
   const controls = createPoolControls();
   const name = el("th", {scope: "row"});
+  const existing = el("span", "");
   const cpu = el("td", {"data-label": "CPU"});
   const memory = el("td", {"data-label": "Memory"});
   const fullAt = el("td", {class: "numeric", "data-label": "Workload clusters"});
@@ -45,7 +49,7 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
   const element = el(
     "tbody",
     "",
-    el("tr", "", name, el("td", "", controls.element), cpu, memory, fullAt, cost),
+    el("tr", "", name, el("td", "", controls.element, existing), cpu, memory, fullAt, cost),
     notesRow
   );
   let isExpanded = false;
@@ -74,8 +78,12 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
       canReset && createButton("Reset", () => apply({count: undefined, size: undefined, disk: undefined}), "text-link");
     patchChildren(name, [toggle, ...(reset ? [Object.assign(reset, {ariaLabel: `Reset ${label}`})] : [])]);
 
-    controls.show({row, options, currency, label, isExisting, apply});
-    controls.element.inert = view.isExisting && !isExisting;
+    controls.show({row, options, currency, label, apply});
+    controls.element.hidden = view.isExisting;
+    const edit = isExisting && Object.assign(createWhatYouHaveLink("Edit"), {ariaLabel: `Edit ${label}`});
+    const shape = parseNodeShape(row.hardware.size);
+    const hardware = `${row.hardware.count} × ${shape ? describeNodeShape(shape) : row.hardware.size} `;
+    patchChildren(existing, view.isExisting ? [el("span", "", hardware, edit)] : []);
     patchChildren(cpu, renderUtilization(row, "vcpu"));
     patchChildren(memory, renderUtilization(row, "memoryGiB"));
     patchChildren(fullAt, [

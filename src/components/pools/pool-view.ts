@@ -1,13 +1,14 @@
 // Decides which pools a page shows, and applies the user's edits of them to the scenario.
 
 import {editPools, fixUndersizedPools} from "../../lib/analyses/hardware/edits.js";
-import {planOnExistingNodes, toExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
+import {planOnExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
 import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
 import type {Plan} from "../../lib/model/plan/values.js";
 import {createButton} from "../dom.js";
+import {createWhatYouHaveLink} from "../orders/link.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
@@ -23,12 +24,9 @@ export function getPoolView(live: PlanRenderContext): PoolView {
   return {live, plan: existing ?? live.plan, isExisting: existing !== undefined};
 }
 
-/** Converts changes of the pools on screen to changes of the scenario. */
-export function toScenarioChanges({live, isExisting}: PoolView, changes: ScenarioInput): ScenarioChanges {
-  const {pools = []} = changes;
-  return isExisting
-    ? {ownNodes: toExistingNodes(pools, live.plan, live.catalog)}
-    : {...changes, pools: pools.length ? pools : undefined};
+/** Converts changes of the pools to changes of the scenario. */
+function toScenarioChanges(changes: ScenarioInput): ScenarioChanges {
+  return {...changes, pools: changes.pools?.length ? changes.pools : undefined};
 }
 
 /** Gives several pools the same settings. Returns an error message, or "" on success. */
@@ -42,15 +40,15 @@ export function applyPoolSettings(view: PoolView, rows: readonly PoolRow[], sett
     view.live.catalog,
     rows.map((row) => [row, settings])
   );
-  changeScenario(toScenarioChanges(view, {pools}));
+  changeScenario(toScenarioChanges({pools}));
   return "";
 }
 
 /** Creates the button that enlarges undersized pools, or returns `undefined` if only a larger VM size would help. */
 export function createFixButton(view: PoolView, rows?: readonly PoolRow[]): HTMLElement | undefined {
+  if (view.isExisting) return createWhatYouHaveLink("See what to order");
   const changes = fixUndersizedPools(view.plan, view.live.catalog, rows);
   return (
-    changes &&
-    createButton("Enlarge to fit", () => changeScenario(toScenarioChanges(view, changes), "Enlarged to fit."))
+    changes && createButton("Enlarge to fit", () => changeScenario(toScenarioChanges(changes), "Enlarged to fit."))
   );
 }

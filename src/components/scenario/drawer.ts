@@ -3,6 +3,7 @@
 import {getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
 import {type FieldKey, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {createButton, el} from "../dom.js";
+import {getWhatYouHaveUrl, ownedHardwareKeys} from "../orders/link.js";
 import type {SettingsPanel} from "../settings/panel.js";
 import type {ScenarioStore} from "../state/store.js";
 
@@ -64,6 +65,7 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
   function edit(key: FieldKey): void {
     if (key === "clusters" || key === "machines")
       document.getElementById(getFieldElementId(scenarioFields[key]))?.focus();
+    else if (ownedHardwareKeys.includes(key)) location.assign(getWhatYouHaveUrl());
     else open(key);
   }
 

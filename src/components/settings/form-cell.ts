@@ -6,7 +6,7 @@ import {
   joinCheckedValues,
   splitCheckedValues
 } from "../../lib/inputs/scenario/forms/form.js";
-import {el} from "../dom.js";
+import {el, setText} from "../dom.js";
 import {setSelectOptions} from "../inputs.js";
 
 /** One input of a settings form, with its caption and the methods that read and update it. */
@@ -26,20 +26,25 @@ type Control = Pick<SettingsFormInput, "control" | "read"> & {
 
 /** Creates the input for one column of a settings form: a text box, dropdown or checkbox group. */
 export function createSettingsFormInput({control: kind}: FormColumn): SettingsFormInput {
-  const {control, read, write, extra} =
-    kind === "select" ? createSelect() : kind === "checkboxes" ? createCheckboxes() : createTextBox();
+  const create = {select: createSelect, checkboxes: createCheckboxes, output: createOutput, text: createTextBox};
+  const {control, read, write, extra} = create[kind ?? "text"]();
   const caption = el("span", "caption");
-  const element = el(kind === "checkboxes" ? "div" : "label", "cell", caption, control, extra);
+  const element = el(kind === "checkboxes" || kind === "output" ? "div" : "label", "cell", caption, control, extra);
 
   function update(column: FormColumn, text: string, accessibleName: string): void {
     const {label, width = 1} = column;
     caption.textContent = label;
-    control.ariaLabel = accessibleName;
+    if (kind !== "output") control.ariaLabel = accessibleName;
     element.classList.toggle("full", width === "full");
     element.style.setProperty("--width", String(width === "full" ? 1 : width));
     write(column, text);
   }
   return {element, control, read, update};
+}
+
+function createOutput(): Control {
+  const control = el("span", "output");
+  return {control, read: () => "", write: ({placeholder = ""}) => setText(control, placeholder)};
 }
 
 let datalistCount = 0;

@@ -27,7 +27,7 @@ export function createMultiValueSettingEditor(
   const body = el("div", "form-rows");
   const hint = el("small", form.hint ? "hint" : "help", help);
   const message = createErrorMessageElement();
-  const add = list && createButton(`Add ${list.noun}`, addRow, "add");
+  const add = list && createButton(list.addText ?? `Add ${list.noun}`, addRow, "add");
 
   let context: ScenarioFormContext;
   let rows: readonly FormRowValues[] = [];
@@ -136,7 +136,7 @@ export function createMultiValueSettingEditor(
   function addRow(): void {
     const firstNew = rows.length;
     replaceRows(list?.add(rows, context) ?? rows);
-    cells[firstNew]?.[0]?.control.focus();
+    cells[firstNew]?.find(({control}) => !control.matches(".output"))?.control.focus();
   }
 
   function removeRow(row: number): void {

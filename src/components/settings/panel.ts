@@ -33,6 +33,7 @@ import {
   type ScenarioFieldControl
 } from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
+import {createWhatYouHaveLink, ownedHardwareKeys} from "../orders/link.js";
 import {loadCatalogWithPrices} from "../state/prices.js";
 import type {ScenarioStore} from "../state/store.js";
 import {multiSettingDropdownsByField, needsSeparateNkpEditionInput} from "./combined-selects.js";
@@ -41,10 +42,10 @@ import {createMultiValueSettingEditor} from "./form-editor.js";
 /** The common settings shown at the top of the Settings drawer, in blocks of related fields. */
 const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["provider", "platform", "edition", "hostedControlPlanes", "basis", "headroomPercent"],
-  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "by"],
+  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "by", "growthEvents"],
   ["centraliseMetrics", "objectRetentionDays", "rawRetentionDays", "fiveMinuteRetentionDays", "tieredRetention"],
   ["regions", "hybridManagement"],
-  ["hosts", "bareMetal", "server", "free"],
+  ["hosts", "bareMetal", "server"],
   ["currency"]
 ];
 
@@ -55,7 +56,7 @@ const editedWith: Partial<Record<FieldKey, FieldKey>> = {
   regionClusters: "regions",
   regionProviders: "regions"
 };
-const editedElsewhere: readonly FieldKey[] = ["clusters", "machines", "approved", "owned"];
+const editedElsewhere: readonly FieldKey[] = ["clusters", "machines", ...ownedHardwareKeys];
 
 const forms: Partial<Record<FieldKey, SettingFormDefinition>> = {
   ...nameNumberPairFormsBySetting,
@@ -76,7 +77,6 @@ const formHelp: Partial<Record<FieldKey, string>> = {
 
 const importButtons = {
   classes: "Import cluster list",
-  ownHosts: "Import host list",
   vmSizes: "Import VM sizes",
   milestones: "Import spreadsheet"
 };
@@ -190,6 +190,7 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
     "div",
     "settings",
     el("div", "common", blocks),
+    el("p", "", "Enter existing nodes, servers and hosts under ", createWhatYouHaveLink(), "."),
     fieldGroupNames.map(createCollapsedGroup),
     el("details", "", changedTitle, changed),
     el(
@@ -219,6 +220,6 @@ function createInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioField
   const editor = form
     ? createMultiValueSettingEditor(form, formHelp[key] ?? scenarioFields[key].help, apply)
     : createScenarioFieldControl(key, apply);
-  const canImport = key === "classes" || key === "ownHosts" || key === "vmSizes" || key === "milestones";
+  const canImport = key === "classes" || key === "vmSizes" || key === "milestones";
   return canImport ? addFileImportButton(key, importButtons[key], editor, apply) : editor;
 }

@@ -46,6 +46,10 @@ export const requestBaselineGrowthForecast = (input: ScenarioInput): Promise<Pla
 export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   sendWebWorkerQuery(forecaster, "export", input, {type: "forecast", today: getTodayIsoDate()});
 
+/** Requests the changes that record a plan as approved today. */
+export const requestApproval = (input: ScenarioInput): Promise<ScenarioInput> =>
+  sendWebWorkerQuery(forecaster, "approval", input, {type: "approval", today: getTodayIsoDate()});
+
 /** Requests resource utilization and failure tolerance from a Web Worker. */
 export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});

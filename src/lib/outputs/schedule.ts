@@ -1,13 +1,13 @@
 // Exports the order schedule as CSV, as a workbook sheet and as a terminal table.
 
-import type {OrderItem} from "../analyses/growth/orders/item.js";
+import type {OrderItem, Product} from "../analyses/growth/orders/item.js";
 import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatDelta, formatNumber, formatPriceWithoutSymbol} from "../common/text/format.js";
 import {formatTerminalTable} from "../common/text/terminal.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** Returns a row's region, followed by the cloud region if that has a different name. */
-export function formatScheduleRegion({region, cloudRegion = region}: OrderItem): string {
+export function formatScheduleRegion({region, cloudRegion = region}: Product): string {
   return cloudRegion === region ? region : `${region} (${cloudRegion})`;
 }
 

@@ -1,6 +1,5 @@
 // Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed.
 
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {
   formatCount,
   formatNumber,
@@ -16,11 +15,13 @@ import {
   type Scenario,
   scenarioFields
 } from "../../inputs/scenario/fields.js";
+import {describeGrowthEvent} from "../../inputs/scenario/growth-events.js";
 import {isFieldSpecificToGrowthMode} from "../../inputs/scenario/growth-fields.js";
 import {formatFieldForDisplay, getOptionLabel} from "../../inputs/scenario/link.js";
 import {describeOverrides} from "../../inputs/scenario/overrides/describe.js";
 import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
 import {canPriceVmManagers, hasVmManager} from "../../inputs/scenario/vm-managers.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
 import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../../model/fleet/projection.js";
 
@@ -137,7 +138,11 @@ function growthAssumptions(growth: GrowthForecastInputs): FormattedScenarioSetti
   const {scenario, settings, start, isAssumed} = growth;
   const end = projectFleetAtMonth(settings.horizon, growth);
   return [
-    {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
+    {
+      label: "Growth",
+      value: [describeGrowthModel(growth), ...growth.events.map(describeGrowthEvent)].join("; "),
+      isDefault: isAssumed
+    },
     {label: scenarioFields.start.label, value: formatForecastDate(start), isDefault: scenario.start === "auto"},
     {
       label: scenarioFields.horizon.label,

@@ -1,6 +1,7 @@
 // Records a forecast as the approved plan.
 
 import type {Approval, OwnedHosts, Prepayment} from "../../inputs/scenario/approval.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
@@ -16,6 +17,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
   const {months, growth, money} = forecast;
   const {fleet, design} = months[0] as GrowthForecastMonth;
   const order = getOrder(forecast, 0).filter(({kind}) => kind !== "management-cluster");
+  const ownedBefore = getOwnedHardware(growth.scenario);
 
   const approved: Approval = {
     date: growth.today,
@@ -35,7 +37,8 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
       ...recordPools(design),
       hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
       prepaid: recordPrepayments(forecast)
-    }
+    },
+    ...(ownedBefore && {ownedBefore})
   };
   return {approved, owned: null};
 }

@@ -10,6 +10,7 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import {type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {listGrowthEvents} from "../../inputs/scenario/growth-events.js";
 import type {GrowthFieldKey} from "../../inputs/scenario/growth-fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
@@ -337,7 +338,13 @@ export function explainForecastValue(
 
 /** A caveat about the forecast. `field` is the scenario input that the user can change to resolve it. */
 interface GrowthNotice {
-  readonly code: "bounded" | "classes-dropped" | "milestones-missing" | "milestones-ended" | "start-past";
+  readonly code:
+    | "bounded"
+    | "classes-dropped"
+    | "milestones-missing"
+    | "milestones-ended"
+    | "start-past"
+    | "events-past";
   readonly message: string;
   readonly field: GrowthFieldKey;
 }
@@ -354,6 +361,10 @@ function growthNotices(
   const last = settings.milestones.at(-1)?.date;
   const end = months.at(-1)?.fleet.date ?? "";
 
+  const pastEvent = listGrowthEvents(scenario.growthEvents).find(
+    (event) => !growth.events.some(({date}) => date === event.date)
+  );
+
   const byMilestones = settings.mode === "milestones";
   const candidates = [
     ["bounded", "mode", formatMonth(months.find(isClamped))],
@@ -364,7 +375,8 @@ function growthNotices(
     ],
     ["milestones-missing", "milestones", byMilestones && !last ? formatForecastDate(start) : undefined],
     ["milestones-ended", "milestones", byMilestones && last && last < end ? formatForecastDate(last) : undefined],
-    ["start-past", "start", start < today ? formatForecastDate(start) : undefined]
+    ["start-past", "start", start < today ? formatForecastDate(start) : undefined],
+    ["events-past", "growthEvents", pastEvent && formatForecastDate(pastEvent.date)]
   ] as const;
 
   const params = {

@@ -2,7 +2,6 @@
 
 import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -11,6 +10,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
 import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
@@ -76,7 +76,12 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   const {mode, clustersPercent, per} = growth.settings;
   const to = projectFleetAtMonth(growth.settings.horizon, growth).clusters;
   const growthParams = {
-    percent: mode === "compound" && !plan.scenario.profileGrowth.length && clustersPercent > 0 && clustersPercent,
+    percent:
+      mode === "compound" &&
+      !plan.scenario.profileGrowth.length &&
+      !growth.events.length &&
+      clustersPercent > 0 &&
+      clustersPercent,
     per,
     to: to !== params.clusters && to
   };

@@ -1,26 +1,18 @@
 // Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
 
-import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
+import type {Plan} from "../../model/plan/plan.js";
 import {forecastRemainingCapacity, type ResourceHeadroomRow} from "./capacity-table.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {describeFleetGrowth} from "./headline.js";
 import type {LimitUtilizationTimeline} from "./limit-timelines.js";
-import type {OrderItem} from "./orders/item.js";
-import {buildOrderSchedule} from "./orders/schedule.js";
 
-/** One forecast month as the site's Limits page shows it: fleet size, hardware, payment and limit utilization. */
+/** One forecast month as the site's Limits page shows it: fleet size and limit utilization. */
 export interface MonthlyLimitUtilization {
   /** The number of months since the start. */
   readonly month: number;
   readonly date: string;
   readonly clusters: number;
-  readonly machines: number;
   readonly managementClusters: number;
-  readonly vcpu: number;
-  readonly memoryGiB: number;
-  /** The recurring payment in USD; `undefined` without prices. */
-  readonly monthly: number | undefined;
   /** Maps each limit's ID to its utilization, where 1 means 100%. */
   readonly utilization: Readonly<Record<string, number>>;
 }
@@ -35,36 +27,28 @@ export interface LimitCrossingDates extends Pick<LimitUtilizationTimeline, "id" 
 
 /** The forecast data that the Limits page shows. */
 export interface LimitUtilizationForecast {
-  /** How the fleet grows, in one sentence. */
-  readonly growth: string;
   readonly months: readonly MonthlyLimitUtilization[];
   /** When each limit is approached and exceeded, assuming that management clusters are added as planned. */
   readonly limits: readonly LimitCrossingDates[];
   /** The capacity of each resource, assuming that nothing is added after the first purchase. */
   readonly resources: readonly ResourceHeadroomRow[];
-  readonly schedule: readonly OrderItem[];
   /** The ISO date of the last month, and the inputs that reproduce its plan. */
   readonly end: Pick<Plan, "scenario" | "constraints"> & {readonly date: string};
 }
 
 /**
- * Extracts what the Limits page shows: monthly utilization, when each limit is reached, and what to order or reserve.
+ * Extracts what the Limits page shows: monthly utilization, and when each limit is reached.
  */
 export function buildLimitUtilizationForecast(forecast: GrowthForecast): LimitUtilizationForecast {
-  const months = forecast.months.map(({fleet, plan, paid}): MonthlyLimitUtilization => {
-    const {vcpu, memoryGiB} = getPlanHardwareTotals(plan);
-    return {
+  const months = forecast.months.map(
+    ({fleet, plan}): MonthlyLimitUtilization => ({
       month: fleet.month,
       date: fleet.date,
       clusters: fleet.clusters,
-      machines: fleet.machines,
       managementClusters: plan.management.clusters,
-      vcpu: vcpu.plan,
-      memoryGiB: memoryGiB.plan,
-      monthly: paid?.byMonth,
       utilization: Object.fromEntries(plan.limits.map(({id, utilisation}) => [id, utilisation]))
-    };
-  });
+    })
+  );
   const limits = forecast.limits.map(
     ({id, label, last, remedy, tight, over}): LimitCrossingDates => ({
       id,
@@ -78,11 +62,9 @@ export function buildLimitUtilizationForecast(forecast: GrowthForecast): LimitUt
 
   const {fleet, plan} = forecast.months.at(-1) as GrowthForecastMonth;
   return {
-    growth: describeFleetGrowth(forecast.growth, forecast.catalog),
     months,
     limits,
     resources: forecastRemainingCapacity(forecast).rows,
-    schedule: buildOrderSchedule(forecast),
     end: {date: fleet.date, scenario: plan.scenario, constraints: plan.constraints}
   };
 }

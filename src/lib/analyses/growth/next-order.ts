@@ -1,17 +1,18 @@
 // Says in a sentence what to order next, and what has changed since the plan was approved.
 
-import {min, sum} from "d3-array";
+import {sum} from "d3-array";
 import {formatUsdInCurrency, getDisplayCurrency} from "../../common/text/currency.js";
 import {formatLongDate} from "../../common/text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../common/text/format.js";
 import type {Approval} from "../../inputs/scenario/approval.js";
-import {countMonthsUntil, formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
+import {countMonthsUntil, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";
 import type {OrderItem, OrderItemKind} from "./orders/item.js";
-import {buildOrderSchedule, listPurchaseMonths} from "./orders/schedule.js";
+import {listOrders} from "./orders/quarters.js";
+import {listPurchaseMonths} from "./orders/schedule.js";
 
 /** The plural noun for each kind of item that can lead an order. The first kind that an order adds describes it. */
 const nouns: readonly (readonly [OrderItemKind, string])[] = [
@@ -37,17 +38,15 @@ interface OrderSummary {
 
 /** Returns the next order, such as "Order 1 server now, and 3 more by July 2027" or "Add nothing until July 2027". */
 export function describeNextOrder(forecast: GrowthForecast): string {
-  const {growth, months} = forecast;
-  const schedule = buildOrderSchedule(forecast);
-  const orders = [...new Set([0, ...listPurchaseMonths(forecast)])].flatMap((month) => {
-    const items = schedule.filter((item) => item.month === month);
-    const summary = summarizeOrder(items);
-    const deadline = min(items, ({quantity, orderBy}) => (quantity > 0 ? orderBy : undefined));
-    return summary && deadline ? {month, items, summary, deadline} : [];
+  const {months} = forecast;
+  const purchaseMonths = [0, ...listPurchaseMonths(forecast)];
+  const orders = listOrders(forecast).flatMap((order) => {
+    const summary = purchaseMonths.includes(order.month) && summarizeOrder(order.items);
+    return summary ? {...order, summary} : [];
   });
 
-  const due = orders.filter(({month, deadline}) => !month || isDueWithinOneMonth(deadline, growth.today));
-  const next = orders.find((order) => !due.includes(order));
+  const due = orders.filter(({isDue}) => isDue);
+  const next = orders.find(({isDue}) => !isDue);
   const now = summarizeOrder(due.flatMap(({items}) => items));
   if (!now) {
     const end = (months.at(-1) as GrowthForecastMonth).fleet.date;

@@ -3,20 +3,13 @@
 import {memoize} from "../../common/engine/memoize.js";
 import {formatCount, formatList} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
-import type {Scenario} from "../../inputs/scenario/fields.js";
-import {listPoolChoices, mergePoolSettings} from "../../inputs/scenario/pool-choices.js";
+import {listPoolChoices} from "../../inputs/scenario/pool-choices.js";
 import {formatNodeShape} from "../../inputs/scenario/vm-sizes.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
-import {findNodeSize} from "../../model/nodes/node-catalog.js";
 import {findRequiredNodePoolResizes, getInstalledCapacity} from "../../model/plan/existing-design.js";
 import {plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import {nameBottleneck} from "../../notices/resources.js";
-
-const fieldsByPool = {
-  "control-plane": {count: "controlPlanes", vcpu: "controlPlaneVcpu", memoryGiB: "controlPlaneGiB"},
-  platform: {count: "workers", vcpu: "workerVcpu", memoryGiB: "workerGiB"}
-} as const;
 
 /**
  * Returns the plan of a fleet on the user's existing nodes. Returns `undefined` if the scenario has none, or if the user
@@ -34,22 +27,6 @@ export const planOnExistingNodes = memoize(({scenario}: Plan, catalog: Catalog):
   const layout = scenario.layout === "sharded" ? "sharded" : "single";
   return plan({...scenario, pools, lockHardware: true, basis: "demand", layout, managementClusters: "auto"}, catalog);
 });
-
-/** Converts the pools of `planOnExistingNodes()`, after an edit, back to the `ownNodes` setting. */
-export function toExistingNodes(pools: readonly string[], {scenario}: Plan, catalog: Catalog): Scenario["ownNodes"] {
-  const entries = Object.entries(fieldsByPool).flatMap(([pool, fields]) => {
-    const {count, size} = mergePoolSettings(listPoolChoices(pools).filter((choice) => choice.pool === pool));
-    const shape = size && findNodeSize(size, {scenario, catalog});
-    return count && shape
-      ? [
-          [fields.count, count],
-          [fields.vcpu, shape.vcpu],
-          [fields.memoryGiB, shape.memoryGiB]
-        ]
-      : [];
-  });
-  return {...scenario.ownNodes, ...Object.fromEntries(entries)};
-}
 
 /** Returns a headline such as "Full at 374 clusters; add 1 worker first", or `undefined` without existing nodes. */
 export const describeExistingNodesOutlook = memoize((planned: Plan, catalog: Catalog): string | undefined => {

@@ -20,6 +20,7 @@ import type {FleetSizeWithClusterProfiles, ScaleMapPlanSummary} from "../sweep/f
 import type {CostOfAddingClusters} from "../whatif/marginal-cost.js";
 import type {HostingCost} from "./hosting-cost.js";
 import type {ClusterLayoutComparison} from "./layout-forecast.js";
+import type {OrdersForecast} from "./orders.js";
 import type {OverviewPageGrowthForecast} from "./overview.js";
 import type {OverviewPageDetails} from "./overview-details.js";
 import type {PoolOutlook} from "./pool-outlook.js";
@@ -41,7 +42,7 @@ export type PlannerQuery =
   | {readonly type: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
   | {readonly type: "marginal"}
   | {readonly type: "pools"; readonly today: string}
-  | ({readonly type: "cost" | "limits" | "ineffectiveOverrides"} & DatedQuery)
+  | ({readonly type: "cost" | "limits" | "orders" | "approval" | "ineffectiveOverrides"} & DatedQuery)
   | {readonly type: "outcome"; readonly outcome: SimulationOutcomeId}
   | ({readonly type: "growth"} & DatedQuery)
   | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
@@ -95,6 +96,8 @@ export interface PlannerQueryResults {
   readonly marginal: CostOfAddingClusters | undefined;
   readonly ineffectiveOverrides: readonly string[];
   readonly limits: LimitUtilizationForecast;
+  readonly orders: OrdersForecast;
+  readonly approval: ScenarioInput;
 }
 
 /** The display name and unit of a simulated result, such as vCPU or monthly cost. */

@@ -101,6 +101,8 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.type === "hosting") return (await import("./hosting-cost.js")).computeHostingCost(forecast);
     if (query.type === "limits")
       return (await import("../growth/limits-forecast.js")).buildLimitUtilizationForecast(forecast);
+    if (query.type === "orders") return (await import("./orders.js")).buildOrdersForecast(forecast);
+    if (query.type === "approval") return (await import("../growth/approve.js")).approvePlan(forecast);
     if (query.type === "forecast") return (await import("./overview.js")).buildOverviewPageGrowthForecast(forecast);
     if (query.type === "overview") return (await import("./overview-details.js")).computeOverviewPageDetails(forecast);
     return forecast.money;

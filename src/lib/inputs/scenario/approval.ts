@@ -106,6 +106,8 @@ export interface Approval {
   readonly order: readonly ApprovedItem[];
   /** The hardware once the order is delivered. */
   readonly design: OwnedHardware;
+  /** What the user had before, which applies again if the approval is withdrawn. */
+  readonly ownedBefore?: OwnedHardware;
 }
 
 export const NO_HARDWARE: OwnedHardware = {clusters: [], globalTier: [], hosts: [], prepaid: []};
@@ -190,7 +192,8 @@ const isApproval = hasFields<Approval>({
       upfront: isAmount
     })
   ),
-  design: isHardware
+  design: isHardware,
+  ownedBefore: optional(isHardware)
 });
 
 export const approvalFields = {

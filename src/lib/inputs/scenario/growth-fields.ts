@@ -7,6 +7,7 @@ import {
   defineField,
   defineIntegerConstraints
 } from "./field-kinds.js";
+import {validateGrowthEvents} from "./growth-events.js";
 import {validateProfileGrowth} from "./profile-growth.js";
 
 const rate = defineDecimalConstraints(-99, 1_000, "%");
@@ -37,27 +38,27 @@ export const growthFields = {
   )`
     How the fleet grows: by a percentage per period (compound), by a fixed number per period (linear), or according to a table of milestones.`,
   clustersPercent: defineField("Growth", "Cluster growth rate", rate, "auto")`
-    Percentage growth in workload clusters per month or year. Use a negative value for a shrinking fleet. Auto assumes 20%.`,
+    Percentage growth in workload clusters per month, quarter or year. Use a negative value for a shrinking fleet. Auto assumes 20%.`,
   machinesPercent: defineField("Growth", "Machine growth rate", rate, "auto")`
-    Percentage growth in machines per month or year. Auto keeps the current cluster sizes.`,
+    Percentage growth in machines per month, quarter or year. Auto keeps the current cluster sizes.`,
   clustersNumber: defineField(
     "Growth",
     "New clusters per period",
     defineDecimalConstraints(-50_000, 50_000, "clusters"),
     12
   )`
-    Number of workload clusters added per month or year. Use a negative value for a shrinking fleet.`,
+    Number of workload clusters added per month, quarter or year. Use a negative value for a shrinking fleet.`,
   machinesNumber: defineField(
     "Growth",
     "New machines per period",
     defineDecimalConstraints(-2_000_000, 2_000_000, "machines"),
     "auto"
   )`
-    Number of machines added per month or year. Auto keeps the current cluster sizes.`,
+    Number of machines added per month, quarter or year. Auto keeps the current cluster sizes.`,
   per: defineField(
     "Growth",
     "Growth period",
-    defineChoiceConstraints(["month", "year"], {month: "Month", year: "Year"}),
+    defineChoiceConstraints(["month", "quarter", "year"], {month: "Month", quarter: "Quarter", year: "Year"}),
     "year"
   )`
     The period for compound and linear growth. It does not apply to milestones.`,
@@ -70,6 +71,13 @@ export const growthFields = {
     []
   )`
     Growth of individual cluster profiles, as comma-separated profile:growth pairs, such as store:2500,edge:30%,dc:none. Give the cluster count at the end of the forecast, an annual rate, or none. Other profiles grow at the fleet's rate, or make up the rest of its target.`,
+  growthEvents: defineField(
+    "Growth",
+    "One-time events",
+    {type: "names", maxItems: 24, validate: validateGrowthEvents},
+    []
+  )`
+    Clusters that join the fleet at once, on top of its other growth, as comma-separated date:clusters pairs such as 2027-06:150. A negative number removes clusters. An event that has passed is part of the current fleet size.`,
   start: defineField("Growth", "Start date", {type: "date"}, "auto")`
     Start date of the forecast. Auto uses the first day of next month. If the plan requires new servers, Auto uses the first day of the month after delivery.`,
   startsOnDelivery: defineField("Growth", "Start the forecast after server delivery", booleanFieldConstraints, true)`
@@ -90,6 +98,8 @@ export const growthFields = {
 };
 
 export type GrowthFieldKey = keyof typeof growthFields;
+
+export const monthsPerGrowthPeriod = {month: 1, quarter: 3, year: 12} as const;
 
 /** The default growth rate, in percent. It has no source and is only a placeholder for users to replace. */
 export const DEFAULT_GROWTH_PERCENT = 20;

@@ -63,6 +63,7 @@ const fleetSettingKeys = [
   "regionMachines",
   "globalRegion",
   "profileGrowth",
+  "growthEvents",
   "commitment",
   "pools",
   "discountPercent",

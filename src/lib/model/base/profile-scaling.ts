@@ -5,7 +5,7 @@ import {apportionByWeight} from "../../common/engine/apportion.js";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {ClusterProfile} from "../../inputs/scenario/field-kinds.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
-import {DEFAULT_GROWTH_PERCENT} from "../../inputs/scenario/growth-fields.js";
+import {DEFAULT_GROWTH_PERCENT, monthsPerGrowthPeriod} from "../../inputs/scenario/growth-fields.js";
 import {indexProfileGrowth} from "../../inputs/scenario/profile-growth.js";
 import {scaleClusterProfiles} from "./region-loads.js";
 
@@ -36,7 +36,7 @@ function estimateAddedClusters(scenario: Scenario): number[] {
   });
 
   const others = sum(classes, ({name, clusters}) => (ownGrowth.has(name) ? 0 : clusters));
-  const periods = per === "year" ? years : years * MONTHS_PER_YEAR;
+  const periods = (years * MONTHS_PER_YEAR) / monthsPerGrowthPeriod[per];
   const countAddedToOthers = (): number => {
     if (to !== "none") return to - scenario.clusters - sum(own);
     if (growthPercent !== "auto") return compound(others, growthPercent, years);

@@ -1,10 +1,16 @@
 // Resolves a scenario's growth settings, and projects the fleet's size and order deadlines for each month.
 
+import {sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ClusterProfile, FleetSizeMilestone} from "../../inputs/scenario/field-kinds.js";
 import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
-import {DEFAULT_GROWTH_PERCENT, type GrowthFieldKey} from "../../inputs/scenario/growth-fields.js";
+import {type GrowthEvent, listGrowthEvents} from "../../inputs/scenario/growth-events.js";
+import {
+  DEFAULT_GROWTH_PERCENT,
+  type GrowthFieldKey,
+  monthsPerGrowthPeriod
+} from "../../inputs/scenario/growth-fields.js";
 import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
 import {indexProfileGrowth} from "../../inputs/scenario/profile-growth.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
@@ -24,7 +30,7 @@ import {scaleScenarioToClusterCount} from "../placement/placement.js";
  */
 export type ResolvedFleetGrowthSettings = Pick<
   Scenario,
-  Exclude<GrowthFieldKey, "startsOnDelivery" | "fiscalYearStart" | "profileGrowth">
+  Exclude<GrowthFieldKey, "startsOnDelivery" | "fiscalYearStart" | "profileGrowth" | "growthEvents">
 > & {
   readonly clustersPercent: number;
   readonly step: number;
@@ -38,6 +44,10 @@ export interface GrowthForecastInputs {
   /** Today's ISO date. A purchase order whose deadline is earlier is marked late. */
   readonly today: string;
   readonly settings: ResolvedFleetGrowthSettings;
+  /** The one-time events that are still to come. The others are part of the scenario's fleet. */
+  readonly events: readonly GrowthEvent[];
+  /** The clusters that events have added since the plan was approved. Its target and milestones exclude them. */
+  readonly arrivedClusters: number;
   /** Whether the default growth rate is used because the scenario specifies none. */
   readonly isAssumed: boolean;
 }
@@ -54,6 +64,15 @@ export function resolveForecastInputs(scenario: Scenario, today: string): Growth
   const clustersPercent = scenario.clustersPercent === "auto" ? DEFAULT_GROWTH_PERCENT : scenario.clustersPercent;
   const months = by === "none" ? scenario.horizon : Math.max(1, countMonthsUntil(by, start));
 
+  // The scenario gives the fleet as it is today, or as it was on a start date in the past.
+  const asOf = start < today ? start : today;
+  const allEvents = listGrowthEvents(scenario.growthEvents);
+  const events = allEvents.filter(({date}) => date > asOf);
+  const approvedOn = scenario.approved?.date ?? asOf;
+  const arrivedClusters = sum(allEvents, (event) =>
+    event.date > approvedOn && event.date <= asOf ? event.clusters : 0
+  );
+
   const settings: ResolvedFleetGrowthSettings = {
     start: scenario.start,
     mode,
@@ -68,10 +87,15 @@ export function resolveForecastInputs(scenario: Scenario, today: string): Growth
     leadDays,
     step,
     ...(to !== "none"
-      ? {mode: "linear", per: "month", clustersNumber: (to - clusters) / months, machinesNumber: "auto"}
+      ? {
+          mode: "linear",
+          per: "month",
+          clustersNumber: (to + arrivedClusters - clusters) / months,
+          machinesNumber: "auto"
+        }
       : growthPercent !== "auto" && {mode: "compound", per: "year", clustersPercent: growthPercent})
   };
-  return {scenario, start, today, isAssumed: !specifiesGrowth(scenario), settings};
+  return {scenario, start, today, events, arrivedClusters, isAssumed: !specifiesGrowth(scenario), settings};
 }
 
 function resolveStart(scenario: Scenario, today: string): string {
@@ -117,10 +141,10 @@ export const MAX_HORIZON_MONTHS = scenarioFields.horizon.max;
 /** Returns the first growth field that the user changed from its default, or `undefined` if there is none. */
 export const findFieldThatSpecifiesGrowth = (
   input: ScenarioInput
-): "to" | "growthPercent" | "mode" | "clustersPercent" | "profileGrowth" | undefined =>
+): "to" | "growthPercent" | "mode" | "clustersPercent" | "profileGrowth" | "growthEvents" | undefined =>
   (["to", "growthPercent", "mode", "clustersPercent"] as const).find(
     (key) => input[key] !== undefined && input[key] !== scenarioFields[key].default
-  ) ?? (input.profileGrowth?.length ? "profileGrowth" : undefined);
+  ) ?? (["profileGrowth", "growthEvents"] as const).find((key) => input[key]?.length);
 
 /** Returns whether a scenario specifies its own growth instead of relying on the default rate. */
 export const specifiesGrowth = (input: ScenarioInput): boolean => findFieldThatSpecifiesGrowth(input) !== undefined;
@@ -162,14 +186,20 @@ interface Projection {
  *
  * Compound growth is `base × (1 + rate)^periods`, and linear growth is `base + increment × periods`. Milestones are
  * interpolated by day, because months differ in length. The scenario's own fleet is the first point, unless a milestone
- * is on or before the start date. After the last milestone, the fleet stays the same.
+ * is on or before the start date. After the last milestone, the fleet stays the same. One-time events are added on top.
  */
 export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs): MonthlyFleetSize {
   const date = addMonths(growth.start, month);
-  const projection = projectFleet(month, date, growth);
+  const organic = projectFleet(month, date, growth);
+  const added = countClustersFromEvents(month, growth);
   if (growth.scenario.profileGrowth.length)
-    return {month, date, ...projectProfiles(month, projection.clusters, growth)};
+    return {month, date, ...addToProfiles(added, projectProfiles(month, organic.clusters, growth), growth)};
 
+  const machinesPerCluster = growth.scenario.machines / growth.scenario.clusters;
+  const projection = {
+    clusters: organic.clusters + added,
+    machines: organic.machines === undefined ? undefined : organic.machines + added * machinesPerCluster
+  };
   const clusters = clamp(scenarioFields.clusters, Math.round(projection.clusters));
   const proportional = scaleScenarioToClusterCount(growth.scenario, clusters);
   const projectedMachines = projection.machines === undefined ? proportional.machines : Math.round(projection.machines);
@@ -186,6 +216,33 @@ export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs)
       machines !== projectedMachines ||
       exceedsMaxMachines(growth, projection, proportional)
   };
+}
+
+/**
+ * Returns the clusters that one-time events have added by a month. At a compound rate, they grow with the rest of the
+ * fleet from then on. Month 0 is always the scenario's own fleet.
+ */
+function countClustersFromEvents(month: number, {events, start, settings}: GrowthForecastInputs): number {
+  const rate = settings.mode === "compound" ? settings.clustersPercent / 100 : 0;
+  return sum(events, ({date, clusters}) => {
+    const age = month - Math.max(1, countMonthsUntil(date, start));
+    return age < 0 ? 0 : clusters * (1 + rate) ** (age / monthsPerGrowthPeriod[settings.per]);
+  });
+}
+
+/** Spreads added clusters over a fleet's profiles, in proportion to their sizes. */
+function addToProfiles(
+  added: number,
+  fleet: Omit<MonthlyFleetSize, "month" | "date">,
+  {scenario}: GrowthForecastInputs
+): typeof fleet {
+  if (!added) return fleet;
+  const total = Math.round(fleet.clusters + added);
+  const {clusters, machines, classes} = scaleScenarioToClusterCount(
+    {...withFleetSize(scenario, fleet), profileGrowth: []},
+    clamp(scenarioFields.clusters, total)
+  );
+  return {clusters, machines, classes, bounded: fleet.bounded || clusters !== total};
 }
 
 /**
@@ -270,12 +327,19 @@ function exceedsMaxMachines({scenario}: GrowthForecastInputs, {machines}: Projec
   return machines === undefined && Math.round(density * proportional.clusters) > scenarioFields.machines.max;
 }
 
-function projectFleet(month: number, date: string, {scenario, start, settings}: GrowthForecastInputs): Projection {
+function projectFleet(month: number, date: string, growth: GrowthForecastInputs): Projection {
+  const {scenario, start, settings, arrivedClusters} = growth;
   const {mode, per, clustersPercent, machinesPercent, clustersNumber, machinesNumber, milestones} = settings;
   const {clusters, machines} = scenario;
-  const periods = month / (per === "year" ? MONTHS_PER_YEAR : 1);
-  if (mode === "milestones")
-    return interpolateMilestones(withStartingPoint(milestones, {date: start, clusters, machines}), date);
+  const periods = month / monthsPerGrowthPeriod[per];
+  if (mode === "milestones") {
+    const points = milestones.map((point) => ({
+      ...point,
+      clusters: point.clusters + arrivedClusters,
+      ...(point.machines && {machines: point.machines + (arrivedClusters * machines) / clusters})
+    }));
+    return interpolateMilestones(withStartingPoint(points, {date: start, clusters, machines}), date);
+  }
 
   const grow = (base: number, change: number) =>
     mode === "compound" ? base * (1 + change / 100) ** periods : base + change * periods;

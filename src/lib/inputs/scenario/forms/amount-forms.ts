@@ -20,23 +20,25 @@ import {
 type FixedAmountsKey = keyof typeof entryLabelsBySetting;
 type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices" | "overrides";
 
-function createFixedForm(key: FixedAmountsKey, hint: string): SettingFormDefinition {
+/** @param names The entries to show. The others keep their values. By default, all are shown. */
+function createFixedForm(key: FixedAmountsKey, hint: string, names?: readonly string[]): SettingFormDefinition {
   const field: NameToNumberMapField = scenarioFields[key];
-  const labels = Object.entries(entryLabelsBySetting[key]);
+  const labels = Object.entries(entryLabelsBySetting[key]).filter(([name]) => names?.includes(name) ?? true);
   return {
     label: field.label,
     layout: "cards",
     hint: () => hint,
     columns: () => labels.map(([name, label]) => ({name, label})),
     toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, formatNumberCell(scenario[key][name])]))],
-    toChanges(rows) {
+    toChanges(rows, {scenario}) {
+      const kept = Object.entries(scenario[key]).filter(([name]) => names && !names.includes(name));
       const entries = labels.flatMap(([name, label]) => {
         const unit = field.unit ?? field.entryUnits?.[name]?.[0] ?? "";
         const options = {...getAllowedRangeForMapKey(field, name), unit};
         const value = parseNumberCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
         return value === undefined ? [] : [[name, value] as const];
       });
-      return toValidatedScenarioChanges(key, Object.fromEntries(entries));
+      return toValidatedScenarioChanges(key, Object.fromEntries([...kept, ...entries]));
     }
   };
 }
@@ -140,10 +142,10 @@ export const nameNumberPairFormsBySetting: Readonly<Record<FixedAmountsKey | Lis
     "Additional objects that the management cluster stores for each workload cluster."
   ),
   ownTenant: createFixedForm("ownTenant", "Load from your own operators. Leave a field blank to use an estimate."),
-  ownNodes: createFixedForm(
-    "ownNodes",
-    "Enter the nodes in your current management cluster, or load a snapshot on the Health check page."
-  ),
+  ownNodes: {
+    ...createFixedForm("ownNodes", "Optional. A snapshot fills in both values.", ["etcdQuotaGiB", "workloadClusters"]),
+    label: "Running management cluster"
+  },
   measured: createFixedForm("measured", "Measured value divided by predicted value. Blank fields default to 1."),
   licences: createFixedForm("licences", "USD per year. One core equals 2 vCPU."),
   ownCosts: createFixedForm("ownCosts", "USD per month, for costs that the price book does not cover."),

@@ -1,5 +1,6 @@
 // Defines the forms for the lists that describe a fleet: regions, profiles, environments, milestones and hosts.
 
+import {omitDayIfFirstOfMonth, parseDate} from "../../../common/text/dates.js";
 import {formatCount} from "../../../common/text/format.js";
 import {
   type ClusterProfileFormRow,
@@ -11,6 +12,7 @@ import {
 } from "../drafts.js";
 import {type FleetSizeMilestone, joinHostTypes, listHostTypes} from "../field-kinds.js";
 import {type Scenario, scenarioFields} from "../fields.js";
+import {eventClusterRange, formatGrowthEvent, listGrowthEvents} from "../growth-events.js";
 import {parseMilestoneRows} from "../milestones.js";
 import {parseMilestonesTable} from "../milestones-table.js";
 import {allowedControlPlaneReplicaCounts, sumClustersAndMachinesInProfiles} from "../parse.js";
@@ -234,6 +236,40 @@ const milestonesForm: SettingFormDefinition = {
   }
 };
 
+const growthEventsForm: SettingFormDefinition = {
+  label: scenarioFields.growthEvents.label,
+  layout: "table",
+  hint: () => "Clusters that join at once, such as in an acquisition, on top of the other growth.",
+  list: {
+    noun: "event",
+    addText: "Add a one-time event",
+    maxRows: scenarioFields.growthEvents.maxItems,
+    add: (rows) => [...rows, {}]
+  },
+  columns: () => [
+    {name: "date", label: "Date", placeholder: "YYYY-MM"},
+    {name: "clusters", label: "Added clusters"}
+  ],
+  toRows: ({scenario}) =>
+    listGrowthEvents(scenario.growthEvents).map(({date, clusters}) => ({
+      date: omitDayIfFirstOfMonth(date),
+      clusters: formatNumberCell(clusters)
+    })),
+  toChanges(rows) {
+    const entries = rows.flatMap(({date: text = ""}, row) => {
+      const location = `${scenarioFields.growthEvents.label}, row ${row + 1}`;
+      const cell = {row, column: "clusters"};
+      const clusters = parseNumberCell(rows, cell, `${location}: Added clusters`, eventClusterRange);
+      if (!text.trim() && !clusters) return [];
+
+      const parsed = parseDate(text.trim());
+      if ("problem" in parsed) throw new FormError(`${location}: Date ${parsed.problem}.`, {row, column: "date"});
+      return clusters ? formatGrowthEvent({date: parsed.date, clusters}) : [];
+    });
+    return toValidatedScenarioChanges("growthEvents", entries);
+  }
+};
+
 const {max} = scenarioFields.ownHosts;
 const hostColumns = [
   {name: "hosts", label: "Hosts", min: 1, max, integer: true},
@@ -311,6 +347,7 @@ export const fleetFormsBySetting = {
   classes: profilesForm,
   environments: environmentsForm,
   milestones: milestonesForm,
+  growthEvents: growthEventsForm,
   ownHosts: hostsForm,
   residency: residencyForm
 } satisfies Record<string, SettingFormDefinition>;

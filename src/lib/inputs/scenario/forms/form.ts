@@ -28,8 +28,8 @@ export type FormOption = readonly [value: string, text: string];
 export interface FormColumn {
   readonly name: string;
   readonly label: string;
-  /** The input control for the column's cells. The default is a text box. */
-  readonly control?: "select" | "checkboxes";
+  /** The input control for the column's cells. The default is a text box. An "output" only shows its `placeholder`. */
+  readonly control?: "select" | "checkboxes" | "output";
   /** The choices of a select or of checkboxes, or the suggestions of a text box. */
   readonly options?: readonly FormOption[];
   readonly placeholder?: string;
@@ -41,6 +41,8 @@ export interface FormColumn {
 export interface AddRemoveRowOptions {
   /** The noun for one row, as in "Add region". */
   readonly noun: string;
+  /** The text of the button that adds rows, if it is not "Add" and the noun. */
+  readonly addText?: string;
   readonly minRows?: number;
   readonly maxRows: number;
   readonly add: (rows: readonly FormRowValues[], context: ScenarioFormContext) => readonly FormRowValues[];

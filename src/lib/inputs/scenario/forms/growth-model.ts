@@ -1,6 +1,6 @@
 // Presents the growth fields of a scenario as one choice.
 
-import {formatNumber} from "../../../common/text/format.js";
+import {formatCount, formatNumber} from "../../../common/text/format.js";
 import type {Scenario} from "../fields.js";
 import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
 
@@ -22,8 +22,13 @@ export const growthModelLabels: Readonly<Record<GrowthModel, string>> = {
   milestones: "Milestones"
 };
 
-/** Summarizes the growth in a few words: "+20%/year" or "Grows to 600". */
+/** Summarizes the growth in a few words: "+20%/year" or "Grows to 600, 1 event". */
 export function describeGrowth(scenario: Scenario): string {
+  const {length: events} = scenario.growthEvents;
+  return describeOrganicGrowth(scenario) + (events ? `, ${formatCount(events, "events")}` : "");
+}
+
+function describeOrganicGrowth(scenario: Scenario): string {
   const {to, growthPercent, clustersPercent, clustersNumber, per} = scenario;
   const formatSigned = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
   const model = getGrowthModel(scenario);

@@ -2,6 +2,7 @@
 
 import {type RegionOrEnvironmentFormRow, rescaleTo100Percent} from "../drafts.js";
 import type {Scenario} from "../fields.js";
+import {renameApprovalRegions, renameHardwareRegions} from "../owned-regions.js";
 import type {FormRowValues, ScenarioChanges} from "./form.js";
 export const asShareDrafts = (rows: readonly FormRowValues[]): RegionOrEnvironmentFormRow[] =>
   rows.map((row) => ({name: "", percent: "", ...row}));
@@ -35,7 +36,9 @@ export function followRenames(
       serverCount: scenario.serverCount.map((entry) => entry.replace(/^.*(?=:)/, rename)),
       regionRtt: renameKeys(scenario.regionRtt, (pair) => pair.split("/").map(rename).join("/")),
       quota: renameKeys(scenario.quota, renameSuffix),
-      ownHosts: renameKeys(scenario.ownHosts, renameSuffix)
+      ownHosts: renameKeys(scenario.ownHosts, renameSuffix),
+      ...(scenario.owned && {owned: renameHardwareRegions(scenario.owned, rename)}),
+      ...(scenario.approved && {approved: renameApprovalRegions(scenario.approved, rename)})
     })
   };
   return Object.fromEntries(Object.entries(changes).filter(([, value]) => Object.keys(value).length));

@@ -9,7 +9,7 @@ import {
   parseRetentionDays,
   toDays
 } from "../../../common/text/retention.js";
-import {scenarioFields} from "../fields.js";
+import {type Scenario, scenarioFields} from "../fields.js";
 import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
 import {
   type FormColumn,
@@ -72,6 +72,7 @@ const createPeriodColumn = (label: string): FormColumn => ({
   control: "select",
   options: [
     ["year", "per year"],
+    ["quarter", "per quarter"],
     ["month", "per month"]
   ]
 });
@@ -81,7 +82,7 @@ const formatRate = (percent: number): string =>
   formatNumberCell(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
 
 /**
- * The form for the growth rate. It stores an annual rate as `growthPercent`, and a monthly rate as `clustersPercent`.
+ * The form for the growth rate. It stores an annual rate as `growthPercent`, and any other rate as `clustersPercent`.
  */
 const growthRateForm: SettingFormDefinition = {
   label: "Growth rate (%)",
@@ -96,9 +97,10 @@ const growthRateForm: SettingFormDefinition = {
   },
   toChanges(rows) {
     const rate = parseNumberCell(rows, VALUE_CELL, "Growth rate", {...scenarioFields.growthPercent, percents: true});
-    if (rows[0]?.per === "year") return {growthPercent: rate, clustersPercent: undefined, per: undefined};
-    if (rate === undefined) throw new FormError("Growth rate is required for monthly growth, such as 2.", VALUE_CELL);
-    return {growthPercent: undefined, clustersPercent: rate, per: "month"};
+    const per = rows[0]?.per as Scenario["per"];
+    if (per === "year") return {growthPercent: rate, clustersPercent: undefined, per: undefined};
+    if (rate === undefined) throw new FormError(`Growth rate is required for ${per}ly growth, such as 2.`, VALUE_CELL);
+    return {growthPercent: undefined, clustersPercent: rate, per};
   }
 };
 
@@ -109,7 +111,7 @@ const newClustersForm: SettingFormDefinition = {
   toRows: ({scenario}) => [{value: formatNumberCell(scenario.clustersNumber), per: scenario.per}],
   toChanges: (rows) => ({
     clustersNumber: parseNumberCell(rows, VALUE_CELL, "New clusters", scenarioFields.clustersNumber),
-    per: rows[0]?.per === "month" ? "month" : undefined
+    per: rows[0]?.per === "year" ? undefined : (rows[0]?.per as Scenario["per"])
   })
 };
 

@@ -1,11 +1,9 @@
-// Renders the forecast as tables: the fleet by month, and the capacity without expansion.
+// Renders the forecast as a table of months.
 
-import type {LimitUtilizationForecast, MonthlyLimitUtilization} from "../../lib/analyses/growth/limits-forecast.js";
+import type {ForecastMonthSummary, OrdersForecast} from "../../lib/analyses/queries/orders.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
-import {createButton, createSegmentedControl, el} from "../dom.js";
-import {renderRemainingCapacityTable} from "../headroom-table.js";
-import {openFieldEditor} from "../page-scenario.js";
+import {createSegmentedControl, el} from "../dom.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
@@ -18,7 +16,7 @@ let interval: Interval = "6";
 export function renderMonthlyForecastSection({
   value: {months, growth},
   currency
-}: BackgroundCalculationResult<LimitUtilizationForecast>): HTMLElement {
+}: BackgroundCalculationResult<OrdersForecast>): HTMLElement {
   const toRow = ({
     month,
     date,
@@ -28,7 +26,7 @@ export function renderMonthlyForecastSection({
     vcpu,
     memoryGiB,
     monthly
-  }: MonthlyLimitUtilization) => ({
+  }: ForecastMonthSummary) => ({
     Month: formatShortMonth(date),
     Clusters: clusters,
     Machines: machines,
@@ -45,10 +43,7 @@ export function renderMonthlyForecastSection({
   };
   const render = () => {
     const visibleMonths = months.filter(({month}) => month % Number(interval) === 0 || month === months.length - 1);
-    const controls = [
-      createSegmentedControl<Interval>("Forecast interval", intervalNames, interval, select),
-      createButton("Edit growth and lead times", () => openFieldEditor("mode"))
-    ];
+    const controls = createSegmentedControl<Interval>("Forecast interval", intervalNames, interval, select);
     const head = el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls));
     const caption = `${growth} Each row shows the hardware required in that month.`;
     const body = renderTable(caption, visibleMonths.map(toRow), {initialRows: visibleMonths.length});
@@ -58,10 +53,4 @@ export function renderMonthlyForecastSection({
   };
   render();
   return root;
-}
-
-export function renderHeadroomWithoutExpansionTable({
-  value: {resources, months}
-}: BackgroundCalculationResult<LimitUtilizationForecast>): HTMLElement {
-  return renderRemainingCapacityTable(resources, months.at(-1)?.date);
 }

@@ -1,0 +1,23 @@
+// Creates the button that records the plan on screen as approved.
+
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {createButton} from "../dom.js";
+import {getScenarioStore} from "../page-scenario.js";
+import {requestApproval} from "../workers/worker-queries.js";
+
+/**
+ * The approved plan also becomes the baseline, so that every page shows what has changed since. The button does nothing
+ * if the scenario is no longer `input`.
+ */
+export function createApproveButton(input: ScenarioInput, className = ""): HTMLButtonElement {
+  async function approve(): Promise<void> {
+    const store = await getScenarioStore();
+    if (store.value !== input) return;
+    const changes = await requestApproval(input);
+    if (store.value !== input) return;
+
+    const {owned: _owned, ...approved} = {...input, ...changes};
+    store.replaceWithBaseline(approved, approved, "Marked as approved. Save or share the plan to keep the record.");
+  }
+  return createButton("Mark as approved", approve, className);
+}

@@ -1,0 +1,54 @@
+// Gives the Orders page its forecast, and renders its heading, its chart and its export button.
+
+import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
+import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {formatScheduleCsv} from "../../lib/outputs/schedule.js";
+import {renderCapacityChart} from "../capacity-chart.js";
+import {createButton, dimElementWhenStale, el} from "../dom.js";
+import {downloadFile, formatDownloadFileName} from "../files.js";
+import {isCurrentScenario} from "../page-scenario.js";
+import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {getTodayIsoDate} from "../state/today.js";
+import {sendWebWorkerQuery} from "../workers/worker-queries.js";
+import {createWebWorkerRequestQueue} from "../workers.js";
+
+export type OrdersResult = BackgroundCalculationResult<OrdersForecast>;
+
+const queue = createWebWorkerRequestQueue();
+
+export function requestOrdersForecast(input: ScenarioInput): Promise<OrdersForecast> {
+  return sendWebWorkerQuery(queue, "orders", input, {type: "orders", today: getTodayIsoDate()});
+}
+
+export function renderOrdersHeading(result: OrdersResult | undefined): HTMLElement {
+  if (!result) return el("span", {"aria-busy": "true"}, "Calculating the next order…");
+  return dimElementWhenStale(el("span", "", result.value.heading), isCurrentScenario(result.input));
+}
+
+export function renderOrdersLead(result: OrdersResult | undefined): HTMLElement | string {
+  if (!result) return "";
+  const {lead, warnings} = result.value;
+  const element = el(
+    "span",
+    "",
+    lead,
+    warnings.map((warning) => [" ", el("span", "warning", warning)])
+  );
+  return dimElementWhenStale(element, isCurrentScenario(result.input));
+}
+
+export function renderOrdersChart({value: {capacity, approvedMonths}}: OrdersResult): HTMLElement {
+  const approved = approvedMonths.length ? {months: approvedMonths, isApproved: true} : undefined;
+  return renderCapacityChart({...capacity, actions: []}, approved);
+}
+
+export function createOrdersExportButton(result: OrdersResult | undefined): HTMLElement {
+  const exportOrders = () => {
+    if (!result || !isCurrentScenario(result.input)) return;
+    const {plan, value, currency} = result;
+    const name = formatDownloadFileName("schedule", plan.scenario, "csv");
+    downloadFile(name, formatScheduleCsv(value.schedule, currency), "text/csv");
+  };
+  const button = createButton("Export orders (CSV)", exportOrders, "primary");
+  return dimElementWhenStale(button, result !== undefined && isCurrentScenario(result.input));
+}

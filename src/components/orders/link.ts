@@ -1,0 +1,14 @@
+// Links to "What you have" on the Orders page, where existing hardware is entered.
+
+import type {FieldKey} from "../../lib/inputs/scenario/fields.js";
+import {el} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
+
+/** The settings that only the Orders page edits. */
+export const ownedHardwareKeys: readonly FieldKey[] = ["ownNodes", "ownHosts", "free", "owned", "approved"];
+
+export const getWhatYouHaveUrl = (): string => `${getSiteRootUrl()}pages/orders.html${location.search}#have`;
+
+/** The link has no query, so that it carries the scenario at the time of the click. */
+export const createWhatYouHaveLink = (text = "What you have"): HTMLElement =>
+  el("a", {href: `${getSiteRootUrl()}pages/orders.html#have`}, text);
