@@ -86,7 +86,7 @@ describe("site search", () => {
   test("finds the right page for each glossary term in the top three results", () => {
     expect(
       missed({
-        fleet: /^setting (clusters|machines|fleetController)$|^limits#(purchases|sweep)$/,
+        fleet: /^setting (clusters|machines|fleetController)$|^orders#purchases$|^limits#sweep$/,
         machine: /^setting machines$/,
         "cluster profile": /^setting classes$/,
         "management cluster": /^index$|^setting managementClusters$|^layouts$/,
@@ -106,7 +106,7 @@ describe("site search", () => {
         "guide vs calculated": /^measurements#guides$/,
         "scale tier": /^scale#tiers$|^measurements#guides$/,
         "required today": /^index#bill$|^memo#order$/,
-        "reserve now": /^limits#purchases$/,
+        "reserve now": /^orders#purchases$/,
         capacity: /^index(#room)?$|^limits$/,
         headroom: /^setting headroomPercent$/,
         utilization: /^index#room$|^limits#/,
@@ -132,7 +132,7 @@ describe("site search", () => {
   const others = {
     "do savings plans pay off": /^cost#books$|^setting commitment$/,
     "is azure cheaper than amazon": /^cost#books$/,
-    "when do we need a second hub": /^layouts$|^limits(#purchases)?$/,
+    "when do we need a second hub": /^layouts$|^limits$|^orders(#purchases)?$/,
     "datacenter outage": /^layouts#failures$|^layouts$/,
     "client-side throttling in the logs": /trouble-throttling-log$/,
     "api server returns 429": /trouble-too-many-requests$/,
@@ -167,7 +167,7 @@ describe("site search", () => {
     "where do the constants come from": /^measurements/,
     "workqueue depth keeps rising": /trouble-queue-grows$/,
     "coredns replicas": /^workload/,
-    "what if we double next year": /^limits#forecast$|^setting (to|growthPercent)$/,
+    "what if we double next year": /^orders#forecast$|^setting (to|growthPercent)$/,
     "overhead of rancher": /^bill#platform$|^setting platform$/,
     "will it fit on our spare hosts": /^setting (free|ownHosts)$/,
     "scrape interval": /^setting scrapeSeconds$/,

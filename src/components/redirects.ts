@@ -33,6 +33,7 @@ const movedSections: Readonly<Record<string, string>> = {
   "cost#uncertainty": "cost#chances cost#detail cost#limits cost#parameters cost#results cost#turning",
   "layouts#failures": "limits#failures",
   "layouts#layouts": "layouts#diagram layouts#scatter layouts#step",
+  "limits#chances": "growth#chances",
   "limits#limits": "growth#limits",
   "limits#quotas": "configuration#providers",
   "measurements#beside": "bill#beside cost#bases",

@@ -55,13 +55,13 @@ describe("the built site", () => {
     expect(missing).toEqual([]);
   });
 
-  test("redirects sections of the former Forecast page to Limits, Cost and the Overview", () => {
+  test("redirects sections of the former Forecast page to Orders, Limits, Cost and the Overview", () => {
     const hashes = ["", "#limits", "#purchases", "#fleet", "#cost", "#payments", "#steps", "#notices"];
     expect(hashes.map((hash) => resolveMovedPage("growth", hash))).toEqual([
-      "limits#forecast",
+      "orders#forecast",
       "limits#limits",
-      "limits#purchases",
-      "limits#forecast",
+      "orders#purchases",
+      "orders#forecast",
       "cost#payments",
       "cost#payments",
       "#steps",

@@ -145,8 +145,7 @@ describe("the Settings drawer", () => {
   });
 
   test("accepts typed host rows and imports cluster, host and milestone files", async () => {
-    const {page, problems} = await visit("?clusters=60&mode=milestones");
-    await openDrawer(page, "Hosts and prices");
+    const {page, problems} = await visit("pages/orders?clusters=60&mode=milestones");
     await button(page, "Add host type").click();
     await typeCells(page, "4", "16", "64", "", "60%");
     await inAddress(page).toHaveProperty("ownHosts", "hosts:4,cores:16,memoryGiB:64,usedPercent:60");
@@ -156,16 +155,17 @@ describe("the Settings drawer", () => {
       await page.getByRole("dialog", {name: "Import preview"}).getByText(report).waitFor();
       await button(page, action).click();
     };
-    await importFile("Cluster profiles", "inventory.csv", /14 rows .* 10/);
     await importFile("Existing hosts", "tanzu.csv", "No settings were changed", "Cancel");
     await importFile("Existing hosts", "rvtools-vhost.csv", "one pool");
     await importFile("Milestones", "milestones-chart-sheet.xlsx", "2 milestones");
+    await openDrawer(page, "Fleet");
+    await importFile("Cluster profiles", "inventory.csv", /14 rows .* 10/);
     await inAddress(page).toMatchObject({
       milestones: "2027-01-15:300:6000,2027-07:400:8000",
       ownHosts: expect.stringContaining("hosts2:1,cores2:24,memoryGiB2:256"),
       classes: expect.stringMatching(/^cluster-1:1:3:4:1,/)
     });
-    expect(await box(page, "Host type 2: Cores per host").inputValue()).toBe("24");
+    expect(await box(page, "Host type 2: Cores").inputValue()).toBe("24");
     expect(problems).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
-import {downloadText, readHeadline, visit} from "./browser.js";
-import {waitUntilStable} from "./rendering.js";
+import {downloadText, goTo, readHeadline, visit} from "./browser.js";
+import {waitForCurrentResults, waitUntilStable} from "./rendering.js";
 
 describe("the Limits page", () => {
   test("shows the capacity limit that is reached first, the date to expand and a monthly forecast", async () => {
@@ -15,7 +15,13 @@ describe("the Limits page", () => {
       /^Closest limit: VMs per Prism Central, 60% used .*20% headroom.* is 10,000/
     );
     expect(await page.locator("#prism-vms").textContent()).toMatch(/60%.*7,50010,00012,500.*400 clustersSep 2041/);
-    expect(await page.getByRole("row", {name: /Management cluster \+1/}).textContent()).toContain("Sep 2041");
+
+    const exported = csvParse((await downloadText(page, "Monthly forecast (CSV)")).slice(1));
+    expect(exported.at(-1)).toMatchObject({date: "2043-01-01", clusters: "518", management_clusters: "2"});
+
+    await goTo(page, "Orders");
+    await waitForCurrentResults(page);
+    expect(await page.getByRole("row", {name: /^Needed by/}).textContent()).toContain("Sep 2041");
 
     await page.getByRole("button", {name: "Monthly", exact: true}).click();
     const months = page.locator("#forecast tbody tr");
@@ -24,9 +30,6 @@ describe("the Limits page", () => {
     await months.last().getByRole("button").first().click();
     expect(await page.locator("dialog.explain h2").textContent()).toMatch(/^Why 2 /);
     await page.keyboard.press("Escape");
-
-    const exported = csvParse((await downloadText(page, "Monthly forecast (CSV)")).slice(1));
-    expect(exported.at(-1)).toMatchObject({date: "2043-01-01", clusters: "518", management_clusters: "2"});
     expect(problems).toEqual([]);
   });
 });

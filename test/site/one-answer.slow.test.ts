@@ -45,11 +45,8 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
     "h1"
   );
   const [bomHeading = "", pools = ""] = await readPage("pages/bill", "h1", ".pool-table");
-  const [firstToRunOut = "", schedule = ""] = await readPage(
-    "pages/limits",
-    "#room .runs-out tbody tr",
-    "#purchases tbody"
-  );
+  const [firstToRunOut = ""] = await readPage("pages/limits", "#room .runs-out tbody tr");
+  const [orders = "", ordersLead = ""] = await readPage("pages/orders", "h1", ".lead");
   const [cost = ""] = await readPage("pages/cost", ".key-figures");
   const [layouts = ""] = await readPage("pages/layouts", CURRENT_LAYOUT);
   const [memo = ""] = await readPage("pages/memo", "main");
@@ -61,6 +58,7 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
   expectOneValue({
     capacity,
     overviewTable: read(utilization, /([\d,]+) clusters\s+[A-Z]/),
+    orders: read(ordersLead, /(?:supports|Capacity:) ([\d,]+) clusters/),
     limits: read(firstToRunOut, /([\d,]+) clusters\s+(?:full|reached)/),
     ...(kind === "existing" && {
       overviewHeading: read(heading, /^Full at ([\d,]+)/),
@@ -81,7 +79,7 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
   expectOneValue({
     overview: read(actions, nextOrder),
     memo: read(memo, nextOrder),
-    schedule: read(schedule, /(?:CPU|RAM|Server|Worker node)\n.*\n\s*\+.*\t(\w{3}\s\d{4})\t\w{3}\s\d{4}/)
+    orders: read(orders, /(?:by|until)\s(\w+\s\d{4})/)
   });
 
   const tco = /3-year TCO\s+\$([\d,]+)/;

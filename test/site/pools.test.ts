@@ -2,7 +2,7 @@
 
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
-import {exportBom, goTo, phoneViewport, readHeadline, resize, settingsInAddress, visit} from "./browser.js";
+import {exportBom, goTo, phoneViewport, resize, settingsInAddress, visit} from "./browser.js";
 
 const fleet = "clusters=500&machines=10000&provider=vsphere";
 
@@ -53,17 +53,16 @@ describe("the node pool table", () => {
     await page.context().close();
   });
 
-  test("opens from the diagram with the user's existing nodes, and edits them", async () => {
+  test("opens from the diagram with the user's existing nodes, and links to their form", async () => {
     const nodes = "controlPlanes:3,workers:4,controlPlaneVcpu:8,workerVcpu:8,controlPlaneGiB:32,workerGiB:32";
     const {page, problems} = await visit(`?clusters=140&provider=openstack&ownNodes=${nodes}`, {folded: true});
-    const readCapacity = async () => Number(/^Full at (\d+)\sclusters/.exec(await readHeadline(page))?.[1]);
-    const capacity = await readCapacity();
-
     await page.getByRole("button", {name: "Platform workers: choose hardware"}).click();
-    const count = page.getByRole("dialog").getByLabel(/: nodes/);
-    expect(await count.inputValue()).toBe("4");
-    await count.press("ArrowUp");
-    await expect.poll(readCapacity).toBeGreaterThan(capacity);
+    const dialog = page.getByRole("dialog");
+    await dialog.getByText(/^4 × 8 vCPU/).waitFor();
+    expect(await dialog.getByRole("spinbutton").count()).toBe(0);
+
+    await dialog.getByRole("link", {name: /^Edit Platform workers/}).click();
+    expect(await page.getByRole("textbox", {name: "Pool 2: Nodes"}).inputValue()).toBe("4");
     expect(problems).toEqual([]);
     await page.context().close();
   });

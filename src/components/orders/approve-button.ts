@@ -8,16 +8,24 @@ import {requestApproval} from "../workers/worker-queries.js";
 /**
  * The approved plan also becomes the baseline, so that every page shows what has changed since. The button does nothing
  * if the scenario is no longer `input`.
+ *
+ * @param request Calculates the approval. A page passes its own if another worker already has the forecast.
  */
-export function createApproveButton(input: ScenarioInput, className = ""): HTMLButtonElement {
+export function createApproveButton(
+  input: ScenarioInput,
+  className = "",
+  request = requestApproval
+): HTMLButtonElement {
   async function approve(): Promise<void> {
     const store = await getScenarioStore();
     if (store.value !== input) return;
-    const changes = await requestApproval(input);
+    button.ariaBusy = "true";
+    const changes = await request(input).finally(() => button.removeAttribute("aria-busy"));
     if (store.value !== input) return;
 
     const {owned: _owned, ...approved} = {...input, ...changes};
     store.replaceWithBaseline(approved, approved, "Marked as approved. Save or share the plan to keep the record.");
   }
-  return createButton("Mark as approved", approve, className);
+  const button = createButton("Mark as approved", approve, className);
+  return button;
 }

@@ -20,6 +20,10 @@ export function requestOrdersForecast(input: ScenarioInput): Promise<OrdersForec
   return sendWebWorkerQuery(queue, "orders", input, {type: "orders", today: getTodayIsoDate()});
 }
 
+export function requestOrdersApproval(input: ScenarioInput): Promise<ScenarioInput> {
+  return sendWebWorkerQuery(queue, "approval", input, {type: "approval", today: getTodayIsoDate()});
+}
+
 export function renderOrdersHeading(result: OrdersResult | undefined): HTMLElement {
   if (!result) return el("span", {"aria-busy": "true"}, "Calculating the next order…");
   return dimElementWhenStale(el("span", "", result.value.heading), isCurrentScenario(result.input));

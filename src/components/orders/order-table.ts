@@ -65,13 +65,12 @@ export function renderOrderTable({plan, value, currency}: BackgroundCalculationR
     quarters.some(format) && renderRow(name, {changes: quarters.map(format), final});
   const renderAmounts = (name: string, key: "upfront" | "monthly") =>
     renderFooter(name, (quarter) => formatAmount(quarter[key]), formatAmount(sum(quarters, (quarter) => quarter[key])));
-  const footer = [
-    renderAmounts("Upfront", "upfront"),
-    renderAmounts("Added monthly", "monthly"),
+  const dates = [
     renderFooter("Order by", formatDeadline),
     renderFooter("Needed by", ({neededBy}) => formatShortMonth(neededBy)),
     renderFooter("Paid in", ({paidIn}) => paidIn.join(", "))
-  ];
+  ].map((row) => row && Object.assign(row, {className: "dates"}));
+  const footer = [renderAmounts("Upfront", "upfront"), renderAmounts("Added monthly", "monthly"), ...dates];
 
   const table = el(
     "table",

@@ -14,7 +14,7 @@ import {formatPoolCapacity} from "../../lib/analyses/hardware/pool-rows.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
 import {nameNumberPairFormsBySetting} from "../../lib/inputs/scenario/forms/amount-forms.js";
 import type {FormRowValues, ScenarioFormContext, SettingFormDefinition} from "../../lib/inputs/scenario/forms/form.js";
-import {el} from "../dom.js";
+import {el, setText} from "../dom.js";
 import type {ScenarioChangeHandler, ScenarioFieldControl} from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
 import {createMultiValueSettingEditor} from "../settings/form-editor.js";
@@ -69,10 +69,16 @@ export async function createWhatYouHave(): Promise<WhatYouHave> {
   const controls: readonly (readonly [ScenarioFieldControl, (scenario: Scenario) => boolean])[] = [
     [createHostEditor(deliveredServersForm), (shown) => buysServers(shown) && hasDeliveredServers(shown)],
     [createHostEditor(listedServersForm), (shown) => buysServers(shown) && !hasDeliveredServers(shown)],
-    [createEditor(withCapacity(ownedPoolsForm, (row) => [getOwnedPoolKey(row)])), () => true],
+    [
+      createFoldingEditor(
+        withCapacity(ownedPoolsForm, (row) => [getOwnedPoolKey(row)]),
+        apply
+      ),
+      () => true
+    ],
     [createEditor(nameNumberPairFormsBySetting.ownNodes), ({ownNodes}) => Object.keys(ownNodes).length > 0],
     [
-      createEditor(reservedVmsForm),
+      createFoldingEditor(reservedVmsForm, apply),
       (shown) => sharesHosts(shown) && listRecordedHosts(shown, "reserved").some(({vms}) => vms?.length)
     ],
     [createHostEditor(existingHostsForm), sharesHosts],
@@ -104,4 +110,24 @@ export async function createWhatYouHave(): Promise<WhatYouHave> {
       refresh();
     }
   };
+}
+
+const MAX_UNFOLDED_ROWS = 6;
+
+/** Creates a form that starts collapsed if it is long, so that the orders below it stay in view. */
+function createFoldingEditor(form: SettingFormDefinition, apply: ScenarioChangeHandler): ScenarioFieldControl {
+  const editor = createMultiValueSettingEditor(form, "", apply);
+  const summary = el("summary", "");
+  const details = el("details", "folding-form", summary, editor);
+  let wasLong: boolean | undefined;
+
+  function show(context: ScenarioFormContext): void {
+    const {length: rows} = form.toRows(context);
+    const isLong = rows > MAX_UNFOLDED_ROWS;
+    if (isLong !== wasLong) details.open = !isLong || details.contains(document.activeElement);
+    wasLong = isLong;
+    setText(summary, isLong ? `${form.label} (${rows})` : form.label);
+    editor.show(context);
+  }
+  return Object.assign(details, {show});
 }

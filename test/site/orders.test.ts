@@ -1,0 +1,107 @@
+import {csvParse} from "d3";
+import type {Page} from "playwright-core";
+import {describe, expect, test} from "vitest";
+import {downloadText, enter, goTo, openDrawer, readHeadline, settingsInAddress, visit} from "./browser.js";
+import {reload} from "./page-load.js";
+import {waitForCurrentResults} from "./rendering.js";
+import {findAxeViolations} from "./violations.js";
+
+const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
+const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
+const poll = <Value>(read: () => Value) => expect.poll(read, {timeout: 30_000});
+const headline = (page: Page) => poll(() => readHeadline(page));
+
+/** Returns the numbers in the order table's row for an item, by column heading. */
+async function readOrderRow(page: Page, item: string): Promise<Record<string, number>> {
+  await waitForCurrentResults(page);
+  const headings = await page.locator(".order-table thead th").allTextContents();
+  const row = page.locator(".order-table tbody tr").filter({hasText: new RegExp(`^${item}`)});
+  const cells = await row.locator("th, td").allTextContents();
+  return Object.fromEntries(headings.map((heading, column) => [heading, Number(cells[column])]));
+}
+
+describe("the Orders page", () => {
+  test("says whether a running cluster can take an acquisition", async () => {
+    const {page, problems} = await visit("pages/orders?clusters=220&machines=3300&platform=capi&start=2040-01");
+    await button(page, "Add a management cluster").click();
+    const cells = {"1: vCPU": "8", "1: RAM (GiB)": "32", "2: Nodes": "4", "2: vCPU": "16", "2: RAM (GiB)": "64"};
+    for (const [name, text] of Object.entries(cells)) await enter(page, `Pool ${name}`, text);
+    await button(page, "Add a one-time event").click();
+    await enter(page, "Event 1: Date", "2040-07");
+    await enter(page, "Event 1: Added clusters", "150");
+
+    // 220 × 1.2³ + 150 × 1.2^2.5 is 616.8.
+    await headline(page).toMatch(
+      /^Add nothing through January 2043 What you have supports .* from 220 to 617 clusters/
+    );
+    await poll(() => settingsInAddress(page)).toMatchObject({
+      growthEvents: "2040-07:150",
+      ownNodes: "controlPlanes:3,controlPlaneVcpu:8,controlPlaneGiB:32,workers:4,workerVcpu:16,workerGiB:64"
+    });
+    expect(await page.locator("#have").textContent()).toMatch(/Full at [\d,]+/);
+
+    await enter(page, "Pool 2: vCPU", "many");
+    expect(await page.locator("#have .message:visible").textContent()).toMatch(/^Node pools, row 2: vCPU must be/);
+    await enter(page, "Pool 2: vCPU", "16");
+    await waitForCurrentResults(page);
+    expect(await findAxeViolations(page)).toEqual([]);
+
+    await goTo(page, "Overview");
+    await openDrawer(page, "Management nodes", "Hosts and prices");
+    expect(
+      await page
+        .locator(".drawer")
+        .getByRole("group", {name: /^Existing|^Available host/})
+        .count()
+    ).toBe(0);
+    await page.locator(".drawer").getByRole("link", {name: "What you have"}).click();
+    expect(await box(page, "Pool 2: RAM (GiB)").inputValue()).toBe("64");
+    expect(problems).toEqual([]);
+  });
+
+  test("orders only the difference when an approved plan is reopened", async () => {
+    const {page, problems} = await visit("pages/orders?clusters=250&centraliseMetrics=true&hosts=new");
+    const {Now: approved = 0} = await readOrderRow(page, "Server");
+    await headline(page).toMatch(new RegExp(`^Order ${approved} servers now`));
+    await button(page, "Mark as approved").click();
+    await headline(page).toMatch(/^Add nothing .* on its forecast\. The 3-year TCO is unchanged\./);
+
+    await poll(() => settingsInAddress(page)).toHaveProperty("approved");
+    await reload(page);
+    await enter(page, "Clusters", "420");
+    await headline(page).toMatch(/^Order \d+ servers? now.* has grown to 420 clusters instead of 250\. .* higher\./);
+    const {Have: have, Now: now = 0} = await readOrderRow(page, "Server");
+    expect(have).toBe(approved);
+    expect(await page.locator(".orders-chart .legend").textContent()).toContain("Approved forecast");
+    const [first] = csvParse((await downloadText(page, "Export orders (CSV)")).slice(1));
+    expect(first).toMatchObject({"Added quantity": String(now), "Quantity after order": String(approved + now)});
+
+    await enter(page, "Server group 1: Servers", String(approved - 2));
+    await headline(page).toMatch(new RegExp(`^Order ${now + 2} servers now`));
+    expect(await findAxeViolations(page)).toEqual([]);
+
+    await button(page, "Reset to the approved hardware").click();
+    await headline(page).toMatch(new RegExp(`^Order ${now} servers? now`));
+    await button(page, "Withdraw approval").click();
+    await poll(() => Object.keys(settingsInAddress(page))).not.toContain("approved");
+    expect(await readOrderRow(page, "Server")).not.toHaveProperty("Have");
+    expect(problems).toEqual([]);
+  });
+
+  test("shows a plan that was approved on Layouts", async () => {
+    const {page, problems} = await visit("pages/layouts?clusters=60&hosts=new", {folded: true});
+    await button(page, "Mark as approved").click();
+    await page.getByRole("link", {name: /^Approved on /}).click();
+    await headline(page).toMatch(/^Add nothing .* The plan was approved on /);
+    expect(problems).toEqual([]);
+  });
+
+  test("is where links to the former sections of Limits lead", async () => {
+    const {page} = await visit("pages/orders?clusters=60", {folded: true});
+    const limits = page.url().replace("orders", "limits");
+    for (const [from, to] of Object.entries({purchases: "purchases", forecast: "forecast", inverse: "have"})) {
+      await page.goto(`${limits}#${from}`, {waitUntil: "commit"});
+      await poll(() => page.url()).toMatch(new RegExp(`orders\\.html\\?clusters=60.*#${to}$`));
+    }
+  });
+});
