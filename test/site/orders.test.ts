@@ -22,7 +22,7 @@ async function readOrderRow(page: Page, item: string): Promise<Record<string, nu
 
 describe("the Orders page", () => {
   test("says whether a running cluster can take an acquisition", async () => {
-    const {page, problems} = await visit("pages/orders?clusters=220&machines=3300&platform=capi&start=2040-01");
+    const {page, problems} = await visit("pages/orders?clusters=220&machines=3300&platform=cluster-api&start=2040-01");
     await button(page, "Add a management cluster").click();
     const cells = {"1: vCPU": "8", "1: RAM (GiB)": "32", "2: Nodes": "4", "2: vCPU": "16", "2: RAM (GiB)": "64"};
     for (const [name, text] of Object.entries(cells)) await enter(page, `Pool ${name}`, text);

@@ -1,8 +1,8 @@
 // Builds the inputs for the fleet's growth, which show only the fields of the chosen growth model.
 
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {fleetFormsBySetting} from "../../lib/inputs/scenario/forms/fleet-forms.js";
-import {explainWhySettingHasNoEffect} from "../../lib/inputs/scenario/forms/relevance.js";
+import {growthFormsBySetting} from "../../lib/inputs/scenario/forms/growth-forms.js";
+import {getGrowthModel} from "../../lib/inputs/scenario/forms/growth-model.js";
 import {unitPickerFormsBySetting} from "../../lib/inputs/scenario/forms/unit-forms.js";
 import {el} from "../dom.js";
 import {createScenarioDropdown, createScenarioFieldControl} from "../inputs.js";
@@ -11,7 +11,7 @@ import {multiSettingDropdownsByField} from "../settings/combined-selects.js";
 import {createMultiValueSettingEditor} from "../settings/form-editor.js";
 import {followScenario} from "./follow-scenario.js";
 
-const forms = {...unitPickerFormsBySetting, ...fleetFormsBySetting};
+const forms = {...unitPickerFormsBySetting, ...growthFormsBySetting};
 
 export async function createGrowthForm(): Promise<HTMLElement> {
   const {apply, subscribe} = await followScenario();
@@ -19,19 +19,21 @@ export async function createGrowthForm(): Promise<HTMLElement> {
     createMultiValueSettingEditor(forms[key], scenarioFields[key].help, apply);
 
   const controls = [
-    ["mode", createScenarioDropdown(multiSettingDropdownsByField.mode, apply)],
-    ["growthPercent", createEditor("growthPercent")],
-    ["to", createScenarioFieldControl("to", apply)],
-    ["clustersNumber", createEditor("clustersNumber")],
+    ["always", createScenarioDropdown(multiSettingDropdownsByField.mode, apply)],
+    ["compound", createEditor("growthPercent")],
+    ["target", createScenarioFieldControl("to", apply)],
+    ["linear", createEditor("clustersNumber")],
     ["milestones", addFileImportButton("milestones", "Import spreadsheet", createEditor("milestones"), apply)],
-    ["profileGrowth", createEditor("profileGrowth")],
-    ["by", createScenarioFieldControl("by", apply)],
-    ["growthEvents", createEditor("growthEvents")]
+    ["profiles", createEditor("profileGrowth")],
+    ["always", createScenarioFieldControl("by", apply)],
+    ["always", createEditor("growthEvents")]
   ] as const;
 
   subscribe((context) => {
-    for (const [key, control] of controls) {
-      control.hidden = Boolean(explainWhySettingHasNoEffect(key, context));
+    const {scenario} = context;
+    const shown = ["always", getGrowthModel(scenario), scenario.classes.length > 0 && "profiles"];
+    for (const [when, control] of controls) {
+      control.hidden = !shown.includes(when);
       control.show(context);
     }
   });

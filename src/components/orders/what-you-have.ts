@@ -10,9 +10,8 @@ import {
   reservedVmsForm
 } from "../../lib/analyses/hardware/owned-host-forms.js";
 import {getOwnedPoolKey, ownedPoolsForm} from "../../lib/analyses/hardware/owned-pool-form.js";
-import {formatPoolCapacity} from "../../lib/analyses/hardware/pool-rows.js";
 import type {Scenario} from "../../lib/inputs/scenario/fields.js";
-import {nameNumberPairFormsBySetting} from "../../lib/inputs/scenario/forms/amount-forms.js";
+import {ownedAmountForms} from "../../lib/inputs/scenario/forms/fixed-form.js";
 import type {FormRowValues, ScenarioFormContext, SettingFormDefinition} from "../../lib/inputs/scenario/forms/form.js";
 import {el, setText} from "../dom.js";
 import type {ScenarioChangeHandler, ScenarioFieldControl} from "../inputs.js";
@@ -44,8 +43,7 @@ export async function createWhatYouHave(): Promise<WhatYouHave> {
     ...form,
     columns(context: ScenarioFormContext, rows: readonly FormRowValues[], index: number) {
       const capacities = result?.input === context.input ? result.value.capacities : {};
-      const [capacity] = listKeys(rows[index] ?? {}, context.scenario).flatMap((key) => capacities[key] ?? []);
-      const placeholder = capacity ? formatPoolCapacity(capacity) : "";
+      const [placeholder = ""] = listKeys(rows[index] ?? {}, context.scenario).flatMap((key) => capacities[key] ?? []);
       const column = {name: "capacity", label: "Capacity", control: "output", placeholder, width: 1.7} as const;
       return [...form.columns(context, rows, index), column];
     }
@@ -64,7 +62,7 @@ export async function createWhatYouHave(): Promise<WhatYouHave> {
     });
   const noInput = Object.assign(el("span", ""), {show: () => {}});
 
-  const free = createEditor(nameNumberPairFormsBySetting.free);
+  const free = createEditor(ownedAmountForms.free);
   const freeDetails = el("details", "", el("summary", "", "Enter free capacity instead of hosts"), free);
   const controls: readonly (readonly [ScenarioFieldControl, (scenario: Scenario) => boolean])[] = [
     [createHostEditor(deliveredServersForm), (shown) => buysServers(shown) && hasDeliveredServers(shown)],
@@ -76,7 +74,7 @@ export async function createWhatYouHave(): Promise<WhatYouHave> {
       ),
       () => true
     ],
-    [createEditor(nameNumberPairFormsBySetting.ownNodes), ({ownNodes}) => Object.keys(ownNodes).length > 0],
+    [createEditor(ownedAmountForms.ownNodes), ({ownNodes}) => Object.keys(ownNodes).length > 0],
     [
       createFoldingEditor(reservedVmsForm, apply),
       (shown) => sharesHosts(shown) && listRecordedHosts(shown, "reserved").some(({vms}) => vms?.length)

@@ -4,7 +4,6 @@ import {sum} from "d3-array";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import {getOwnedHardware, type OwnedHosts} from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
-import {fleetFormsBySetting} from "../../inputs/scenario/forms/fleet-forms.js";
 import {
   type FormRowValues,
   formatNumberCell,
@@ -12,6 +11,7 @@ import {
   type ScenarioFormContext,
   type SettingFormDefinition
 } from "../../inputs/scenario/forms/form.js";
+import {hostsForm} from "../../inputs/scenario/forms/hosts-form.js";
 import {MAX_SERVER_COUNT, type ServerSize} from "../../inputs/scenario/server-spec.js";
 import {createPricingContext} from "../../model/cost/pricing.js";
 import {findConfiguration, getServerModelCostParameter, getServerModelId} from "../../model/cost/server-models.js";
@@ -101,7 +101,6 @@ export const deliveredServersForm: SettingFormDefinition = {
 
 const readHosts = (row: FormRowValues | undefined): OwnedHosts => JSON.parse(row?.source ?? "{}");
 
-const {ownHosts: hostsForm} = fleetFormsBySetting;
 const shortLabels: Readonly<Record<string, string>> = {
   cores: "Cores",
   memoryGiB: "RAM (GiB)",

@@ -18,6 +18,7 @@ import type {OrderItem} from "../growth/orders/item.js";
 import {arrangeOrdersByQuarter, type OrdersByQuarter} from "../growth/orders/quarters.js";
 import {buildOrderSchedule, getOrder} from "../growth/orders/schedule.js";
 import {getRunway} from "../growth/runway.js";
+import {formatPoolCapacity} from "../hardware/pool-rows.js";
 
 /** The fleet and its hardware in one month. */
 export interface ForecastMonthSummary {
@@ -34,10 +35,10 @@ export interface ForecastMonthSummary {
 }
 
 /**
- * The capacity of what the user has. A key is "ROLE@REGION" for a node pool, the ID of a global service, or
+ * The capacity of what the user has, such as "Full at 309". A key is "ROLE@REGION" for a node pool, the ID of a global service, or
  * "hosts@REGION" for the region whose hosts are full first.
  */
-export type OwnedCapacities = Readonly<Record<string, PoolCapacity>>;
+export type OwnedCapacities = Readonly<Record<string, string>>;
 
 export interface OrdersForecast extends OrdersByQuarter {
   readonly heading: string;
@@ -131,5 +132,5 @@ function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
     const [{bottleneck, clusters} = {}] = sort(ceilings, (ceiling) => ceiling.clusters);
     if (bottleneck && clusters) capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
   }
-  return capacities;
+  return Object.fromEntries(Object.entries(capacities).map(([key, capacity]) => [key, formatPoolCapacity(capacity)]));
 }

@@ -222,11 +222,16 @@ export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs)
  * Returns the clusters that one-time events have added by a month. At a compound rate, they grow with the rest of the
  * fleet from then on. Month 0 is always the scenario's own fleet.
  */
-function countClustersFromEvents(month: number, {events, start, settings}: GrowthForecastInputs): number {
-  const rate = settings.mode === "compound" ? settings.clustersPercent / 100 : 0;
+function countClustersFromEvents(month: number, growth: GrowthForecastInputs): number {
+  const {events, start, settings, scenario} = growth;
+  const countOrganic = (index: number) => {
+    const {clusters} = projectFleet(index, addMonths(start, index), growth);
+    return scenario.profileGrowth.length ? projectProfiles(index, clusters, growth).clusters : clusters;
+  };
   return sum(events, ({date, clusters}) => {
-    const age = month - Math.max(1, countMonthsUntil(date, start));
-    return age < 0 ? 0 : clusters * (1 + rate) ** (age / monthsPerGrowthPeriod[settings.per]);
+    const arrival = Math.max(1, countMonthsUntil(date, start));
+    if (month < arrival) return 0;
+    return settings.mode === "compound" ? (clusters * countOrganic(month)) / countOrganic(arrival) : clusters;
   });
 }
 

@@ -22,7 +22,7 @@ const regions = [
   {name: "east", share: 0.5},
   {name: "west", share: 0.5}
 ];
-const fleet: ScenarioInput = {clusters: 200, basis: "demand", platform: "capi", horizon: 12};
+const fleet: ScenarioInput = {clusters: 200, basis: "demand", platform: "cluster-api", horizon: 12};
 
 const forecast = (input: ScenarioInput, today = TODAY) => forecastGrowth(input, getCatalog(input), today);
 const approve = (input: ScenarioInput): ScenarioInput => ({...input, ...approvePlan(forecast(input))});

@@ -7,7 +7,7 @@ import type {NameToNumberMap, NameToNumberMapField} from "../field-kinds.js";
 import {scenarioFields} from "../fields.js";
 import {indexOverridableParameters} from "../overrides/parameters.js";
 import {getAllowedRangeForMapKey} from "../parse.js";
-import {entryLabelsBySetting} from "./amount-labels.js";
+import {createFixedForm, type FixedAmountsKey, ownedAmountForms} from "./fixed-form.js";
 import {
   type FormOption,
   formatNumberCell,
@@ -17,31 +17,7 @@ import {
   toValidatedScenarioChanges
 } from "./form.js";
 
-type FixedAmountsKey = keyof typeof entryLabelsBySetting;
 type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices" | "overrides";
-
-/** @param names The entries to show. The others keep their values. By default, all are shown. */
-function createFixedForm(key: FixedAmountsKey, hint: string, names?: readonly string[]): SettingFormDefinition {
-  const field: NameToNumberMapField = scenarioFields[key];
-  const labels = Object.entries(entryLabelsBySetting[key]).filter(([name]) => names?.includes(name) ?? true);
-  return {
-    label: field.label,
-    layout: "cards",
-    hint: () => hint,
-    columns: () => labels.map(([name, label]) => ({name, label})),
-    toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, formatNumberCell(scenario[key][name])]))],
-    toChanges(rows, {scenario}) {
-      const kept = Object.entries(scenario[key]).filter(([name]) => names && !names.includes(name));
-      const entries = labels.flatMap(([name, label]) => {
-        const unit = field.unit ?? field.entryUnits?.[name]?.[0] ?? "";
-        const options = {...getAllowedRangeForMapKey(field, name), unit};
-        const value = parseNumberCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
-        return value === undefined ? [] : [[name, value] as const];
-      });
-      return toValidatedScenarioChanges(key, Object.fromEntries([...kept, ...entries]));
-    }
-  };
-}
 
 interface ListOptions {
   readonly noun: string;
@@ -128,7 +104,7 @@ function listPriceOptions(book: PriceBook | undefined): FormOption[] {
 
 /** The forms for the settings that map names to numbers, such as quotas and price overrides. */
 export const nameNumberPairFormsBySetting: Readonly<Record<FixedAmountsKey | ListKey, SettingFormDefinition>> = {
-  free: createFixedForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
+  ...ownedAmountForms,
   machineSizes: createFixedForm(
     "machineSizes",
     "Used for quotas and licenses. The defaults are 8 vCPU and 32 GiB per worker, and half of that per control plane machine."
@@ -142,10 +118,6 @@ export const nameNumberPairFormsBySetting: Readonly<Record<FixedAmountsKey | Lis
     "Additional objects that the management cluster stores for each workload cluster."
   ),
   ownTenant: createFixedForm("ownTenant", "Load from your own operators. Leave a field blank to use an estimate."),
-  ownNodes: {
-    ...createFixedForm("ownNodes", "Optional. A snapshot fills in both values.", ["etcdQuotaGiB", "workloadClusters"]),
-    label: "Running management cluster"
-  },
   measured: createFixedForm("measured", "Measured value divided by predicted value. Blank fields default to 1."),
   licences: createFixedForm("licences", "USD per year. One core equals 2 vCPU."),
   ownCosts: createFixedForm("ownCosts", "USD per month, for costs that the price book does not cover."),

@@ -1,6 +1,5 @@
-// Defines the forms for the lists that describe a fleet: regions, profiles, environments, milestones and hosts.
+// Defines the forms for the lists that describe a fleet: regions, profiles, environments and data residency.
 
-import {omitDayIfFirstOfMonth, parseDate} from "../../../common/text/dates.js";
 import {formatCount} from "../../../common/text/format.js";
 import {
   type ClusterProfileFormRow,
@@ -10,19 +9,8 @@ import {
   parseClusterProfileFormRows,
   toClusterProfileFormRows
 } from "../drafts.js";
-import {type FleetSizeMilestone, joinHostTypes, listHostTypes} from "../field-kinds.js";
 import {type Scenario, scenarioFields} from "../fields.js";
-import {eventClusterRange, formatGrowthEvent, listGrowthEvents} from "../growth-events.js";
-import {parseMilestoneRows} from "../milestones.js";
-import {parseMilestonesTable} from "../milestones-table.js";
 import {allowedControlPlaneReplicaCounts, sumClustersAndMachinesInProfiles} from "../parse.js";
-import {
-  formatProfileGrowth,
-  indexProfileGrowth,
-  PROFILE_GROWTH_REQUIREMENT,
-  type ProfileGrowth,
-  parseProfileGrowth
-} from "../profile-growth.js";
 import {
   type FormColumn,
   FormError,
@@ -36,6 +24,8 @@ import {
   toFormOptions,
   toValidatedScenarioChanges
 } from "./form.js";
+import {growthFormsBySetting} from "./growth-forms.js";
+import {hostsForm} from "./hosts-form.js";
 import {asShareDrafts, followRenames, rebalance} from "./list-rows.js";
 import {regionFormsBySetting} from "./region-forms.js";
 
@@ -94,31 +84,6 @@ const profilesForm: SettingFormDefinition = {
     if (problem) throw new FormError(problem.includes(label) ? problem : problem.replace(/^Row/, `${label}, row`));
     const classes = parseClusterProfileFormRows(rows as ClusterProfileFormRow[]);
     return {classes, ...followRenames(scenario, "classes", classes)};
-  }
-};
-
-const profileGrowthForm: SettingFormDefinition = {
-  label: scenarioFields.profileGrowth.label,
-  layout: "cards",
-  hint: () => "Enter a target cluster count, an annual rate such as 30%, or none.",
-  columns: ({scenario}) => scenario.classes.map(({name}) => ({name, label: name, placeholder: "Like the fleet"})),
-  toRows({scenario}) {
-    const growth = indexProfileGrowth(scenario.profileGrowth);
-    const describe = (own?: ProfileGrowth) => (own ? formatProfileGrowth(own) : "");
-    return [Object.fromEntries(scenario.classes.map(({name}) => [name, describe(growth.get(name))]))];
-  },
-  toChanges([row = {}]) {
-    const entries = Object.entries(row).flatMap(([name, text]) => {
-      if (!text.trim()) return [];
-      const growth = parseProfileGrowth(text);
-      if (!growth)
-        throw new FormError(`The growth of ${name} must be ${PROFILE_GROWTH_REQUIREMENT}, got ${text}.`, {
-          row: 0,
-          column: name
-        });
-      return `${name}:${formatProfileGrowth(growth)}`;
-    });
-    return toValidatedScenarioChanges("profileGrowth", entries);
   }
 };
 
@@ -201,130 +166,6 @@ const environmentsForm: SettingFormDefinition = {
   }
 };
 
-function toMilestoneRow({date, clusters, machines}: FleetSizeMilestone): FormRowValues {
-  return {date: date.replace(/-01$/, ""), clusters: formatNumberCell(clusters), machines: formatNumberCell(machines)};
-}
-
-const milestonesForm: SettingFormDefinition = {
-  label: scenarioFields.milestones.label,
-  layout: "table",
-  hint: () =>
-    "Enter a date and cluster count per milestone, in date order, or paste a table. If you omit the machine count, the average cluster size stays the same.",
-  list: {noun: "milestone", maxRows: scenarioFields.milestones.maxItems, add: (rows) => [...rows, {}]},
-  columns: () => [
-    {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
-    {name: "clusters", label: "Clusters"},
-    {name: "machines", label: "Machines", placeholder: "Auto"}
-  ],
-  toRows: ({scenario}) => scenario.milestones.map(toMilestoneRow),
-  fromTable(text) {
-    const parsed = parseMilestonesTable(text);
-    if ("problem" in parsed) throw new FormError(`${scenarioFields.milestones.label}, ${parsed.problem}.`);
-    return parsed.milestones.map(toMilestoneRow);
-  },
-  toChanges(rows) {
-    const tableRows = rows.map(({date = "", clusters = "", machines = ""}, index) => ({
-      place: `row ${index + 1}`,
-      cells: [date, clusters, machines].map((cell) => cell.trim())
-    }));
-    const parsed = parseMilestoneRows(
-      tableRows.filter(({cells}) => cells.some(Boolean)),
-      {written: "typed"}
-    );
-    if ("problem" in parsed) throw new FormError(`${scenarioFields.milestones.label}, ${parsed.problem}.`);
-    return {milestones: parsed.milestones.length ? parsed.milestones : undefined};
-  }
-};
-
-const growthEventsForm: SettingFormDefinition = {
-  label: scenarioFields.growthEvents.label,
-  layout: "table",
-  hint: () => "Clusters that join at once, such as in an acquisition, on top of the other growth.",
-  list: {
-    noun: "event",
-    addText: "Add a one-time event",
-    maxRows: scenarioFields.growthEvents.maxItems,
-    add: (rows) => [...rows, {}]
-  },
-  columns: () => [
-    {name: "date", label: "Date", placeholder: "YYYY-MM"},
-    {name: "clusters", label: "Added clusters"}
-  ],
-  toRows: ({scenario}) =>
-    listGrowthEvents(scenario.growthEvents).map(({date, clusters}) => ({
-      date: omitDayIfFirstOfMonth(date),
-      clusters: formatNumberCell(clusters)
-    })),
-  toChanges(rows) {
-    const entries = rows.flatMap(({date: text = ""}, row) => {
-      const location = `${scenarioFields.growthEvents.label}, row ${row + 1}`;
-      const cell = {row, column: "clusters"};
-      const clusters = parseNumberCell(rows, cell, `${location}: Added clusters`, eventClusterRange);
-      if (!text.trim() && !clusters) return [];
-
-      const parsed = parseDate(text.trim());
-      if ("problem" in parsed) throw new FormError(`${location}: Date ${parsed.problem}.`, {row, column: "date"});
-      return clusters ? formatGrowthEvent({date: parsed.date, clusters}) : [];
-    });
-    return toValidatedScenarioChanges("growthEvents", entries);
-  }
-};
-
-const {max} = scenarioFields.ownHosts;
-const hostColumns = [
-  {name: "hosts", label: "Hosts", min: 1, max, integer: true},
-  {name: "cores", label: "Cores per host", min: 0, max, unit: "cores"},
-  {name: "memoryGiB", label: "RAM per host (GiB)", min: 0, max, unit: "GiB"},
-  {name: "diskTB", label: "Disk per host (TB)", min: 0, max, unit: "TB"},
-  {name: "usedPercent", label: "Utilization (%)", min: 0, max: 100, unit: "%"},
-  {name: "cpuPercent", label: "CPU utilization (%)", min: 0, max: 100, unit: "%"}
-];
-
-const hostsForm: SettingFormDefinition = {
-  label: scenarioFields.ownHosts.label,
-  layout: "cards",
-  hint: () => "Enter the hosts that each region has. Headroom checks whether the plan fits, and for how long.",
-  list: {
-    noun: "host type",
-    maxRows: scenarioFields.ownHosts.sizes * scenarioFields.regions.maxItems,
-    add: (rows) => [...rows, {}]
-  },
-  columns({scenario}) {
-    const columns = hostColumns.map(({name, label}) => ({name, label}));
-    if (scenario.regions.length < 2) return columns;
-    const options = toFormOptions(scenario.regions.map(({name}) => name));
-    return [
-      ...columns,
-      {name: "region", label: "Region", control: "select", options: [["", "Every region"], ...options]}
-    ];
-  },
-  toRows: ({scenario}) =>
-    listHostTypes(scenario.ownHosts).map(({region, spec}) => ({
-      ...Object.fromEntries(hostColumns.map(({name}) => [name, formatNumberCell(spec[name])])),
-      ...(region && {region})
-    })),
-  toChanges(rows) {
-    const nonEmptyRows = [...rows.keys()].filter((row) => hostColumns.some(({name}) => rows[row]?.[name]?.trim()));
-    const parseRow = (row: number) =>
-      hostColumns.flatMap(({name, label, ...options}) => {
-        const cell = {row, column: name};
-        const subject = `${scenarioFields.ownHosts.label}, row ${row + 1}: ${label}`;
-        const value = parseNumberCell(rows, cell, subject, options);
-        if (value !== undefined) return [[name, value] as const];
-
-        if (name === "hosts") throw new FormError(`${subject} is required, such as 4.`, cell);
-        if (rows.some((other) => other[name]?.trim()))
-          throw new FormError(`${subject} is required, because another row has it.`, cell);
-        return [];
-      });
-    const types = nonEmptyRows.map((row) => ({
-      region: rows[row]?.region ?? "",
-      spec: Object.fromEntries(parseRow(row))
-    }));
-    return toValidatedScenarioChanges("ownHosts", joinHostTypes(types));
-  }
-};
-
 const residencyForm: SettingFormDefinition = {
   label: scenarioFields.residency.label,
   layout: "cards",
@@ -343,11 +184,9 @@ const residencyForm: SettingFormDefinition = {
 
 export const fleetFormsBySetting = {
   ...regionFormsBySetting,
-  profileGrowth: profileGrowthForm,
+  ...growthFormsBySetting,
   classes: profilesForm,
   environments: environmentsForm,
-  milestones: milestonesForm,
-  growthEvents: growthEventsForm,
   ownHosts: hostsForm,
   residency: residencyForm
 } satisfies Record<string, SettingFormDefinition>;
