@@ -58,7 +58,7 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
   expectOneValue({
     capacity,
     overviewTable: read(utilization, /([\d,]+) clusters\s+[A-Z]/),
-    orders: read(ordersLead, /(?:supports|Capacity:) ([\d,]+) clusters/),
+    orders: read(ordersLead, /supports ([\d,]+) clusters/),
     limits: read(firstToRunOut, /([\d,]+) clusters\s+(?:full|reached)/),
     ...(kind === "existing" && {
       overviewHeading: read(heading, /^Full at ([\d,]+)/),

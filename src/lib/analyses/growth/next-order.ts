@@ -14,12 +14,17 @@ import type {OrderItem, OrderItemKind} from "./orders/item.js";
 import {listOrders} from "./orders/quarters.js";
 import {listPurchaseMonths} from "./orders/schedule.js";
 
-/** The plural noun for each kind of item that can lead an order. The first kind that an order adds describes it. */
-const nouns: readonly (readonly [OrderItemKind, string])[] = [
+type Nouns = readonly (readonly [kind: OrderItemKind, plural: string])[];
+
+const machineNouns: Nouns = [
   ["server", "servers"],
   ["node", "nodes"],
   ["vm", "VMs"],
-  ["instance", "instances"],
+  ["instance", "instances"]
+];
+
+/** An order without machines is described by the first of these that it adds. */
+const otherNouns: Nouns = [
   ["commitment", "committed vCPU"],
   ["drives", "drive sets"],
   ["objectTB", "TB of object storage"],
@@ -28,11 +33,11 @@ const nouns: readonly (readonly [OrderItemKind, string])[] = [
   ["diskGiB", "GiB of disk"]
 ];
 
-/** The main item of an order. */
+/** One of the main items of an order. */
 interface OrderSummary {
   readonly quantity: number;
   readonly noun: string;
-  /** Whether the order replaces as many machines as it adds, or more. */
+  /** Whether the order also releases machines of this kind. */
   readonly isReplacement: boolean;
 }
 
@@ -41,14 +46,14 @@ export function describeNextOrder(forecast: GrowthForecast): string {
   const {months} = forecast;
   const purchaseMonths = [0, ...listPurchaseMonths(forecast)];
   const orders = listOrders(forecast).flatMap((order) => {
-    const summary = purchaseMonths.includes(order.month) && summarizeOrder(order.items);
-    return summary ? {...order, summary} : [];
+    const summary = purchaseMonths.includes(order.month) ? summarizeOrder(order.items) : [];
+    return summary.length ? {...order, summary} : [];
   });
 
   const due = orders.filter(({isDue}) => isDue);
   const next = orders.find(({isDue}) => !isDue);
   const now = summarizeOrder(due.flatMap(({items}) => items));
-  if (!now) {
+  if (!now.length) {
     const end = (months.at(-1) as GrowthForecastMonth).fleet.date;
     return next
       ? `Add nothing until ${formatForecastDate(next.deadline)}`
@@ -57,25 +62,34 @@ export function describeNextOrder(forecast: GrowthForecast): string {
 
   const first = `Order ${formatSummary(now)} now`;
   if (!next) return first;
-  const isMore = next.summary.noun === now.noun && !next.summary.isReplacement;
-  const second = isMore ? `${formatNumber(next.summary.quantity)} more` : formatSummary(next.summary);
+  const [only, ...others] = next.summary;
+  const isMore = now.length === 1 && !others.length && only?.noun === now[0]?.noun && !only?.isReplacement;
+  const second = isMore ? `${formatNumber(only?.quantity ?? 0)} more` : formatSummary(next.summary);
   return `${first}, and ${second} by ${formatForecastDate(next.deadline)}`;
 }
 
-function summarizeOrder(items: readonly OrderItem[]): OrderSummary | undefined {
-  for (const [kind, noun] of nouns) {
-    const added = items.filter((item) => item.kind === kind && item.quantity > 0);
-    if (!added.length) continue;
+function summarizeOrder(items: readonly OrderItem[]): OrderSummary[] {
+  const summarize = (nouns: Nouns) =>
+    nouns.flatMap(([kind, noun]): OrderSummary | [] => {
+      const added = items.filter((item) => item.kind === kind && item.quantity > 0);
+      if (!added.length) return [];
 
-    const quantity = sum(added, (item) => item.quantity);
-    const isReplacement = added[0]?.size !== undefined && sumQuantity(items, kind) < quantity;
-    return {quantity, noun: added[0]?.unit === "hosts" ? "hosts" : noun, isReplacement};
-  }
-  return undefined;
+      const quantity = sum(added, (item) => item.quantity);
+      const isReplacement =
+        added[0]?.size !== undefined && items.some((item) => item.kind === kind && item.quantity < 0);
+      return {quantity, noun: added[0]?.unit === "hosts" ? "hosts" : noun, isReplacement};
+    });
+
+  // Nodes and VMs run on the servers of the same order.
+  const hasServers = sumQuantity(items, "server") > 0;
+  const machines = summarize(machineNouns.filter(([kind]) => !hasServers || (kind !== "node" && kind !== "vm")));
+  return machines.length ? machines : summarize(otherNouns).slice(0, 1);
 }
 
-function formatSummary({quantity, noun, isReplacement}: OrderSummary): string {
-  return formatCount(quantity, isReplacement ? `new ${noun}` : noun);
+function formatSummary(parts: readonly OrderSummary[]): string {
+  return formatList(
+    parts.map(({quantity, noun, isReplacement}) => formatCount(quantity, isReplacement ? `new ${noun}` : noun))
+  );
 }
 
 /** Returns how the fleet and the TCO differ from those of the approved plan, or "" if no plan is approved. */

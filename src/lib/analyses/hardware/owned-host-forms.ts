@@ -137,7 +137,7 @@ export const listedServersForm: SettingFormDefinition = {
 
 /** The form that corrects the hosts that an approved plan added to the existing ones. */
 export const addedHostsForm: SettingFormDefinition = {
-  label: "Hosts added since",
+  label: "Added hosts",
   layout: "table",
   columns: (_, rows, index) => [regionOutput(rows[index]), {name: "count", label: "Hosts"}],
   toRows: ({scenario}) =>

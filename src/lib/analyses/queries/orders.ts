@@ -93,11 +93,11 @@ function summarizeMonth({
   return {month, date, clusters, machines, ...hardware, monthly: paid?.byMonth};
 }
 
-function describeCapacity(enough: number | null, {months}: GrowthForecast): string {
-  const {plan} = months[0] as GrowthForecastMonth;
+function describeCapacity(enough: number | null, forecast: GrowthForecast): string {
+  const {plan} = forecast.months[0] as GrowthForecastMonth;
   if (!enough) return "";
-  const isOwned = getInstalledCapacity(plan) || listOwnedHosts(plan).length;
-  const subject = isOwned ? "What you have supports" : "Capacity:";
+  const isOwned = getInstalledCapacity(plan) || listOwnedHosts(plan).length || !getOrder(forecast, 0).length;
+  const subject = isOwned ? "What you have supports" : "With the first order, the plan supports";
   return `${subject} ${formatCount(enough, "clusters")}.`;
 }
 
@@ -130,7 +130,12 @@ function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
     const uses = listResourceUses(initial.planAt(fleet.clusters, "hardware"), "hardware").filter(({host}) => host);
     const ceilings = groups(uses, ({id}) => id).map(([id]) => initial.ofResource({id, kind: "hardware"}));
     const [{bottleneck, clusters} = {}] = sort(ceilings, (ceiling) => ceiling.clusters);
-    if (bottleneck && clusters) capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
+    if (bottleneck && clusters !== undefined) capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
   }
-  return Object.fromEntries(Object.entries(capacities).map(([key, capacity]) => [key, formatPoolCapacity(capacity)]));
+  return Object.fromEntries(
+    Object.entries(capacities).map(([key, capacity]) => [
+      key,
+      capacity.clusters === 0 ? "Too small" : formatPoolCapacity(capacity)
+    ])
+  );
 }

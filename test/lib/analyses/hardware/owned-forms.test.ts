@@ -62,6 +62,7 @@ describe("node pools", () => {
     [
       "environments",
       {
+        upgradeFirst: "all",
         environments: [
           {name: "production", share: 0.5},
           {name: "test", share: 0.5}
@@ -80,7 +81,7 @@ describe("node pools", () => {
   });
 
   test("order workers only for the region that lacks them", () => {
-    const input = edit({...fleet, clusters: 600, regions}, ownedPoolsForm, (rows, add) =>
+    const input = edit({...fleet, clusters: 900, regions}, ownedPoolsForm, (rows, add) =>
       add(add(rows)).map((row, index) => ({
         ...row,
         ...(index === 3 ? {count: "2", vcpu: "4", memoryGiB: "16"} : {vcpu: "16", memoryGiB: "64"})
@@ -97,7 +98,7 @@ describe("node pools", () => {
 });
 
 describe("an approved plan", () => {
-  const listed = {ownHosts: {hosts: 2, cores: 8, memoryGiB: 64, usedPercent: 50}};
+  const listed = {ownHosts: {hosts: 2, cores: 16, memoryGiB: 128, usedPercent: 90}};
   const cases: [string, ScenarioInput, SettingFormDefinition][] = [
     ["server", {hosts: "new"}, deliveredServersForm],
     ["server", {hosts: "new", serverSize: "64-cores"}, deliveredServersForm],
