@@ -42,10 +42,9 @@ describe("tasks across pages", () => {
     await expect.poll(() => page.locator(".do").textContent()).toMatch(/Add 1 management cluster/);
     await page.keyboard.press("Escape");
 
-    await goTo(page, "Limits");
-    await unfoldAll(page);
+    await goTo(page, "Orders");
     await waitForCurrentResults(page);
-    expect((await downloadText(page, "Export CSV: order schedule")).split("\r\n").length).toBeGreaterThan(2);
+    expect((await downloadText(page, "Export orders (CSV)")).split("\r\n").length).toBeGreaterThan(2);
     expect(problems).toEqual([]);
   });
 

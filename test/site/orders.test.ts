@@ -68,7 +68,7 @@ describe("the Orders page", () => {
 
     await poll(() => settingsInAddress(page)).toHaveProperty("approved");
     await reload(page);
-    await enter(page, "Clusters", "420");
+    await enter(page, "Workload clusters", "420");
     await headline(page).toMatch(/^Order \d+ servers? now.* has grown to 420 clusters instead of 250\. .* higher\./);
     const {Have: have, Now: now = 0} = await readOrderRow(page, "Server");
     expect(have).toBe(approved);

@@ -2,7 +2,6 @@
 
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {formatScheduleCsv} from "../../lib/outputs/schedule.js";
 import {renderCapacityChart} from "../capacity-chart.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
@@ -47,9 +46,10 @@ export function renderOrdersChart({value: {capacity, approvedMonths}}: OrdersRes
 }
 
 export function createOrdersExportButton(result: OrdersResult | undefined): HTMLElement {
-  const exportOrders = () => {
+  const exportOrders = async () => {
     if (!result || !isCurrentScenario(result.input)) return;
     const {plan, value, currency} = result;
+    const {formatScheduleCsv} = await import("../../lib/outputs/schedule.js");
     const name = formatDownloadFileName("schedule", plan.scenario, "csv");
     downloadFile(name, formatScheduleCsv(value.schedule, currency), "text/csv");
   };

@@ -1,12 +1,12 @@
 // Renders the orders with one row per item and one column per quarter.
 
 import {sum} from "d3-array";
+import {formatScheduleRegion, type OrderItem} from "../../lib/analyses/growth/orders/item.js";
 import type {OrderQuarter, OrderRow} from "../../lib/analyses/growth/orders/quarters.js";
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
-import {type Currency, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatDelta, formatNumber} from "../../lib/common/text/format.js";
+import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
+import {formatDelta, formatNumber, formatPriceWithoutSymbol} from "../../lib/common/text/format.js";
 import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
-import {formatScheduleRegion, formatScheduleUnitPrice} from "../../lib/outputs/schedule.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {openFieldEditor} from "../page-scenario.js";
@@ -97,13 +97,25 @@ export function renderOrderTable({plan, value, currency}: BackgroundCalculationR
 }
 
 function renderItem({product: {name, specification, unit}, priced}: OrderRow, currency: Currency): ElementChild {
-  const price = priced && formatScheduleUnitPrice(priced, currency);
+  const price = priced && formatItemUnitPrice(priced, currency);
   const isMeasured = unitsOfMeasure.includes(unit);
   const details = [specification, price && (isMeasured ? `${price} per ${unit.replace(/s$/, "")}` : price)];
-  return [isMeasured ? `${name} (${unit})` : name, el("small", "", details.filter(Boolean).join("; "))];
+  // The quantities of hosts exclude those that the user listed.
+  const label = unit === "hosts" ? "Additional host" : isMeasured ? `${name} (${unit})` : name;
+  return [label, el("small", "", details.filter(Boolean).join("; "))];
 }
 
 function formatDeadline({label, orderBy, isLate}: OrderQuarter): string {
   if (isLate) return "Now (late)";
   return label === "Now" ? label : formatShortMonth(orderBy);
+}
+
+/** Formats the price of one unit, such as "$14,700" for a server or "$1.25/month" for a vCPU. */
+function formatItemUnitPrice({quantity, upfront, monthly}: OrderItem, currency: Currency): string {
+  const format = (usd: number) =>
+    usd >= 100
+      ? formatUsdInCurrency(usd, currency)
+      : formatCurrencyWithDecimals(usd * currency.rate, currency, formatPriceWithoutSymbol);
+  if (upfront) return format(upfront / quantity);
+  return monthly ? `${format(monthly / quantity)}/month` : "";
 }

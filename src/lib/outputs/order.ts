@@ -20,6 +20,7 @@ import {
   computeExtraHostUpfrontCost,
   listHardwareBoughtForGrowth
 } from "../analyses/growth/money.js";
+import {formatScheduleRegion} from "../analyses/growth/orders/item.js";
 import {buildOrderSchedule, findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
@@ -56,7 +57,6 @@ import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notice
 import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {formatAmortizationNote} from "./cost-lines.js";
-import {formatScheduleRegion} from "./schedule.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 import type {ForecastCostsWithP90Budget} from "./tco-tables.js";
 

@@ -1,25 +1,10 @@
 // Exports the order schedule as CSV, as a workbook sheet and as a terminal table.
 
-import type {OrderItem, Product} from "../analyses/growth/orders/item.js";
-import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
-import {formatDelta, formatNumber, formatPriceWithoutSymbol} from "../common/text/format.js";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {type Currency, formatUsdInCurrency} from "../common/text/currency.js";
+import {formatDelta, formatNumber} from "../common/text/format.js";
 import {formatTerminalTable} from "../common/text/terminal.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
-
-/** Returns a row's region, followed by the cloud region if that has a different name. */
-export function formatScheduleRegion({region, cloudRegion = region}: Product): string {
-  return cloudRegion === region ? region : `${region} (${cloudRegion})`;
-}
-
-/** Formats the price of one unit, such as "$14,700" for a server or "$1.25/month" for a vCPU. */
-export function formatScheduleUnitPrice({quantity, upfront, monthly}: OrderItem, currency: Currency): string {
-  const format = (usd: number) =>
-    usd >= 100
-      ? formatUsdInCurrency(usd, currency)
-      : formatCurrencyWithDecimals(usd * currency.rate, currency, formatPriceWithoutSymbol);
-  if (upfront) return format(upfront / quantity);
-  return monthly ? `${format(monthly / quantity)}/month` : "";
-}
 
 /** Formats a row's added quantity. Only units of measure are stated, because the item names what is counted. */
 export function formatScheduleQuantity({quantity, unit}: OrderItem): string {

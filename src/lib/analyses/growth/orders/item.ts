@@ -80,6 +80,11 @@ export interface Holding {
 export const getProductKey = ({kind, name, specification, region}: Product): string =>
   [kind, name, specification, region].join("\n");
 
+/** Returns a product's region, followed by the cloud region if that has a different name. */
+export function formatScheduleRegion({region, cloudRegion = region}: Product): string {
+  return cloudRegion === region ? region : `${region} (${cloudRegion})`;
+}
+
 /** Removes the floating-point noise from a difference or sum of quantities, which have at most one decimal. */
 export const roundQuantity = (quantity: number): number => Math.round(10 * quantity) / 10;
 
