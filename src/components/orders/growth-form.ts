@@ -1,0 +1,47 @@
+// Builds the inputs for the fleet's growth, which show only the fields of the chosen growth model.
+
+import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {growthFormsBySetting} from "../../lib/inputs/scenario/forms/growth-forms.js";
+import {getGrowthModel} from "../../lib/inputs/scenario/forms/growth-model.js";
+import {unitPickerFormsBySetting} from "../../lib/inputs/scenario/forms/unit-forms.js";
+import {el} from "../dom.js";
+import {createScenarioDropdown, createScenarioFieldControl} from "../inputs.js";
+import {addFileImportButton} from "../lists.js";
+import {multiSettingDropdownsByField} from "../settings/combined-selects.js";
+import {createMultiValueSettingEditor} from "../settings/form-editor.js";
+import {followScenario} from "./follow-scenario.js";
+
+const forms = {...unitPickerFormsBySetting, ...growthFormsBySetting};
+
+export async function createGrowthForm(): Promise<HTMLElement> {
+  const {apply, subscribe} = await followScenario();
+  const createEditor = (key: keyof typeof forms) =>
+    createMultiValueSettingEditor(forms[key], scenarioFields[key].help, apply);
+
+  const controls = [
+    ["always", createScenarioDropdown(multiSettingDropdownsByField.mode, apply)],
+    ["compound", createEditor("growthPercent")],
+    ["target", createScenarioFieldControl("to", apply)],
+    ["linear", createEditor("clustersNumber")],
+    ["milestones", addFileImportButton("milestones", "Import spreadsheet", createEditor("milestones"), apply)],
+    ["profiles", createEditor("profileGrowth")],
+    ["always", createScenarioFieldControl("by", apply)],
+    ["always", createEditor("growthEvents")]
+  ] as const;
+
+  subscribe((context) => {
+    const {scenario} = context;
+    const shown = ["always", getGrowthModel(scenario), scenario.classes.length > 0 && "profiles"];
+    for (const [when, control] of controls) {
+      control.hidden = !shown.includes(when);
+      control.show(context);
+    }
+  });
+  const head = el("div", "section-head", el("h2", "", "Growth"));
+  return el(
+    "div",
+    "order-forms",
+    head,
+    controls.map(([, control]) => control)
+  );
+}
