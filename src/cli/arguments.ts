@@ -50,6 +50,8 @@ export interface ParsedCommand extends FlagValues {
   readonly axes: readonly SweepAxis[];
   /** The file path for each list setting that was given as a file instead of inline, such as `--classes fleet.csv`. */
   readonly lists?: Readonly<Partial<Record<ImportableScenarioFieldKey, string>>>;
+  /** The saved plan that --approved names. */
+  readonly approvedFile?: string;
   /** The legacy flag names on the command line, such as "own-hosts", so that errors can quote flags as typed. */
   readonly releasedNames?: readonly string[];
   /** Messages about parts of flag values that were ignored. */
@@ -72,6 +74,9 @@ const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx|json|ya?ml|md)(?:\.gz)?$|^-$|^[^:/]*\/
  * file name.
  */
 const INLINE_MILESTONES = /^$|^\d[^/\\]*:/;
+
+/** Matches "none", or an approval as a share link encodes it, rather than a file name. */
+const INLINE_APPROVAL = /^none$|^eyJ[\w-]{100,}$/;
 
 export interface ParseArgumentsOptions {
   /** Whether standard output is a terminal, in which case the default output format is a table. */
@@ -210,7 +215,8 @@ function splitArguments(args: readonly string[]): {givenFlags: GivenFlag[]; posi
 /** Throws if more than one flag or argument reads from standard input. */
 function rejectRepeatedStdin(given: readonly GivenFlag[], positional: readonly string[]): void {
   const takesFile = (flag: string) =>
-    ["classes", "own-hosts", "milestones"].includes(flag) || flagsByName.get(flag)?.value.startsWith("FILE");
+    ["classes", "own-hosts", "milestones", "approved"].includes(flag) ||
+    flagsByName.get(flag)?.value.startsWith("FILE");
   const readers = [
     ...given.flatMap(({flag, typedName, text}) => (text === "-" && takesFile(flag) ? `--${typedName}` : [])),
     ...positional.filter((word) => word === "-")
@@ -289,6 +295,7 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   if (definition) return {[definition.key]: definition.read(text, name)};
 
   const key = findFieldKey(flag) ?? "name";
+  if (key === "approved" && !INLINE_APPROVAL.test(text)) return {approvedFile: text};
   const isFile =
     key === "milestones"
       ? !INLINE_MILESTONES.test(text)

@@ -1,6 +1,10 @@
 // Defines the CLI's exit codes, and evaluates the conditions of --fail-on.
 
 import {greatest} from "d3-array";
+import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
+import type {GrowthForecastMonth} from "../lib/analyses/growth/forecast-month.js";
+import {describeNextOrder} from "../lib/analyses/growth/next-order.js";
+import {capacityKinds, type OrderItemKind} from "../lib/analyses/growth/orders/item.js";
 import {findRequirementMisses, hasRequirements} from "../lib/analyses/search/requirements.js";
 import type {LowPlanHigh} from "../lib/common/engine/estimates.js";
 import {escapeMarkdown, formatCount, formatUsd, lowerFirst} from "../lib/common/text/format.js";
@@ -13,7 +17,7 @@ import {listFleetProviders} from "../lib/inputs/scenario/region-providers.js";
 import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {formatLimitUsage} from "../lib/model/base/limits.js";
 import type {PlanCostBreakdown} from "../lib/model/cost/cost.js";
-import type {Plan} from "../lib/model/plan/plan.js";
+import {getPlanOrigin, type Plan} from "../lib/model/plan/plan.js";
 import {buildQuotaTableRows} from "../lib/notices/open-quotas.js";
 import {describeUndersizedPools} from "../lib/notices/pool-notices.js";
 import {describeUndersizedServers} from "../lib/notices/server-notices.js";
@@ -61,6 +65,7 @@ interface CheckedPlan {
 interface CheckContext {
   readonly command: {readonly failOn?: FailOnConditions | undefined};
   readonly files: {readonly log: (message: string) => void};
+  readonly today: string;
 }
 
 const FAILURE_PREFIX = "check failed: ";
@@ -72,7 +77,7 @@ const FAILURE_PREFIX = "check failed: ";
 export function describeTriggeredFailOnConditions(
   months: readonly CheckedPlan[],
   catalog: Catalog,
-  {command, files}: CheckContext
+  {command, files, today}: CheckContext
 ): string {
   const {limit: limitClass, quota, requirements, usdPerMonth} = command.failOn ?? {};
   const largest = quota && greatest(months, ({plan}) => plan.scenario.clusters);
@@ -91,6 +96,7 @@ export function describeTriggeredFailOnConditions(
   const failures = [
     // An infeasible plan counts as exceeding a hard limit, which every limit class includes.
     ...(limitClass ? firstFailure("", ({plan}) => listLayoutFailures(plan, catalog)) : []),
+    ...(limitClass ? listOutgrownApproval(months, today) : []),
     ...[...new Set(months.flatMap(exceededLimits).map(({id}) => id))].flatMap((id) =>
       firstFailure(id, (month) =>
         exceededLimits(month).flatMap((limit) => (limit.id === id ? formatLimitUsage(limit) : []))
@@ -132,6 +138,39 @@ function listLayoutFailures(plan: Plan, catalog: Catalog): string[] {
     ...describeUndersizedPools(plan, catalog),
     ...describeUndersizedServers(plan, catalog)
   ].map(({code, obstacle = ""}) => `${code}: ${obstacle.replace(/\.$/, "")}`);
+}
+
+/** The items that add hardware. The others follow from these, from usage or from the end of a term. */
+const hardwareKinds: readonly OrderItemKind[] = [
+  ...capacityKinds,
+  "server",
+  "drives",
+  "vm",
+  "instance",
+  "node",
+  "management-cluster"
+];
+
+/**
+ * Reports a fleet that needs more than the hardware of its approved plan. The later orders of a forecast are expected,
+ * so they fail only once they are overdue.
+ */
+function listOutgrownApproval(months: readonly CheckedPlan[], today: string): string[] {
+  const [first] = months;
+  if (!first?.plan.scenario.approved) return [];
+
+  const forecast = forecastGrowth(first.plan.scenario, getPlanOrigin(first.plan).catalog, today);
+  const missing = forecast.orders.find(
+    ({kind, quantity, month, late}) =>
+      quantity > 0 && hardwareKinds.includes(kind) && (month === 0 || (late && months.length > 1))
+  );
+  if (!missing) return [];
+
+  const {clusters} = (forecast.months[missing.month] as GrowthForecastMonth).fleet;
+  const name = missing.month ? `approved from ${missing.neededBy}` : "approved";
+  return [
+    `${name}: the approved hardware is too small for ${formatCount(clusters, "clusters")} (${describeNextOrder(forecast)})`
+  ];
 }
 
 /** Lists the exceeded provider quotas, such as "aws/vpcs (Ask AWS for 101 VPCs)". */

@@ -61,6 +61,8 @@ const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
 
 /** CLI-only descriptions for the settings whose description on the site does not apply to the CLI. */
 const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
+  approved:
+    'Plan that was approved: the JSON from "headroom plan", or a scenario saved after "Mark as approved". Its hardware counts as owned, so only the difference is ordered. Without --scenario, it also supplies the settings.',
   basis:
     'Sizing method. Use "demand" to size for the expected load, "guide" for the sizes in the unofficial NKP scaling guide, or "larger" for the higher of the two on each BOM line.',
   policyCap:
@@ -87,6 +89,7 @@ const placeholders = {
     "hard: the plan is infeasible or exceeds a hard limit.",
     "soft: the plan is infeasible or exceeds a hard or soft limit.",
     "policy: the plan is infeasible or exceeds a hard limit, a soft limit or --policy-cap.",
+    "All three also fail if the fleet has outgrown the hardware of an approved plan.",
     "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are reported but do not cause a failure.",
     "requirements: the plan misses --survive, --rto-minutes, --max-blast-radius or --budget.",
     '"cost>50000": the amortized monthly cost exceeds $50,000.'
@@ -212,6 +215,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
     case "text":
       return entry("TEXT", `Up to ${field.maxLength} characters.`);
     case "approval":
+      return entry("FILE");
     case "hardware":
       return entry("RECORD", "RECORD is JSON, or the value in a share link.");
     case "regions":

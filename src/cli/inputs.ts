@@ -74,11 +74,13 @@ export async function createCliInvocation(
   catalog: Catalog,
   environment: CliEnvironment
 ): Promise<CliInvocation> {
-  // Imports also need the scenario file, which may be a pipe that can be read only once.
+  // The scenario and the approved plan are read several times, but may be pipes that can be read only once.
+  const {scenario: scenarioFile, approvedFile} = parsedCommand;
   const readOnce = memoize((file: string) => environment.read(file));
   const files: CliEnvironment = {
     ...environment,
-    read: (file, maxBytes) => (file === parsedCommand.scenario ? readOnce(file) : environment.read(file, maxBytes))
+    read: (file, maxBytes) =>
+      file === scenarioFile || file === approvedFile ? readOnce(file) : environment.read(file, maxBytes)
   };
   const importScenario = await readScenarioForImports(parsedCommand, catalog, files);
   const growth = await readGrowthFile(parsedCommand.growth, files);
@@ -92,6 +94,12 @@ export async function createCliInvocation(
   const loadBooks = (ids: readonly PriceBookId[]) =>
     Promise.all(ids.map((id, index) => (index ? files.book(id) : book(id))));
   const today = command.today ?? files.today;
+  const approve =
+    approvedFile === undefined
+      ? undefined
+      : await readWithErrorPrefix(`--approved ${approvedFile}`, async () =>
+          (await import("./approved.js")).readApprovedFile(approvedFile, catalog, files, today)
+        );
   return {
     command,
     catalog,
@@ -105,7 +113,7 @@ export async function createCliInvocation(
       // Region counts from flags replace a saved fleet size. Saved counts scale with --clusters.
       const {clusters: _clusters, machines: _machines, ...unsized} = saved;
       const base = command.input.regionClusters ? unsized : expandRegionShorthands(saved);
-      const merged = {...growth.defaults, ...base, ...command.input};
+      const merged = {...growth.defaults, ...(approve?.(base) ?? base), ...command.input};
       const {overrides, prices, pools} = command.input;
       if (pools?.length) merged.pools = formatPoolChoices(listPoolChoices([...(saved.pools ?? []), ...pools]));
       if (overrides) merged.overrides = {...saved.overrides, ...overrides};
@@ -192,10 +200,16 @@ export async function loadScenarioAndPricedCatalog(
   return {input, catalog: await call.loadPricedCatalog(input)};
 }
 
-/** Reads the file that --scenario names, or returns an empty scenario if that flag is not set. */
+/** Reads the settings in the file that --scenario names, or else --approved. Without either, they are empty. */
 export async function readScenarioFileIfGiven(call: CliInvocation): Promise<ScenarioInput> {
-  const {scenario} = call.command;
-  return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
+  const {scenario, approvedFile} = call.command;
+  if (scenario !== undefined) return readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
+  if (approvedFile === undefined) return {};
+
+  const saved = await readScenarioFromFile(approvedFile, `--approved ${approvedFile}`, call);
+  // Snapshots are newer than the approved plan, so they give the fleet size.
+  const {clusters: _clusters, machines: _machines, ...unsized} = saved;
+  return call.snapshots.length ? unsized : saved;
 }
 
 /** Reads a scenario file, and warns if it is old or ambiguous. `label` identifies the file in messages. */
@@ -218,12 +232,14 @@ export async function readScenarioFromFile(
  * flags. If nothing is imported, it skips the file and returns only the flags' settings.
  */
 async function readScenarioForImports(
-  {scenario: file, lists, book, input}: ParsedCommand,
+  {scenario, approvedFile, lists, book, input}: ParsedCommand,
   catalog: Catalog,
   files: CliEnvironment
 ): Promise<ScenarioInput> {
+  const file = scenario ?? approvedFile;
   if (file === undefined || !(lists || book)) return input;
-  const saved = await readWithErrorPrefix(`--scenario ${file}`, () => parseScenarioFile(files.read(file), catalog));
+  const flag = scenario === undefined ? "--approved" : "--scenario";
+  const saved = await readWithErrorPrefix(`${flag} ${file}`, () => parseScenarioFile(files.read(file), catalog));
   return {...saved.input, ...input};
 }
 

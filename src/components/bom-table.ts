@@ -1,10 +1,12 @@
 // Renders the BOM table with its deltas from the baseline, and exports it. The Overview and the BOM page share it.
 
 import {
+  ALREADY_PAID_BOM_LINE_ID,
   type Bom,
   type BomCostColumnKey,
   type BomLine,
-  PREPURCHASED_HARDWARE_BOM_LINE_ID
+  describeExistingNodes,
+  isFirstOrderLineId
 } from "../lib/analyses/bom/bom.js";
 import {getTotalDiskGiBExplanationPath} from "../lib/analyses/bom/explain.js";
 import {
@@ -21,6 +23,7 @@ import {listPrerequisites} from "../lib/analyses/bom/prerequisites.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
+import {getOwnedHardware} from "../lib/inputs/scenario/approval.js";
 import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
 import {describeServersToOrder} from "../lib/notices/headline.js";
@@ -52,11 +55,12 @@ export interface CurrentAndBaselinePlans {
 }
 
 /**
- * Returns whether the plan buys servers or has an inventory of existing hosts. Only such plans can buy hardware ahead
- * of growth, so other plans' BOMs need not wait for the growth forecast.
+ * Returns whether the plan buys servers or starts from existing hardware. Only then can the first order differ from the
+ * plan's upfront cost, so other plans' BOMs need not wait for the growth forecast.
  */
 export function mayPrepurchaseHardwareForGrowth({plan}: PlanRenderContext): boolean {
-  return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
+  const {cost, scenario} = plan;
+  return Boolean(cost?.hosts.length || getOwnedHardware(scenario)) || hasExistingHostInventory(scenario);
 }
 
 /**
@@ -184,11 +188,16 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
   const total = sumBomLines(bom.lines);
   const totalBefore = sumBomLines(before.lines);
 
-  const isUsed = ({key}: NumberColumn) => key === "monthly" || total[key] > 0 || totalBefore[key] > 0;
+  const isUsed = ({key}: NumberColumn) =>
+    key === "monthly" ||
+    bom.lines.some(({id}) => key === "upfront" && id === ALREADY_PAID_BOM_LINE_ID) ||
+    total[key] > 0 ||
+    totalBefore[key] > 0;
   // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
   const hardware = hardwareColumns.filter((column) => isUsed(column) && !(by === "line" && column.key === "objectTB"));
   const costs = costColumns.filter(isUsed);
-  const added = sumBomLines(bom.lines.filter(({id}) => id === PREPURCHASED_HARDWARE_BOM_LINE_ID));
+  const added = sumBomLines(bom.lines.filter(({id}) => isFirstOrderLineId(id)));
+  const isFirstOrder = bom.lines.some(({id, upfront}) => upfront && isFirstOrderLineId(id));
   const isForecastCurrent = forecast?.input === live.input;
   const awaitsForecast = "forecast" in view && mayPrepurchaseHardwareForGrowth(live);
 
@@ -213,7 +222,7 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
   };
 
   const isListed = ({key, lines, upfront, amortized}: BomGroup) =>
-    lines.some(({tier}) => tier) || upfront || amortized || key === PREPURCHASED_HARDWARE_BOM_LINE_ID;
+    lines.some(({tier}) => tier) || upfront || amortized || isFirstOrderLineId(key);
   const groups = groupBom(bom, by).filter(isListed);
   const groupsBefore = new Map(
     groupBom(before, by)
@@ -228,7 +237,7 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
       renderTargetCells(group)
     );
     const row = el("tr", "", renderLabelCells(group, by), figures);
-    return group.key === PREPURCHASED_HARDWARE_BOM_LINE_ID ? dimElementWhenStale(row, isForecastCurrent) : row;
+    return isFirstOrderLineId(group.key) ? dimElementWhenStale(row, isForecastCurrent) : row;
   });
   const removedRows = [...groupsBefore.values()].flatMap((group) => {
     if (groups.some(({key}) => key === group.key)) return [];
@@ -251,7 +260,7 @@ export function renderBomTable(view: CurrentAndBaselinePlans, by: BomGrouping): 
     costs.map(heading)
   );
   const totalLabel = el("th", {scope: "row"}, "Total");
-  const note = view.totalNote ?? (added.upfront ? "First order" : "Required today");
+  const note = view.totalNote ?? (isFirstOrder ? "First order" : "Required today");
   const totalNote = el("td", {class: "optional", colspan: by === "line" && "2"}, note);
   const totalRow = el("tr", "", totalLabel, totalNote, renderFigures(total, totalBefore, "", createEmptyCells(2)));
   const reserve = forecast && renderReserveRow(forecast.value, head.cells.length);
@@ -295,6 +304,7 @@ function renderLabelHeadings(by: BomGrouping): HTMLElement[] {
 function renderLabelCells(group: BomGroup, by: BomGrouping, details = describeGroup(group, by)): HTMLElement[] {
   const location = by === "line" ? [describeLocation(group.lines)] : [];
   const shortfall = group.lines.find((line) => line.shortfall)?.shortfall;
+  const existing = describeExistingNodes(group.lines);
   const swatch = group.tier && el("i", `swatch tier-${group.tier}`);
   const summary = el("small", "phone-only", [...location, ...details].filter(Boolean).join("; "));
   const detailLines = details.map((text) => el("div", "", text));
@@ -305,6 +315,7 @@ function renderLabelCells(group: BomGroup, by: BomGrouping, details = describeGr
       swatch,
       group.name,
       summary,
+      existing && el("small", "", existing),
       shortfall && el("small", "shortfall", `Too small. ${shortfall}.`)
     ),
     ...location.map((text) => el("td", "optional", text)),

@@ -31,7 +31,11 @@ describe("quota checks", () => {
     [{provider: "metal3"}, "", /^No metal3 quotas were checked\.$/]
   ])("--fail-on quota reports exceeded and unchecked quotas for %j", (input, failure, message) => {
     const messages: string[] = [];
-    const call = {command: {failOn: {quota: true}}, files: {log: (line: string) => messages.push(line)}} as const;
+    const call = {
+      command: {failOn: {quota: true}},
+      files: {log: (line: string) => messages.push(line)},
+      today: "2026-11-22"
+    } as const;
     expect(describeTriggeredFailOnConditions([{plan: plan(input, catalog)}], catalog, call)).toBe(failure);
     expect(messages.join()).toMatch(message);
   });

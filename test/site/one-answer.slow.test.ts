@@ -62,13 +62,10 @@ test.each(Object.entries(plans))("the %s plan has one capacity, runway, next ord
     capacity,
     overviewTable: read(utilization, /([\d,]+) clusters\s+[A-Z]/),
     limits: read(firstToRunOut, /([\d,]+) clusters\s+(?:full|reached)/),
-    ...(kind === "existing" && {
-      overviewHeading: read(heading, /^Full at ([\d,]+)/),
-      bomHeading: read(bomHeading, /^Full at ([\d,]+)/)
-    }),
     // In these two plans, a pool is the bottleneck.
     ...(["existing", "locked"].includes(kind) && {pools: Math.min(...fullPools).toLocaleString("en-US")})
   });
+  if (kind === "existing") expect(bomHeading).toBe(heading);
   expect(fullPools.length > 0).toBe(["existing", "locked"].includes(kind));
 
   expectOneValue({

@@ -226,8 +226,8 @@ describe("the Overview page", () => {
     );
     // The snapshot's etcd quota fills up before its workers do.
     await expect
-      .poll(() => readHeadline(page))
-      .toMatch(/^Full at 1\d\d clusters, limited by etcd database size [^%]+$/);
+      .poll(() => textOf(page, ".title .lead"))
+      .toMatch(/^Capacity: 1\d\d clusters, limited by etcd database size/);
     expect(await page.getByRole("textbox", {name: "Workload clusters", exact: true}).inputValue()).toBe("140");
     await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
     expect(problems).toEqual([]);

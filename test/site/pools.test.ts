@@ -53,17 +53,16 @@ describe("the node pool table", () => {
     await page.context().close();
   });
 
-  test("opens from the diagram with the user's existing nodes, and edits them", async () => {
+  test("opens from the diagram with the user's existing nodes, which are edited on the Orders page", async () => {
     const nodes = "controlPlanes:3,workers:4,controlPlaneVcpu:8,workerVcpu:8,controlPlaneGiB:32,workerGiB:32";
     const {page, problems} = await visit(`?clusters=140&provider=openstack&ownNodes=${nodes}`, {folded: true});
-    const readCapacity = async () => Number(/^Full at (\d+)\sclusters/.exec(await readHeadline(page))?.[1]);
-    const capacity = await readCapacity();
+    await expect.poll(() => readHeadline(page)).toMatch(/^Add nothing|^Order/);
 
     await page.getByRole("button", {name: "Platform workers: choose hardware"}).click();
     const count = page.getByRole("dialog").getByLabel(/: nodes/);
     expect(await count.inputValue()).toBe("4");
-    await count.press("ArrowUp");
-    await expect.poll(readCapacity).toBeGreaterThan(capacity);
+    const link = page.getByRole("dialog").getByRole("link", {name: "Edit what you have"});
+    expect(await link.getAttribute("href")).toMatch(/pages\/orders/);
     expect(problems).toEqual([]);
     await page.context().close();
   });

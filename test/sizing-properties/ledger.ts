@@ -8,10 +8,8 @@ import type {GrowthForecastMonth} from "../../src/lib/analyses/growth/forecast-m
 import {sumQuantity} from "../../src/lib/analyses/growth/orders/describe.js";
 import {buildOrderSchedule} from "../../src/lib/analyses/growth/orders/schedule.js";
 import {getRunway} from "../../src/lib/analyses/growth/runway.js";
-import {describeExistingNodesOutlook} from "../../src/lib/analyses/hardware/existing-cluster.js";
 import {computePoolOutlook} from "../../src/lib/analyses/queries/pool-outlook.js";
 import {memoize} from "../../src/lib/common/engine/memoize.js";
-import {formatNumber} from "../../src/lib/common/text/format.js";
 import type {Catalog} from "../../src/lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import type {RegionHosts} from "../../src/lib/model/design/hosts.js";
@@ -55,7 +53,7 @@ export function findWrongCapacity(input: ScenarioInput): string[] {
 
 /** Lists the resources that are full before the capacity, and a runway that does not end where the fleet exceeds it. */
 export function findEarlierCeilings(input: ScenarioInput): string[] {
-  const {months, catalog} = forecast(input);
+  const {months} = forecast(input);
   const {enough, rows, shortages} = forecastRemainingCapacity(forecast(input));
   const {plan} = months[0] as GrowthForecastMonth;
   const pools = Object.entries(computePoolOutlook(forecast(input)).capacities).flatMap(([id, {isFixed, clusters}]) =>
@@ -66,7 +64,6 @@ export function findEarlierCeilings(input: ScenarioInput): string[] {
   const isProportional = months.every(
     ({fleet}) => scaleScenarioToClusterCount(plan.scenario, fleet.clusters).machines === fleet.machines
   );
-  const headline = describeExistingNodesOutlook(plan, catalog);
 
   return [
     ...[...rows, ...pools].flatMap(({id, clusters}) =>
@@ -75,8 +72,7 @@ export function findEarlierCeilings(input: ScenarioInput): string[] {
     ...(rows[0]?.clusters === enough ? [] : [`the table starts at ${rows[0]?.clusters}, not ${enough}`]),
     ...(isProportional && shortages[0]?.month !== full
       ? [`the runway is ${shortages[0]?.month} months, not ${full}`]
-      : []),
-    ...(headline?.startsWith("Full") && !headline.includes(` ${formatNumber(capacity)} `) ? [headline] : [])
+      : [])
   ];
 }
 

@@ -9,6 +9,7 @@ import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
 import {buildCurrentAndBaselineBoms, mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
+import {renderNextOrderHeading} from "../overview/headline.js";
 import {listDisplayedPurchases, type PurchaseTableState} from "./purchases.js";
 import type {DisplayedBom} from "./selection.js";
 
@@ -20,9 +21,11 @@ export function dimIfGrowthBomIsStale(element: HTMLElement, {scope, isCurrent}: 
   return scope === "reserve" ? dimElementWhenStale(element, isCurrent) : element;
 }
 
-/** Renders the servers to buy and their price, or else the totals of the displayed BOM. */
+/** Renders the next order for existing hardware, the servers to buy and their price, or else the totals of the displayed BOM. */
 export function renderBomHeading(shown: DisplayedBom, today: PurchaseTableState): HTMLElement {
   const {live, forecast} = today;
+  const nextOrder = renderNextOrderHeading(live, forecast);
+  if (nextOrder) return nextOrder;
   if (!live.plan.cost?.hosts.length) return dimIfGrowthBomIsStale(el("span", "", describeTotals(shown)), shown);
 
   const purchases = listDisplayedPurchases(today);

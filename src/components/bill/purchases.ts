@@ -5,6 +5,7 @@ import {
   countNetworkEquipment,
   formatFullestResource,
   formatPurchaseQuantity,
+  hasOwnedPurchases,
   isHardwarePurchase,
   type LicensePurchase,
   listPurchaseNotes,
@@ -13,7 +14,7 @@ import {
 } from "../../lib/analyses/bom/purchases.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
-import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";
 import {FULLEST_RESOURCE_HEADING, formatPurchaseCost, getPurchasesTitle} from "../../lib/outputs/purchases.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import type {CurrentAndBaselinePlans} from "../bom-table.js";
@@ -83,6 +84,11 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
         isServer ? renderServerInputs(purchase, live) : formatPurchaseQuantity(purchase),
         notes.length > 0 && el("small", "", notes.join(". "))
       ),
+      ...(hasOwnedPurchases(purchases) && {
+        Have: renderCount(purchase.owned),
+        Needed: renderCount(purchase.required),
+        Order: el("b", "", renderCount(purchase.quantity))
+      }),
       [FULLEST_RESOURCE_HEADING]: isHardware
         ? el("span", purchase.fullest?.isExceeded ? "warning" : "", formatFullestResource(purchase))
         : "",
@@ -99,6 +105,8 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
   const footnote = el("p", "footnote", describeDeadline(state), describeNetworkEquipment(purchases));
   return el("div", "", table, footnote);
 }
+
+const renderCount = (count: number): HTMLElement => el("span", "number", formatNumber(count));
 
 /** Identifies hardware by its region, and a license by its position among those of its kind. */
 function getRowId(purchase: Purchase, purchases: readonly Purchase[]): string {
@@ -132,9 +140,14 @@ function describeDeadline({forecast}: PurchaseTableState): string {
 }
 
 function describeNetworkEquipment(purchases: readonly Purchase[]): string {
-  const regions = purchases.flatMap(({kind, quantity}) => (kind === "server" ? countNetworkEquipment(quantity) : []));
+  const regions = purchases.flatMap((purchase) => (purchase.kind === "server" ? countNetworkEquipment(purchase) : []));
   const cards = sum(regions, (region) => region["network-cards"]);
   const switches = sum(regions, (region) => region.switches);
   const cables = sum(regions, (region) => region.cables);
-  return `Also required, and not priced: ${formatCount(cards, "network cards")}, ${switches} switches and ${formatNumber(cables)} cables.`;
+  const items = [
+    formatCount(cards, "network cards"),
+    switches && `${switches} switches`,
+    `${formatNumber(cables)} cables`
+  ];
+  return cards ? `Also required, and not priced: ${formatList(items.flatMap((item) => item || []))}.` : "";
 }

@@ -45,7 +45,11 @@ export function renderServerInputs(purchase: HardwarePurchase, {plan}: PlanRende
   );
 }
 
-function createCountInput({region, quantity}: HardwarePurchase, scenario: Scenario, message: HTMLElement): HTMLElement {
+function createCountInput(
+  {region, owned, quantity}: HardwarePurchase,
+  scenario: Scenario,
+  message: HTMLElement
+): HTMLElement {
   const isChosen = findChosenServerCount(scenario.serverCount, region) !== undefined;
   const input = el("input", {
     type: "number",
@@ -53,7 +57,7 @@ function createCountInput({region, quantity}: HardwarePurchase, scenario: Scenar
     class: `pool-count${isChosen ? " chosen" : ""}`,
     min: "1",
     max: String(MAX_SERVER_COUNT),
-    value: String(quantity),
+    value: String(owned + quantity),
     "aria-label": `Servers in ${region}`
   });
 

@@ -2,11 +2,7 @@
 // drag.
 
 import {max} from "d3-array";
-import {
-  type BomCostColumnKey,
-  bomCostColumnKeys,
-  PREPURCHASED_HARDWARE_BOM_LINE_ID
-} from "../../lib/analyses/bom/bom.js";
+import {type BomCostColumnKey, bomCostColumnKeys, isFirstOrderLineId} from "../../lib/analyses/bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {escapeDottedPathSegment, formatPercent, upperFirst} from "../../lib/common/text/format.js";
@@ -118,7 +114,7 @@ function bomBreakdown(view: CostPagePlansAndForecasts, by: "tier" | "region"): H
       ]
     };
   };
-  const hasAddedPurchase = bom.lines.some(({id}) => id === PREPURCHASED_HARDWARE_BOM_LINE_ID);
+  const hasAddedPurchase = bom.lines.some(({id}) => isFirstOrderLineId(id));
   const totalPath = (key: BomCostColumnKey) =>
     key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].planField}.plan`;
 

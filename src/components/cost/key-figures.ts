@@ -5,8 +5,8 @@ import type {BomCostColumnKey} from "../../lib/analyses/bom/bom.js";
 import {sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
@@ -39,7 +39,7 @@ export function renderCostKeyFigures(
   const upfront = keyFigure(
     "Upfront (CapEx)",
     amount("upfront", added ? undefined : "cost.upfront.plan"),
-    describeUpfront(live, added?.name)
+    added?.paid?.remainder ?? describeUpfront(live, added?.name)
   );
 
   return el(
@@ -84,9 +84,10 @@ function describeUpfront(
   return upperFirst(formatList(items.filter(Boolean))) || (isCloud ? "No prepayment" : "Runs on existing hosts");
 }
 
-function describeMonthly({plan: {cost, scenario}}: PlanRenderContext): string {
+function describeMonthly({plan}: PlanRenderContext): string {
+  const {cost, scenario} = plan;
   const discount = scenario.discountPercent ? ` after a ${formatNumber(scenario.discountPercent)}% discount` : "";
-  const charges = scenario.priceBook === "onprem" ? describeOnPremisesCharges(scenario) : `Cloud charges${discount}`;
+  const charges = scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : `Cloud charges${discount}`;
   const hasOwnCosts = cost?.lines.some(({kind, month}) => kind === "own" && month.plan > 0);
   return hasOwnCosts ? `${charges}, plus costs that you entered` : charges;
 }

@@ -204,7 +204,13 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
   const usedParts = tcoComponentIds.filter((part) =>
     segments.some((segment) => segment.part === part && segment.amount)
   );
-  figure.append(el("p", "legend", usedParts.map(renderTcoComponentLegendLabel)));
+  figure.append(
+    el(
+      "p",
+      "legend",
+      usedParts.map((part) => renderTcoComponentLegendLabel(part))
+    )
+  );
   return figure;
 }
 

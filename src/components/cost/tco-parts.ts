@@ -11,11 +11,6 @@ export const tcoComponentColors: Readonly<Record<TcoComponentId, string>> = {
   depreciation: "var(--tier-platform)"
 };
 
-export function renderTcoComponentLegendLabel(part: TcoComponentId): HTMLElement {
-  return el(
-    "span",
-    "",
-    el("i", {class: "swatch", style: `background: ${tcoComponentColors[part]}`}),
-    tcoComponentLabels[part]
-  );
+export function renderTcoComponentLegendLabel(part: TcoComponentId, name = tcoComponentLabels[part]): HTMLElement {
+  return el("span", "", el("i", {class: "swatch", style: `background: ${tcoComponentColors[part]}`}), name);
 }

@@ -2,17 +2,17 @@
 
 import {
   type CostForecast,
+  nameTcoComponent,
   type RoundedYearlyCosts,
   roundAnnualCosts,
   subtractYearlyCosts,
   type TcoComponentId,
   tcoComponentIds,
-  tcoComponentLabels,
   type YearlyCostsByTcoComponent
 } from "../../lib/analyses/growth/annual-cost.js";
 import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
@@ -35,7 +35,7 @@ export function renderCostByYearSection(result: BackgroundCalculationResult<NetA
 
   const costs = roundAnnualCosts(net, currency);
   const componentRows = tcoComponentIds.flatMap((part): AnnualCostRow[] =>
-    costs[part].total ? [{...costs[part], name: tcoComponentLabels[part], part}] : []
+    costs[part].total ? [{...costs[part], name: nameTcoComponent(part, net.money), part}] : []
   );
   const totals: AnnualCostRow[] = [{...costs.tco, name: "Total", kind: "total"}];
   if (list) {
@@ -49,7 +49,7 @@ export function renderCostByYearSection(result: BackgroundCalculationResult<NetA
 
   const headings = ["Annual totals", ...net.years.map(({name}) => name), formatTcoLabel(net.money.months)];
   const toRow = ({name, part, kind, years, total}: AnnualCostRow): MoneyTableRow => ({
-    label: part ? renderTcoComponentLegendLabel(part) : name,
+    label: part ? renderTcoComponentLegendLabel(part, name) : name,
     cells: [...years, total].map((amount) => formatMoneyOrDash(amount, currency)),
     kind
   });

@@ -73,9 +73,9 @@ export function renderMemoKeyFigures(
     addedPurchase || !total.upfront
       ? formatAmount(total.upfront)
       : renderExplainableNumber(total.upfront, "cost.upfront.plan", formatAmount),
-    total.upfront ? "Paid before go-live" : "No purchase or prepayment"
+    addedPurchase?.paid?.remainder ?? (total.upfront ? "Paid before go-live" : "No purchase or prepayment")
   );
-  const monthlyNote = plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan.scenario) : "Cloud charges";
+  const monthlyNote = plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges";
   return el(
     "dl",
     "key-figures",

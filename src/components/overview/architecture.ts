@@ -14,7 +14,6 @@ import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
-import {planOnExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
 import type {PlannerQueryResults} from "../../lib/analyses/queries/protocol.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
@@ -74,9 +73,7 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
   let failedRegion: string | undefined;
 
   function show(state: ArchitectureDiagramInputPlans): void {
-    const {offers} = state;
-    const live = withExistingNodes(state.live);
-    const baseline = withExistingNodes(state.baseline);
+    const {live, baseline, offers} = state;
     const bom = buildBomInCurrency(live, live.currency);
     const before = buildBomInCurrency(baseline, live.currency);
     const architecture = buildArchitectureDiagram(live.plan, bom);
@@ -107,12 +104,6 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
 
   return {element, show};
 }
-
-/** The diagram draws the user's existing nodes if there are any. */
-const withExistingNodes = memoize((context: PlanRenderContext): PlanRenderContext => {
-  const plan = planOnExistingNodes(context.plan, context.catalog);
-  return plan ? {...context, plan} : context;
-});
 
 /** Renders a tier's name, as a button that opens its pools if it has any. */
 function renderTierName(tier: BomTierId, lines: readonly BomLine[]): ElementChild {

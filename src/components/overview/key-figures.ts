@@ -68,7 +68,7 @@ export function renderOverviewKeyFigures(
       upfrontValue,
       mayPrepurchaseHardwareForGrowth(baseline) ? renderForecastDelta(view, upfrontDelta) : upfrontDelta()
     ],
-    describeUpfront(plan, added?.name)
+    added?.paid?.remainder ?? describeUpfront(plan, added?.name)
   );
   const monthly = renderFigure(
     "Monthly (OpEx)",
@@ -76,7 +76,7 @@ export function renderOverviewKeyFigures(
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", money),
       renderMoneyDeltaFromBaseline(total.monthly, totalBefore.monthly, currency)
     ],
-    plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan.scenario) : "Cloud charges",
+    plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges",
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
     describeWorkloadClusterCost(live),
     describeWorkloadLicenses(plan, currency)
@@ -128,7 +128,8 @@ function describePlacement({management: {regions, canary}}: Plan): string {
 
 function describeUpfront({cost, scenario, provisioned}: Plan, addedPurchase: string | undefined): string {
   const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
-  if (servers) return formatCount(servers, "new servers") + (addedPurchase ? `, plus ${addedPurchase}` : "");
+  if (servers)
+    return formatCount(servers, "new servers") + (addedPurchase ? `, plus ${addedPurchase.toLowerCase()}` : "");
   if (addedPurchase) return addedPurchase;
   if (scenario.priceBook === "onprem") return cost?.upfront.plan ? "One-time costs" : "Runs on existing hosts";
   return cost?.upfront.plan ? "Prepayments and one-time costs" : "No prepayment";

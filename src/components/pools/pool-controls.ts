@@ -19,8 +19,6 @@ export interface PoolControlsState {
   readonly currency: Currency;
   /** The label that tells screen readers which pool the inputs belong to. */
   readonly label: string;
-  /** Whether the nodes already exist, so that their count and size cannot be automatic. */
-  readonly isExisting: boolean;
   /** Applies an edit. Returns an error message, or "" on success. */
   readonly apply: (settings: PoolSettings) => string;
 }
@@ -39,13 +37,11 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
   function submit(input: HTMLInputElement | HTMLSelectElement, key: keyof PoolSettings, text: string): void {
     if (!state) return;
     const parsed = text ? parsePoolChoice(`${state.row.location.pool}=${text}`) : {[key]: undefined};
-    const isRequired = state.isExisting && !text;
-    const problem =
-      input.validity.badInput || isRequired
-        ? "Enter a number."
-        : "problem" in parsed
-          ? `You ${parsed.problem}.`
-          : state.apply({[key]: parsed[key]});
+    const problem = input.validity.badInput
+      ? "Enter a number."
+      : "problem" in parsed
+        ? `You ${parsed.problem}.`
+        : state.apply({[key]: parsed[key]});
     setText(error, problem);
     input.ariaInvalid = problem ? "true" : null;
   }
@@ -53,7 +49,7 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
   size.onchange = () => submit(size, "size", size.value);
   disk.onchange = () => submit(disk, "disk", disk.value && `${disk.value}GiB`);
 
-  function showSizes({row, options, currency, isExisting}: PoolControlsState): void {
+  function showSizes({row, options, currency}: PoolControlsState): void {
     const shape = parseNodeShape(row.hardware.size);
     const current = options.find(({value}) => value === row.hardware.size);
     const name = current?.label ?? (shape ? describeNodeShape(shape) : row.hardware.size);
@@ -70,12 +66,11 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
       size.replaceChildren(automaticSize, ...listed.map(({value}, index) => el("option", {value}, labels[index])));
     shownOptions = labels.join();
     setText(automaticSize, row.chosen.size ? "Automatic" : name);
-    automaticSize.disabled = isExisting;
     size.value = row.chosen.size ? row.hardware.size : "";
   }
 
   function show(next: PoolControlsState): void {
-    const {row, label, isExisting} = next;
+    const {row, label} = next;
     const hasChanged =
       JSON.stringify([row.hardware, row.chosen]) !== JSON.stringify([state?.row.hardware, state?.row.chosen]);
     state = next;
@@ -88,7 +83,7 @@ export function createPoolControls(): UpdatablePageSection<PoolControlsState> {
       input.ariaLabel = `${label}: ${name}${isChosen ? "" : " (automatic)"}`;
       input.classList.toggle("chosen", isChosen);
     }
-    diskField.hidden = isExisting || !row.diskGiB;
+    diskField.hidden = !row.diskGiB;
     if (!hasChanged) return;
 
     // The arrow keys step from the automatic value, so it is shown as the value instead of as a placeholder.

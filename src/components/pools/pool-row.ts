@@ -12,6 +12,7 @@ import {formatBomLineFilterQuery} from "../../lib/model/base/bill.js";
 import type {CpuOrMemoryKey} from "../../lib/model/base/resources.js";
 import type {UpdatablePageSection} from "../dom.js";
 import {createButton, dimElementWhenStale, el} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
 import {patchChildren} from "../patch.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderExplainableNumber} from "../table.js";
@@ -72,10 +73,12 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
     const canReset = !isExisting && !view.plan.scenario.lockHardware && Object.values(row.chosen).includes(true);
     const reset =
       canReset && createButton("Reset", () => apply({count: undefined, size: undefined, disk: undefined}), "text-link");
-    patchChildren(name, [toggle, ...(reset ? [Object.assign(reset, {ariaLabel: `Reset ${label}`})] : [])]);
+    const edit = isExisting && el("a", {href: `${getSiteRootUrl()}pages/orders.html`}, "Edit what you have");
+    const action = reset ? Object.assign(reset, {ariaLabel: `Reset ${label}`}) : edit;
+    patchChildren(name, action ? [toggle, action] : [toggle]);
 
-    controls.show({row, options, currency, label, isExisting, apply});
-    controls.element.inert = view.isExisting && !isExisting;
+    controls.show({row, options, currency, label, apply});
+    controls.element.inert = isExisting;
     patchChildren(cpu, renderUtilization(row, "vcpu"));
     patchChildren(memory, renderUtilization(row, "memoryGiB"));
     patchChildren(fullAt, [

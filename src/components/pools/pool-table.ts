@@ -98,9 +98,8 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
       show(state);
     });
     split.ariaPressed = String(byRegion);
-    const title = view.isExisting ? "Your existing nodes" : "Node pools";
     patchChildren(toolbar, [
-      el("h2", "", title),
+      el("h2", "", "Node pools"),
       el("span", "actions", canSplit && split, !view.isExisting && renderActions(state))
     ]);
     catalogField.show(live);

@@ -1,35 +1,32 @@
-// Decides which pools a page shows, and applies the user's edits of them to the scenario.
+// Applies the user's edits of node pools to the scenario.
 
 import {editPools, fixUndersizedPools} from "../../lib/analyses/hardware/edits.js";
-import {planOnExistingNodes, toExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
 import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
+import {hasOwnedPools} from "../../lib/model/plan/existing-design.js";
 import type {Plan} from "../../lib/model/plan/values.js";
 import {createButton} from "../dom.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
-/** The pools on screen: the user's existing nodes if there are any, and otherwise those of the plan. */
+/** The pools on screen. */
 export interface PoolView {
   readonly live: PlanRenderContext;
   readonly plan: Plan;
+  /** Whether the plan builds on running nodes, which are edited on the Orders page. */
   readonly isExisting: boolean;
 }
 
 export function getPoolView(live: PlanRenderContext): PoolView {
-  const existing = planOnExistingNodes(live.plan, live.catalog);
-  return {live, plan: existing ?? live.plan, isExisting: existing !== undefined};
+  return {live, plan: live.plan, isExisting: hasOwnedPools(live.plan)};
 }
 
-/** Converts changes of the pools on screen to changes of the scenario. */
-export function toScenarioChanges({live, isExisting}: PoolView, changes: ScenarioInput): ScenarioChanges {
-  const {pools = []} = changes;
-  return isExisting
-    ? {ownNodes: toExistingNodes(pools, live.plan, live.catalog)}
-    : {...changes, pools: pools.length ? pools : undefined};
-}
+const toScenarioChanges = (changes: ScenarioInput): ScenarioChanges => ({
+  ...changes,
+  pools: changes.pools?.length ? changes.pools : undefined
+});
 
 /** Gives several pools the same settings. Returns an error message, or "" on success. */
 export function applyPoolSettings(view: PoolView, rows: readonly PoolRow[], settings: PoolSettings): string {
@@ -42,7 +39,7 @@ export function applyPoolSettings(view: PoolView, rows: readonly PoolRow[], sett
     view.live.catalog,
     rows.map((row) => [row, settings])
   );
-  changeScenario(toScenarioChanges(view, {pools}));
+  changeScenario(toScenarioChanges({pools}));
   return "";
 }
 
@@ -50,7 +47,6 @@ export function applyPoolSettings(view: PoolView, rows: readonly PoolRow[], sett
 export function createFixButton(view: PoolView, rows?: readonly PoolRow[]): HTMLElement | undefined {
   const changes = fixUndersizedPools(view.plan, view.live.catalog, rows);
   return (
-    changes &&
-    createButton("Enlarge to fit", () => changeScenario(toScenarioChanges(view, changes), "Enlarged to fit."))
+    changes && createButton("Enlarge to fit", () => changeScenario(toScenarioChanges(changes), "Enlarged to fit."))
   );
 }

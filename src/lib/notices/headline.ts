@@ -293,6 +293,12 @@ export function prependInfeasibilityReason(plan: Plan, answer: string, catalog: 
   return [describeInfeasibility(plan, catalog), answer].filter(Boolean).join(" ");
 }
 
+/** Returns whether a plan's monthly payment includes hypervisor or management plane licenses. */
+export const paysForLicenses = ({cost}: Pick<Plan, "cost">): boolean =>
+  cost?.lines.some(({kind, month}) => kind === "licence" && month.plan > 0) ?? false;
+
 /** Names what the monthly payment of a plan that runs on premises is for. */
-export const describeOnPremisesCharges = (scenario: Plan["scenario"]): string =>
-  describeHybridHosting(scenario) ? "Cloud charges and host running costs" : "Power, rack space and support";
+export function describeOnPremisesCharges(plan: Pick<Plan, "cost" | "scenario">): string {
+  if (describeHybridHosting(plan.scenario)) return "Cloud charges and host running costs";
+  return paysForLicenses(plan) ? "Power, rack space, support and licenses" : "Power, rack space and support";
+}

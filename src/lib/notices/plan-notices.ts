@@ -11,6 +11,7 @@ import type {Plan, TraceablePlan} from "../model/plan/values.js";
 import {buildPriceWarningsAndNotes} from "./cost-notices.js";
 import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {createNotice} from "./notice.js";
+import {buildUnusedHardwareNotices} from "./owned-notices.js";
 import {buildPoolNotices} from "./pool-notices.js";
 import {buildServerNotices} from "./server-notices.js";
 import {buildPlanNotices, sortWarningsFirst} from "./sizing-notices.js";
@@ -42,6 +43,7 @@ function addPricedNotices(notices: readonly Notice[], planned: TraceablePlan, ca
     ...notices,
     ...buildPoolNotices(planned, catalog),
     ...buildServerNotices(planned, catalog),
+    ...buildUnusedHardwareNotices(planned, catalog),
     ...buildOverriddenSettingNotices(planned, catalog),
     ...(cost && catalog.prices ? buildPriceWarningsAndNotes(planned, cost, catalog.prices, catalog) : [])
   ]);

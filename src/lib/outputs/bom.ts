@@ -1,6 +1,7 @@
 // Exports the BOM as CSV, with the same content as the table on screen.
 
 import {
+  ALREADY_PAID_BOM_LINE_ID,
   type Bom,
   type BomLine,
   createCostOnlyLine,
@@ -23,7 +24,7 @@ type BomCsvRow = BomLine & {readonly purchase?: Purchase};
 
 /**
  * Formats the BOM as CSV, without totals. Servers come first and licenses follow them, but a plan without servers starts
- * with its node pools. Overrides, shortfalls and purchases each add columns at the end, if there are any.
+ * with its node pools. Overrides, shortfalls, purchases and existing hardware each add columns at the end.
  */
 export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchases: readonly Purchase[] = []): string {
   const purchaseRows = purchases.map((purchase) => toPurchaseRow(purchase, lines));
@@ -38,7 +39,8 @@ export function formatBomAsCsv({lines, currency, scope, overrides}: Bom, purchas
       ...(overrides && {Overrides: () => overrides}),
       ...buildShortfallColumn(lines),
       ...buildInstallerColumn(lines),
-      ...(purchases.length > 0 && {...buildCostNoteColumn(purchases), ...buildPurchaseColumns(currency)})
+      ...(purchases.length > 0 && {...buildCostNoteColumn(purchases), ...buildPurchaseColumns(currency)}),
+      ...buildExistingColumn(lines, purchases)
     },
     purchases.some(isHardwarePurchase) ? [...purchaseRows, ...otherRows] : [...otherRows, ...purchaseRows]
   );
@@ -61,6 +63,7 @@ export function buildCostNoteColumn(purchases: readonly Purchase[]): ColumnDefin
   const buysServers = purchases.some(isHardwarePurchase);
   const describe = ({purchase, id, runsOn, upfront, objectTB}: BomCsvRow) => {
     if (purchase) return [...describePurchaseCost(purchase), ...listPurchaseNotes(purchase)].join(". ");
+    if (id === ALREADY_PAID_BOM_LINE_ID) return "The part of the upfront cost above that is for what you already have";
     if (!buysServers) return "";
     if (id === PREPURCHASED_HARDWARE_BOM_LINE_ID) return "Included in the Order columns above. Do not order separately";
 
@@ -95,6 +98,17 @@ function buildPurchaseColumns({code, rate}: Currency): ColumnDefinitions<BomCsvR
     [`Order monthly (${code})`]: (row) => (isWorkload(row) ? undefined : monthly(row)),
     [`Workload cluster licenses, monthly (${code})`]: (row) => (isWorkload(row) ? monthly(row) : undefined),
     [FULLEST_RESOURCE_HEADING]: ({purchase}) => purchase && formatFullestResource(purchase)
+  };
+}
+
+/** Returns the column that counts the nodes, servers and licenses that the user has, or no column if there are none. */
+export function buildExistingColumn(
+  lines: readonly BomLine[],
+  purchases: readonly Purchase[] = []
+): ColumnDefinitions<BomCsvRow> {
+  if (!lines.some(({existing}) => existing) && !purchases.some(({owned}) => owned)) return {};
+  return {
+    "Existing quantity": ({purchase, quantity, existing}) => purchase?.owned ?? (quantity ? existing : undefined)
   };
 }
 

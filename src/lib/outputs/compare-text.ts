@@ -128,10 +128,8 @@ function costTotals(compared: readonly NamedPlanToCompare[], totals: readonly Bo
   const tco = fromForecast("tco");
   const payments = fromForecast("total");
   const depreciation = tco.map((amount, index) => amount - (payments[index] ?? 0));
-  const tcoParts = [
-    metric("TCO: depreciation of existing hosts", depreciation),
-    metric("TCO: total payments", payments)
-  ];
+  const assets = compared.some(({money}) => money?.earlierPurchases) ? "what you have" : "existing hosts";
+  const tcoParts = [metric(`TCO: depreciation of ${assets}`, depreciation), metric("TCO: total payments", payments)];
   return [
     metric("Upfront (CapEx)", fromBom("upfront")),
     metric("Monthly (OpEx)", fromBom("monthly")),

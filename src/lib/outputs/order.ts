@@ -15,11 +15,8 @@ import {
 } from "../analyses/bom/purchases.js";
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import {
-  buildCostSummaryRows,
-  computeExtraHostUpfrontCost,
-  listHardwareBoughtForGrowth
-} from "../analyses/growth/money.js";
+import {buildCostSummaryRows, listHardwareBoughtForGrowth, nameDepreciatedAssets} from "../analyses/growth/money.js";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
 import {buildOrderSchedule, findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
@@ -56,6 +53,7 @@ import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notice
 import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {formatAmortizationNote} from "./cost-lines.js";
+import {buildAdditionRows, toRunningCostRow} from "./order-additions.js";
 import {formatScheduleRegion} from "./schedule.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 import type {ForecastCostsWithP90Budget} from "./tco-tables.js";
@@ -173,7 +171,8 @@ const nonOrderableCostKinds: readonly CostCategory[] = ["power", "space", "trans
  * Builds a plan's purchase order list, with identical items merged into one row. It is empty if the plan has no prices.
  *
  * The list starts with what to order now, including licenses and unpriced server accessories. Later purchases for growth follow, but
- * are not part of the total. Then come other costs such as electricity, optional BOM tiers, notes and the total.
+ * are not part of the total. Then come other costs such as electricity, optional BOM tiers, notes and the total. If the
+ * user already has hardware, only the additions are ordered, and everything in use is among the other costs.
  *
  * @param neededBy The required delivery date in ISO format. Defaults to that of the order schedule.
  */
@@ -249,23 +248,24 @@ export function buildPurchaseOrderRows(
     const term = getPrepaidTermMonths(scenario, prices);
     return {...row("order", `line/${kind}`, {item: purchase.name, term, ...describeHardware(purchase)}), ...amounts};
   });
-  const accessoryRows = purchases.flatMap(({kind, region, quantity: servers}) => {
+  const accessoryRows = purchases.flatMap((purchase) => {
+    const {kind, region, owned, quantity: servers} = purchase;
     if (kind !== "server") return [];
-    const objectTB = Math.ceil(sumObjectStorageOnHostsTB(region, plan));
+    const objectTB = owned ? 0 : Math.ceil(sumObjectStorageOnHostsTB(region, plan));
     const params = {servers, paths: SWITCHES_PER_SERVER, [getRegionProvider(region, scenario)]: true};
-    return Object.entries({...(objectTB && {"object-store": objectTB}), ...countNetworkEquipment(servers)}).map(
-      ([id, quantity]) => ({
+    return Object.entries({"object-store": objectTB, ...countNetworkEquipment(purchase)})
+      .filter(([, quantity]) => quantity > 0)
+      .map(([id, quantity]) => ({
         ...row("order", `list/${id}`, params),
         quantity,
         place: formatLocation(region, plan),
         ...dates
-      })
-    );
+      }));
   });
   const licenseRows = licenses.flatMap((license) =>
     buildLicenseRows(license, forecast.growth.settings.horizon, texts).map((each) => ({
       ...each,
-      ...(prices.id === "onprem" ? dates : findOrderDates(forecast, false, neededBy))
+      ...(each.list === "order" && (prices.id === "onprem" ? dates : findOrderDates(forecast, false, neededBy)))
     }))
   );
 
@@ -277,6 +277,20 @@ export function buildPurchaseOrderRows(
     place: region,
     ...dates
   }));
+
+  const describeAddition = ({kind, region}: OrderItem) => {
+    const purchase = hardware.find((other) => other.kind === kind && other.region === region);
+    if (!purchase) return undefined;
+    const params = {item: purchase.name, term: getPrepaidTermMonths(scenario, prices), ...describeHardware(purchase)};
+    const latencyMs = kind === "server" ? findNumericPerformanceTarget(plan.targets, "fsync-p99") : undefined;
+    return {...renderItemText(texts, `line/${kind}`, params), latencyMs};
+  };
+  const hasOwned = forecast.installed.length > 0;
+  const getDates = ({cloudRegion}: OrderItem) => findOrderDates(forecast, cloudRegion === undefined, neededBy);
+  const hardwareRows = hasOwned
+    ? buildAdditionRows(forecast, describeAddition, getDates)
+    : [...pricedRows.filter(({list}) => list === "order"), ...growthHostRows, ...growthCapacityRows];
+  const firstOrderRows = [...hardwareRows, ...licenseRows, ...accessoryRows];
 
   // Later orders and optional tiers are for information, and are not part of the total.
   const laterRows = buildOrderSchedule(forecast)
@@ -311,17 +325,14 @@ export function buildPurchaseOrderRows(
   const amortizedNote = formatAmortizationNote(plan, catalog, ["Unit price a month", "Sum a month"]);
   const total = {
     month: cost.month.plan,
-    upfront: roundToCents(cost.upfront.plan + computeExtraHostUpfrontCost(plan, forecast.money)),
+    upfront: forecast.money?.atStart ?? cost.upfront.plan,
     eachMonth: cost.eachMonth.plan
   };
   return [
-    ...pricedRows.filter(({list}) => list === "order"),
-    ...growthHostRows,
-    ...growthCapacityRows,
-    ...licenseRows,
-    ...accessoryRows,
+    ...firstOrderRows.filter(({list}) => list === "order"),
     ...laterRows,
-    ...pricedRows.filter(({list}) => list === "other"),
+    ...firstOrderRows.filter(({list}) => list === "other"),
+    ...(hasOwned ? pricedRows.map(toRunningCostRow) : pricedRows.filter(({list}) => list === "other")),
     ...listUnpricedRegionalVmManagers(plan).map((group) => ({
       ...row("other", "list/vm-manager", {name: group.name, region: group.region, size: describeVmManagerSize(group)}),
       quantity: group.instances
@@ -369,7 +380,8 @@ function buildNoteRows(
       note("reserve-now", reserve)
     );
   if (tco) rows.push(note("in-all", {name: tco.name, usd: tco.usd, notes: tco.notes.join(" ")}));
-  if (money?.depreciation) rows.push(note("payments", {usd: Math.round(money.total)}));
+  if (money?.depreciation)
+    rows.push(note("payments", {usd: Math.round(money.total), assets: nameDepreciatedAssets(money)}));
   const licenses = cost && describeWorkloadLicenses({cost}, USD);
   if (licenses) rows.push(note("workload-licenses", {licenses}));
   return rows;
@@ -380,13 +392,12 @@ function buildNoteRows(
  * has a price, so that the rows add up to the total.
  */
 function buildLicenseRows(license: LicensePurchase, termMonths: number, texts: OrderTexts): PurchaseOrderRow[] {
-  const {kind, name, specification, unit, forGrowth, monthly, costLines} = license;
+  const {kind, name, specification, unit, owned, required, forGrowth, monthly, costLines} = license;
   const params = {name, specification, unit, termMonths, isHypervisor: kind === "hypervisor-license"};
-  const quantity = license.quantity - forGrowth;
   const today = {
     list: "order",
     ...renderItemText(texts, "list/license", params),
-    quantity,
+    quantity: required,
     quantityAdjustment: forGrowth
   } as const;
   const unroundedMonth = sum(costLines, (line) => line.unitPrice.plan * line.quantity.plan);
@@ -396,6 +407,11 @@ function buildLicenseRows(license: LicensePurchase, termMonths: number, texts: O
       ? mergeItems([{...today, unroundedMonth, month: monthly, eachMonth: monthly, upfront: 0}])
       : today
   ];
+  if (owned) {
+    const added = {...renderItemText(texts, "list/added-licenses", {...params, owned}), quantity: license.quantity};
+    return [...(license.quantity ? [{list: "order", ...added} as const] : []), ...rows.map(toRunningCostRow)];
+  }
+
   if (forGrowth)
     rows.push({
       list: "order",

@@ -1,7 +1,7 @@
 // Formats the report of `headroom plan --format table`.
 
 import {groups} from "d3-array";
-import {type Bom, bomCostColumnKeys, buildBom, PREPURCHASED_HARDWARE_BOM_LINE_ID} from "../analyses/bom/bom.js";
+import {type Bom, bomCostColumnKeys, buildBom, describeExistingNodes, isFirstOrderLineId} from "../analyses/bom/bom.js";
 import {getRequiredDiskGiB} from "../analyses/bom/disk-targets.js";
 import {
   type BomGroup,
@@ -162,15 +162,18 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
     ...[totals.vms, totals.vcpu, totals.memoryGiB, totals.diskGiB].map(formatWhole),
     ...bomCostColumnKeys.map((key) => formatCost(totals[key], bom.currency))
   ];
-  const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeBomLineSizes(group.lines) : [], group);
+  const groupRow = (group: BomGroup) => {
+    const sizes = group.tier ? [...describeBomLineSizes(group.lines), describeExistingNodes(group.lines)] : [];
+    return row(group.name, sizes.filter(Boolean), group);
+  };
 
   const tierGroups = groupBom(bom, "tier");
-  const today = tierGroups.filter(({key}) => key !== PREPURCHASED_HARDWARE_BOM_LINE_ID);
-  const added = tierGroups.find(({key}) => key === PREPURCHASED_HARDWARE_BOM_LINE_ID);
+  const today = tierGroups.filter(({key}) => !isFirstOrderLineId(key));
+  const added = tierGroups.filter(({key}) => isFirstOrderLineId(key));
   const rows = [
     ...today.map(groupRow),
     row("Required today", [], sumBomLines(today.flatMap(({lines}) => lines))),
-    ...(added ? [groupRow(added), row("First order", [], sumBomLines(bom.lines))] : [])
+    ...(added.length ? [...added.map(groupRow), row("First order", [], sumBomLines(bom.lines))] : [])
   ];
 
   const countHeading =

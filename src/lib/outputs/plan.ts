@@ -4,8 +4,10 @@ import {type PlanV2, toPlanV2} from "../analyses/explain/released-plan.js";
 import {analyzeZoneClusterAndRegionOutages} from "../analyses/failure/failure.js";
 import type {FailureAnalysis} from "../analyses/failure/messages.js";
 import type {ActionPlanStep} from "../analyses/growth/actions.js";
+import {approvePlan} from "../analyses/growth/approve.js";
 import {computeCurrentRemainingCapacity, type RemainingCapacityForecast} from "../analyses/growth/capacity-table.js";
-import {buildExportedGrowthForecast} from "../analyses/growth/exported-forecast.js";
+import {selectExportedParts} from "../analyses/growth/exported-forecast.js";
+import {forecastGrowth} from "../analyses/growth/forecast.js";
 import type {HardwareAndCostForecast} from "../analyses/growth/hardware-outlook.js";
 import type {P10P50P90, P10P90Interval} from "../analyses/risk/summary.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
@@ -19,6 +21,7 @@ import {
 } from "../common/text/columns.js";
 import {roundToThreeDigits} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
+import type {Approval} from "../inputs/scenario/approval.js";
 import type {Scenario} from "../inputs/scenario/fields.js";
 import {CURRENT_DEFAULTS_VERSION} from "../inputs/scenario/legacy-defaults.js";
 import {GLOBAL_REGION} from "../inputs/scenario/parse.js";
@@ -26,6 +29,7 @@ import {findMachines, listExpenses} from "../model/cost/bom-costs.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
 import {getMachineProvisioningSpeed} from "../model/demand/controllers.js";
 import {estimateSeriesPerWorkloadCluster} from "../model/demand/demand.js";
+import {specifiesGrowth} from "../model/fleet/projection.js";
 import type {Plan} from "../model/plan/plan.js";
 import {listUnmergedBomRows, splitBomUsageIntoCapiAndPlatform} from "../model/plan/roll-up.js";
 import {listNotices} from "../notices/plan-notices.js";
@@ -65,6 +69,8 @@ export interface PlanFile extends PlanV2 {
   readonly outlook?: HardwareAndCostForecast;
   /** The dated steps that growth requires, such as ordering servers. They are omitted if the fleet does not grow. */
   readonly actions?: readonly ActionPlanStep[];
+  /** The record that approves this plan and its first order, which `--approved` reads. It is omitted without a date. */
+  readonly approval?: Approval;
 }
 
 /**
@@ -74,7 +80,8 @@ export interface PlanFile extends PlanV2 {
  * @param today The ISO date that the forecast starts from. If it is omitted, there is no forecast.
  */
 export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90, today?: string): PlanFile {
-  const growth = today ? buildExportedGrowthForecast(plan.scenario, catalog, today) : undefined;
+  const forecast = today ? forecastGrowth(plan.scenario, catalog, today) : undefined;
+  const growth = forecast && specifiesGrowth(plan.scenario) ? selectExportedParts(forecast) : undefined;
   const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
   const range = interval && {costInterval: {p10: interval.p10, p50: interval.p50, p90: interval.p90}};
 
@@ -88,7 +95,8 @@ export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90
     lasts: describeHowLongPlanLasts(plan, catalog),
     ...range,
     room: {...released.room, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))},
-    ...(growth && {outlook: growth.outlook, actions: growth.actions})
+    ...(growth && {outlook: growth.outlook, actions: growth.actions}),
+    ...(forecast && {approval: approvePlan(forecast).approved as Approval})
   };
 }
 

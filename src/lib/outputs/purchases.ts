@@ -3,11 +3,13 @@
 import {
   formatFullestResource,
   formatPurchaseQuantity,
+  hasOwnedPurchases,
   isHardwarePurchase,
   listPurchaseNotes,
   type Purchase
 } from "../analyses/bom/purchases.js";
 import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../common/text/currency.js";
+import {formatNumber} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection} from "../common/text/terminal.js";
 import type {SpreadsheetTableDefinition} from "./sheet.js";
 
@@ -33,28 +35,40 @@ function formatUnitPrice(purchase: Purchase, currency: Currency): string {
 
 /** Formats the terminal report's section on servers and licenses. Returns "" if the plan buys neither. */
 export function formatPurchasesSection(purchases: readonly Purchase[], currency: Currency): string {
+  const hasOwned = hasOwnedPurchases(purchases);
   const rows = purchases.map((purchase) => [
     purchase.name,
     purchase.region,
-    formatPurchaseQuantity(purchase),
-    formatFullestResource(purchase),
+    ...(hasOwned
+      ? [purchase.unit, ...[purchase.owned, purchase.required, purchase.quantity].map((count) => formatNumber(count))]
+      : [formatPurchaseQuantity(purchase), formatFullestResource(purchase)]),
     formatUnitPrice(purchase, currency),
     formatPurchaseCost(purchase, currency)
   ]);
   const notes = purchases.flatMap((purchase) => {
     const {name, region, specification} = purchase;
-    const sentences = [...(isHardwarePurchase(purchase) ? [] : [specification]), ...listPurchaseNotes(purchase)];
+    const fullest = hasOwned && formatFullestResource(purchase);
+    const sentences = [
+      ...(isHardwarePurchase(purchase) && !hasOwned ? [] : [specification]),
+      ...(fullest ? [`${fullest} with one server down`] : []),
+      ...listPurchaseNotes(purchase)
+    ];
     return sentences.length ? `${name}${region && ` in ${region}`}: ${sentences.join(". ")}.` : [];
   });
+  const quantityHeadings = hasOwned ? ["UNIT", "HAVE", "NEEDED", "ORDER"] : ["QUANTITY", "USED, ONE\nSERVER DOWN"];
   return formatTitledSection(
     getPurchasesTitle(purchases),
-    formatTerminalTable(["ITEM", "REGION", "QUANTITY", "USED, ONE\nSERVER DOWN", "UNIT PRICE", "COST"], rows),
+    formatTerminalTable(["ITEM", "REGION", ...quantityHeadings, "UNIT PRICE", "COST"], rows),
     formatBulletList(notes)
   );
 }
 
 /** Defines the workbook's sheet. Workload cluster licenses have their own column, so that each total has one meaning. */
-export function definePurchaseSheet({code, rate}: Currency): SpreadsheetTableDefinition<Purchase> {
+export function definePurchaseSheet(
+  {code, rate}: Currency,
+  purchases: readonly Purchase[]
+): SpreadsheetTableDefinition<Purchase> {
+  const quantity = hasOwnedPurchases(purchases) ? "Order" : "Quantity";
   const unitUpfront = `Unit price, upfront (${code})`;
   const upfront = `Upfront (${code})`;
   const unitAnnual = `Unit price per year (${code})`;
@@ -68,7 +82,8 @@ export function definePurchaseSheet({code, rate}: Currency): SpreadsheetTableDef
       Item: (row) => row.name,
       Region: (row) => row.region || "All",
       Specification: (row) => row.specification,
-      Quantity: (row) => row.quantity,
+      ...(hasOwnedPurchases(purchases) && {Have: (row) => row.owned, Needed: (row) => row.required}),
+      [quantity]: (row) => row.quantity,
       Unit: (row) => row.unit,
       [FULLEST_RESOURCE_HEADING]: formatFullestResource,
       [unitUpfront]: (row) => convert(isHardwarePurchase(row) && row.unitPrice),
@@ -79,14 +94,14 @@ export function definePurchaseSheet({code, rate}: Currency): SpreadsheetTableDef
       Notes: (row) => [...(row.unitPrice === undefined ? ["Not priced"] : []), ...listPurchaseNotes(row)].join(". ")
     },
     numberFormats: {
-      Quantity: "whole",
+      [quantity]: "whole",
       [unitUpfront]: "share",
       [upfront]: "usd",
       [unitAnnual]: "price",
       [management]: "usd",
       [workload]: "usd"
     },
-    products: {[upfront]: ["Quantity", unitUpfront]},
+    products: {[upfront]: [quantity, unitUpfront]},
     sums: [upfront, management, workload]
   };
 }

@@ -7,7 +7,7 @@ import {buildPurchaseOrderRows, type PurchaseOrderRow, renderItemText} from "./o
 
 /** Lists the items to order now, with those for growth merged in, and then the Prism Central or vCenter instances. */
 export function buildQuoteRequestRows(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): PurchaseOrderRow[] {
-  const [{scenario, vmManagers = []}, , texts] = orderArgs;
+  const [{scenario, vmManagers = []}, , texts, {installed}] = orderArgs;
   const items = buildPurchaseOrderRows(...orderArgs).flatMap(
     ({unitPrice, month, unitUpfront, upfront, unitEachMonth, eachMonth, quantityAdjustment = 0, ...row}) => {
       const quantity = (row.quantity ?? 0) + quantityAdjustment;
@@ -16,7 +16,9 @@ export function buildQuoteRequestRows(...orderArgs: Parameters<typeof buildPurch
   );
   const {orderBy = "", neededBy = ""} = items[0] ?? {};
 
-  const managers = groups(vmManagers, ({region}) => region, describeVmManagerSize).flatMap(([place, sizes]) =>
+  // Existing hardware is already managed.
+  const unmanaged = vmManagers.filter(({region}) => !installed.some(({product}) => product.region === region));
+  const managers = groups(unmanaged, ({region}) => region, describeVmManagerSize).flatMap(([place, sizes]) =>
     sizes.map(([size, identical]): PurchaseOrderRow => {
       const quantity = sum(identical, ({instances}) => instances);
       const params = {

@@ -2,10 +2,10 @@
 
 import {
   forecastAnnualCosts,
+  nameTcoComponent,
   type RoundedYearlyCosts,
   roundAnnualCosts,
-  tcoComponentIds,
-  tcoComponentLabels
+  tcoComponentIds
 } from "../analyses/growth/annual-cost.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows} from "../analyses/growth/money.js";
@@ -55,7 +55,7 @@ export function buildTcoSheetTables(
     [["Cost summary", currency.code, ""], ...summary],
     [
       [`Cost by year (${currency.code})`, ...annual.years.map(({name}) => name), "Total"],
-      ...parts.map((part) => toRow(tcoComponentLabels[part], costs[part])),
+      ...parts.map((part) => toRow(nameTcoComponent(part, money), costs[part])),
       toRow(formatTcoLabel(money.months), costs.tco)
     ]
   ];

@@ -152,6 +152,8 @@ export function formatHardwareToReserveNow(forecast: GrowthForecast): string | u
 
   const servers = forecast.money?.servers;
   const firstOrder = getOrder(forecast, 0);
+  if (forecast.installed.length) return `Reserve now (covers growth to ${reserve.until}): ${reserve.hardware}`;
+
   const hardware = servers ? formatCount(servers, "servers") : formatCapacity(sumCapacity(firstOrder));
   const place = forecast.money?.isHybrid ? " on premises" : "";
   return `Reserve now${place} (covers growth to ${reserve.until}): ${hardware}`;

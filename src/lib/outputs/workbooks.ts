@@ -11,7 +11,13 @@ import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";
 import type {Plan} from "../model/plan/plan.js";
-import {buildBomColumns, buildCostNoteColumn, buildInstallerColumn, buildShortfallColumn} from "./bom.js";
+import {
+  buildBomColumns,
+  buildCostNoteColumn,
+  buildExistingColumn,
+  buildInstallerColumn,
+  buildShortfallColumn
+} from "./bom.js";
 import {type buildPurchaseOrderRows, purchaseOrderSheetDefinition, renderItemText} from "./order.js";
 import {definePurchaseSheet, getPurchasesTitle} from "./purchases.js";
 import {buildQuoteRequestRows} from "./quote-request.js";
@@ -47,7 +53,7 @@ export function buildPlanWorkbook(
   };
   const purchaseSheet = {
     sheet: getPurchasesTitle(purchases),
-    data: buildExcelRows(definePurchaseSheet(currency), purchases),
+    data: buildExcelRows(definePurchaseSheet(currency, purchases), purchases),
     columns: columnWidths(30, 14, 44, 10, 10, 18, ...Array(5).fill(18), 44)
   };
   const sheets = purchases.length ? [bomSheet, purchaseSheet] : [bomSheet];
@@ -95,7 +101,8 @@ function buildBomRows(plan: Plan, purchases: readonly Purchase[], {money}: Growt
         ...buildBomColumns(currency),
         ...buildShortfallColumn(lines),
         ...buildInstallerColumn(lines),
-        ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases))
+        ...(purchases.some(isHardwarePurchase) && buildCostNoteColumn(purchases)),
+        ...buildExistingColumn(lines)
       },
       numberFormats: {...numberFormats, "Object storage (TB)": "tenths"},
       products,

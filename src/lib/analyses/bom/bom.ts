@@ -1,6 +1,7 @@
 // Builds the bill of materials (BOM) that the site shows and exports, with one line per node pool as it is ordered.
 // Costs are in the display currency, to the cent.
 
+import {sum} from "d3-array";
 import {type Currency, getDisplayCurrency} from "../../common/text/currency.js";
 import {formatCount, formatNumber} from "../../common/text/format.js";
 import {isWithdrawnOverride} from "../../inputs/scenario/overrides/withdrawn.js";
@@ -18,6 +19,7 @@ import {findLineCost, findMachines, listExpenses} from "../../model/cost/bom-cos
 import {computeDiskPerVmGiB} from "../../model/cost/disk-size.js";
 import type {VmsProvisionedForBomLine} from "../../model/cost/purchase-summary.js";
 import type {PoolViolation} from "../../model/evaluation/violations.js";
+import {listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
 import {describePoolShortfall, findPoolShortfalls} from "../../notices/pool-notices.js";
 import {isOmittedByNkpInstaller} from "./installer-support.js";
@@ -53,6 +55,8 @@ export interface BomLine extends BomCosts, EtcdDiskTargets {
   readonly item: string;
   /** The number of VMs, which is 0 for object storage and services. */
   readonly quantity: number;
+  /** The part of `quantity` that the user already has. It is absent if the plan starts without any nodes. */
+  readonly existing?: number;
   /** The vCPU of one VM. `memoryGiB` and `diskGiB` are also per VM. */
   readonly vcpu: number;
   readonly memoryGiB: number;
@@ -91,13 +95,22 @@ export interface BuildBomOptions {
   readonly addedPurchase?: HardwarePrepurchasedForGrowth | undefined;
 }
 
-/** Hardware that is bought upfront for future growth, with its price in USD. */
+/** Hardware that is bought upfront for future growth, with its price in USD. The price is 0 if there is only `paid`. */
 export interface HardwarePrepurchasedForGrowth {
   readonly name: string;
   readonly usd: number;
   /** The total capacity, if it is reserved on existing hosts. */
   readonly capacity?: Pick<BomLine, "vcpu" | "memoryGiB" | "diskGiB"> | undefined;
+  /** The part of the plan's upfront cost that is already paid, and a phrase that says what the rest is for. */
+  readonly paid?: {readonly usd: number; readonly remainder: string};
 }
+
+/** The ID of the BOM line that subtracts the upfront cost of what the user already has. */
+export const ALREADY_PAID_BOM_LINE_ID = "already-paid";
+
+/** Returns whether a BOM line comes from the forecast's first order instead of from the plan. */
+export const isFirstOrderLineId = (id: string): boolean =>
+  id === PREPURCHASED_HARDWARE_BOM_LINE_ID || id === ALREADY_PAID_BOM_LINE_ID;
 
 /** The ID of the BOM line for hardware that is bought upfront for future growth. */
 export const PREPURCHASED_HARDWARE_BOM_LINE_ID = "added-purchase";
@@ -112,9 +125,11 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     );
 
   const shortfalls = findPoolShortfalls(plan);
+  const installed = planInstalledNodes(plan);
   const hardware = plan.bill.map(
     (item): BomLine => ({
       ...describeLine(item, plan),
+      ...(installed && {existing: countExistingNodes(item, plan, installed)}),
       ...toBomCosts(findLineCost(plan, item.id)),
       ...(shortfalls.has(item.id) && {shortfall: describePoolShortfall(shortfalls.get(item.id) as PoolViolation)}),
       ...(isOmittedByNkpInstaller(getBomTierContainingRole(item.role).id, plan.scenario) && {
@@ -124,7 +139,7 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     })
   );
   const others = listExpenses(plan.cost).map(({id, name, ...cost}) => createCostOnlyLine(id, name, toBomCosts(cost)));
-  if (addedPurchase)
+  if (addedPurchase && (addedPurchase.usd || addedPurchase.capacity))
     others.push({
       ...createCostOnlyLine(PREPURCHASED_HARDWARE_BOM_LINE_ID, addedPurchase.name, {
         upfront: addedPurchase.usd,
@@ -133,6 +148,10 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
       }),
       ...addedPurchase.capacity
     });
+  if (addedPurchase?.paid) {
+    const costs = {upfront: -addedPurchase.paid.usd, monthly: 0, amortized: 0};
+    others.push(createCostOnlyLine(ALREADY_PAID_BOM_LINE_ID, "Already paid", costs));
+  }
 
   const overrides = Object.entries(plan.scenario.overrides).map(
     ([id, value]) => `${id} = ${value} (${isWithdrawnOverride(id) ? "ignored" : "your value"})`
@@ -143,6 +162,26 @@ export function buildBom(plan: Plan, options: BuildBomOptions = {}): Bom {
     scope: "Required today",
     overrides: overrides.join("; ")
   };
+}
+
+/** Counts the nodes of a line that are already running. Nodes of another size are replaced, so they do not count. */
+function countExistingNodes({id}: PlanBomLine, plan: Plan, installed: Plan): number {
+  const needed = findMachines(plan, id);
+  const running = findMachines(installed, id);
+  if (!needed || needed.region !== running?.region) return 0;
+  const isSameSize = needed.vcpu.plan === running.vcpu.plan && needed.memoryGiB.plan === running.memoryGiB.plan;
+  return isSameSize ? Math.min(needed.count.plan, running.count.plan) : 0;
+}
+
+/** Says how many of the lines' nodes are running, such as "4 existing, 1 to add". Returns "" for a new plan. */
+export function describeExistingNodes(lines: readonly BomLine[]): string {
+  const total = sum(lines, ({quantity}) => quantity);
+  if (!total || lines.every(({existing}) => existing === undefined)) return "";
+  const existing = sum(lines, (line) => line.existing);
+  const added = total - existing;
+  return [existing && `${formatNumber(existing)} existing`, added && `${formatNumber(added)} to add`]
+    .filter(Boolean)
+    .join(", ");
 }
 
 /** Returns a line's total vCPU, memory or disk. The line for growth has no VMs, so it states totals. */
@@ -187,14 +226,16 @@ function describeLine(line: PlanBomLine, plan: Plan): Omit<BomLine, BomCostColum
 }
 
 /** Describes the servers of a region, such as "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
-function describeServers(region: string, {provisioned, cost, scenario}: Plan): string {
+function describeServers(region: string, plan: Plan): string {
+  const {provisioned, cost, scenario} = plan;
   // The global tier runs in the first region.
   const site = region === GLOBAL_REGION ? scenario.regions[0]?.name : region;
   const [order] = provisioned?.orders ?? [];
   if (order?.id !== "host") return site === region ? "Existing hosts" : `Existing hosts in ${site}`;
 
   const pool = cost?.hosts.find((candidate) => candidate.region === site);
-  const servers = pool ? `${formatCount(pool.hosts.plan, "new servers")} in ${site}` : "New servers";
+  const noun = listOwnedHosts(plan).some((owned) => owned.region === site) ? "servers" : "new servers";
+  const servers = pool ? `${formatCount(pool.hosts.plan, noun)} in ${site}` : "New servers";
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
 }
 

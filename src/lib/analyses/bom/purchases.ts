@@ -31,6 +31,8 @@ import {
   workloadLicenseUnits
 } from "../../model/cost/licenses.js";
 import {computeHostUtilization, type HostUtilization, measureHosts} from "../../model/evaluation/host-usage.js";
+import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
+import {listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
 import type {Plan} from "../../model/plan/plan.js";
 
 interface PurchaseFields {
@@ -39,6 +41,10 @@ interface PurchaseFields {
   readonly region: string;
   /** The size of one server or set of drives, or what a license's quantity counts. */
   readonly specification: string;
+  /** The quantity that the user already has. */
+  readonly owned: number;
+  /** The quantity that today's fleet requires. */
+  readonly required: number;
   /** The quantity to order now, including `forGrowth`. */
   readonly quantity: number;
   /** The part of `quantity` that today's fleet does not require yet. */
@@ -60,7 +66,7 @@ export interface HardwarePurchase extends PurchaseFields {
   readonly unitPrice: number;
   /** The plan's servers in this region. If only growth requires any, these are the first region's. */
   readonly servers: ServersToBuyInRegion;
-  /** The fullest resource under today's load, with all of `quantity` installed and one server down. */
+  /** The fullest resource under today's load, with the order installed and one server down. */
   readonly fullest: HostUtilization | undefined;
 }
 
@@ -88,7 +94,7 @@ export const isHardwarePurchase = (purchase: Purchase): purchase is HardwarePurc
  *
  * @param firstOrder The forecast's first order, which can include servers for growth.
  */
-export function listPurchases(plan: Plan, catalog: Catalog, firstOrder: readonly OrderedQuantity[] = []): Purchase[] {
+export function listPurchases(plan: Plan, catalog: Catalog, firstOrder?: readonly OrderedQuantity[]): Purchase[] {
   if (!plan.cost) return [];
 
   const {hosts} = plan.cost;
@@ -108,26 +114,36 @@ export function listPurchases(plan: Plan, catalog: Catalog, firstOrder: readonly
 function listHardware(
   region: string,
   servers: ServersToBuyInRegion,
-  firstOrder: readonly OrderedQuantity[],
+  firstOrder: readonly OrderedQuantity[] | undefined,
   plan: Plan,
   catalog: Catalog
 ): HardwarePurchase[] {
+  const held = listOwnedHosts(plan).find((hosts) => hosts.region === region);
   const [server, drives] = (["server", "drives"] as const).map((kind) => {
     const line = plan.cost?.lines.find((other) => other.kind === kind && other.region === region);
-    const ordered = firstOrder.find((item) => item.kind === kind && item.region === region);
+    const ordered = firstOrder?.find((item) => item.kind === kind && item.region === region);
     const required = line?.quantity.plan ?? 0;
-    const quantity = Math.max(required, ordered?.quantity ?? 0);
+    const owned = held?.kind === "servers" ? held[kind === "server" ? "count" : "withDrives"] : 0;
+    const missing = Math.max(0, required - owned);
+    const quantity = Math.max(missing, ordered?.quantity ?? 0);
     const unitPrice = required
       ? (line?.upfront?.plan ?? 0) / required
       : ordered
         ? ordered.upfront / ordered.quantity
         : 0;
-    const amounts = {quantity, forGrowth: quantity - required, unitPrice, upfront: roundToCents(quantity * unitPrice)};
+    const amounts = {
+      owned,
+      required,
+      quantity,
+      forGrowth: quantity - missing,
+      unitPrice,
+      upfront: roundToCents(quantity * unitPrice)
+    };
     return {...amounts, kind, region, servers, monthly: 0, costLines: line && required ? [line] : []};
   });
   if (!server || !drives) return [];
 
-  const usages = measureWithOneServerDown(region, server.quantity, drives.quantity, plan);
+  const usages = measureWithOneServerDown(region, server.owned + server.quantity, drives.owned + drives.quantity, plan);
   const findFullest = (isDrives: boolean) =>
     greatest(
       usages.filter(({resource}) => (resource === "objectTB") === isDrives),
@@ -144,7 +160,7 @@ function listHardware(
     },
     {...drives, name: "Hard drives", specification: driveSet, unit: "sets", fullest: findFullest(true)}
   ];
-  return purchases.filter(({quantity}) => quantity > 0);
+  return purchases.filter(({owned, quantity}) => owned + quantity > 0);
 }
 
 function measureWithOneServerDown(region: string, count: number, withDrives: number, {design}: Plan) {
@@ -156,7 +172,7 @@ function measureWithOneServerDown(region: string, count: number, withDrives: num
   });
 }
 
-/** Lists one license per hypervisor product. It covers every physical core of the new servers. */
+/** Lists one license per hypervisor product. It covers every physical core of the servers. */
 function listHypervisorLicenses(
   hardware: readonly HardwarePurchase[],
   {scenario, cost}: Plan,
@@ -172,22 +188,24 @@ function listHypervisorLicenses(
     ({region}) => (isBareMetal ? "" : getHypervisorName(region, scenario, catalog))
   );
   return byProduct.map(([product, covered]) => {
-    const quantity = sum(covered, ({servers, quantity}) => quantity * servers.cores);
-    const forGrowth = sum(covered, ({servers, forGrowth}) => forGrowth * servers.cores);
+    const countCores = (key: "owned" | "required" | "quantity" | "forGrowth") =>
+      sum(covered, (purchase) => purchase[key] * purchase.servers.cores);
     const costLines = (cost?.lines ?? []).filter(
       ({kind, region}) => kind === "licence" && covered.some((servers) => servers.region === region)
     );
     const annualUsd = MONTHS_PER_YEAR * sum(costLines, (line) => line.unitPrice.plan * line.quantity.plan);
-    const servers = sum(covered, (purchase) => purchase.quantity);
+    const servers = sum(covered, ({owned, quantity}) => owned + quantity);
     return {
       kind: "hypervisor-license",
       name: isBareMetal ? "Server license" : HYPERVISOR_LICENSE_NAME,
       region: "",
       specification: formatMessage(catalog, "purchase/hypervisor-license", {product, servers}),
-      quantity,
-      forGrowth,
+      owned: countCores("owned"),
+      required: countCores("required"),
+      quantity: countCores("quantity"),
+      forGrowth: countCores("forGrowth"),
       unit: "cores",
-      unitPrice: isPriced ? Number((annualUsd / (quantity - forGrowth)).toFixed(6)) : undefined,
+      unitPrice: isPriced ? Number((annualUsd / countCores("required")).toFixed(6)) : undefined,
       upfront: 0,
       monthly: roundToCents(sum(costLines, ({month}) => month.plan)),
       costLines,
@@ -222,9 +240,10 @@ function listPlatformLicenses(
   const listed = priced.length || !platform ? priced : units.filter((id) => getLicenseUnitName(id) === "cores");
 
   return listed.flatMap((id): LicensePurchase | [] => {
-    const quantity = countUnits(id, plan, catalog);
-    if (!quantity || !provisioned) return [];
+    const required = countUnits(id, plan, catalog);
+    if (!required || !provisioned) return [];
 
+    const owned = countOwnedUnits(id, plan, catalog);
     const lines = isWorkload ? cost?.workloadLicenses?.lines : cost?.lines;
     const costLines = lines?.filter((line) => line.id === getLicenseCostLineId(id)) ?? [];
     return {
@@ -232,7 +251,9 @@ function listPlatformLicenses(
       name: `${platform ?? "Platform"} license, ${isWorkload ? "workload clusters" : "management plane"}`,
       region: "",
       specification: isWorkload ? describeWorkloadNodes(plan, catalog) : describeManagementNodes(plan, catalog),
-      quantity,
+      owned,
+      required,
+      quantity: Math.max(0, required - owned),
       forGrowth: 0,
       unit: getLicenseUnitName(id),
       unitPrice: scenario.licences[id],
@@ -244,7 +265,24 @@ function listPlatformLicenses(
   });
 }
 
-function countUnits(id: LicenseUnit, {scenario, provisioned}: Plan, catalog: Catalog): number {
+/** Counts the licenses of the approved plan, or else those of the running nodes and their fleet. */
+function countOwnedUnits(id: LicenseUnit, plan: Plan, catalog: Catalog): number {
+  const {scenario} = plan;
+  const {approved} = scenario;
+  const {provisioned} = planInstalledNodes(plan) ?? {};
+  if (!approved && !provisioned) return 0;
+
+  const fleet = approved
+    ? {...scaleScenarioToClusterCount(scenario, approved.clusters[0] ?? 1), machines: approved.machines}
+    : scenario;
+  return countUnits(id, {scenario: fleet, ...(provisioned && {provisioned})}, catalog);
+}
+
+function countUnits(
+  id: LicenseUnit,
+  {scenario, provisioned}: Pick<Plan, "scenario" | "provisioned">,
+  catalog: Catalog
+): number {
   return evaluateAsNumbers(() => countLicenseUnits(id, provisioned?.lines ?? [], {scenario, catalog})).plan;
 }
 
@@ -271,9 +309,12 @@ function describeManagementNodes(plan: Plan, catalog: Catalog): string {
 /** The number of switches that each server is cabled to, so that it survives the failure of one cable or switch. */
 export const SWITCHES_PER_SERVER = 2;
 
-/** Counts the network equipment for the servers of one region. No price book covers it. */
-export function countNetworkEquipment(servers: number): Record<"network-cards" | "switches" | "cables", number> {
-  return {"network-cards": servers, switches: SWITCHES_PER_SERVER, cables: SWITCHES_PER_SERVER * servers};
+/** Counts the network equipment for the new servers of one region. No price book covers it. */
+export function countNetworkEquipment({
+  owned,
+  quantity
+}: Pick<Purchase, "owned" | "quantity">): Record<"network-cards" | "switches" | "cables", number> {
+  return {"network-cards": quantity, switches: owned ? 0 : SWITCHES_PER_SERVER, cables: SWITCHES_PER_SERVER * quantity};
 }
 
 const resourceNames: Readonly<Record<HostUtilization["resource"], string>> = {
@@ -293,23 +334,28 @@ export function formatFullestResource(purchase: Purchase): string {
   return `${resourceNames[fullest.resource]}: ${usage}`;
 }
 
-/** Formats a quantity, such as "4 × 32 cores, 512 GiB RAM, 7.68 TB SSD" for servers or "128 cores" for a license. */
+/** Returns whether the user already has part of the purchases, so that tables show what is had, needed and ordered. */
+export const hasOwnedPurchases = (purchases: readonly Purchase[]): boolean => purchases.some(({owned}) => owned > 0);
+
+/** Formats the quantity after the order, such as "4 × 32 cores, 512 GiB RAM, 7.68 TB SSD" for servers or "128 cores" for a license. */
 export function formatPurchaseQuantity(purchase: Purchase): string {
-  const quantity = formatNumber(purchase.quantity);
+  const total = purchase.owned + purchase.quantity;
+  const quantity = formatNumber(total);
   if (purchase.kind === "server") return `${quantity} × ${purchase.specification}`;
   return purchase.kind === "drives"
-    ? `${formatCount(purchase.quantity, "sets")} of ${purchase.specification}`
+    ? `${formatCount(total, "sets")} of ${purchase.specification}`
     : `${quantity} ${purchase.unit}`;
 }
 
 /** Lists what a reader must know to reconcile a purchase with the BOM, as sentences without a final period. */
-export function listPurchaseNotes({kind, quantity, forGrowth, monthly}: Purchase): string[] {
+export function listPurchaseNotes({kind, owned, quantity, forGrowth, monthly}: Purchase): string[] {
   const parts =
     forGrowth === quantity
       ? "For growth"
-      : `${formatNumber(quantity - forGrowth)} required today, ${formatNumber(forGrowth)} for growth`;
+      : `${formatNumber(quantity - forGrowth)}${owned ? " more" : ""} required today, ${formatNumber(forGrowth)} for growth`;
   return [
     forGrowth > 0 && (monthly ? `${parts} (charged once in use)` : parts),
+    owned > 0 && monthly > 0 && "The monthly cost includes the licenses that you have",
     kind === "workload-license" && "Not part of the management plane's cost"
   ].flatMap((note) => note || []);
 }

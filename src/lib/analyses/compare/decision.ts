@@ -1,6 +1,7 @@
 // Writes the parts of a decision memo that call for action: what to approve, and how to add failover capacity.
 
 import {MONTHS_PER_YEAR} from "../../common/engine/common-formulas.js";
+import {formatLongDate} from "../../common/text/dates.js";
 import {lowerFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
@@ -10,12 +11,16 @@ import type {GrowthForecast} from "../growth/forecast.js";
 import {priceOffer} from "../offers/offer.js";
 import {automaticPlacement} from "../search/trade-offs.js";
 
-/** States what the memo's readers are asked to approve: the design, and the hardware that it requires at the start. */
+/** States what the memo's readers are asked to approve: the design and its hardware, or only what is added to theirs. */
 export function describeRequestedDecision(forecast: GrowthForecast, lacksFailover: boolean): string {
   const {catalog, growth} = forecast;
   const purchases = buildActionPlan(forecast, catalog).filter(({kind}) => kind === "order" || kind === "reserve");
   const steps = purchases.filter(({neededBy}) => neededBy <= growth.start).map(({what}) => lowerFirst(what));
-  const decision = formatMessage(catalog, "memo-decision", {steps, lacksFailover});
+  const {approved} = growth.scenario;
+  const hasOwned = forecast.installed.length > 0;
+  const variant = !hasOwned ? "" : steps.length ? "/addition" : "/nothing";
+  const approvedOn = approved && formatLongDate(approved.date);
+  const decision = formatMessage(catalog, `memo-decision${variant}`, {steps, lacksFailover, approvedOn});
 
   // A purchase that is due within a year affects the same budget.
   const inOneYear = addMonths(growth.today, MONTHS_PER_YEAR);

@@ -169,7 +169,10 @@ function initialOrderTasks(forecast: GrowthForecast): Task[] {
   if (!now || !(rentsInstances(now.plan) || now.plan.cost?.fits.length)) return [];
   const {date, clusters} = now.fleet;
   const rows = getOrder(forecast, 0).filter(({cloudRegion}) => cloudRegion !== undefined);
-  const params = {what: describeOrder(rows, catalog) || "unpriced hardware", clusters};
+  const what = describeOrder(rows, catalog);
+  if (!what && forecast.installed.length) return [];
+
+  const params = {what: what || "unpriced hardware", clusters};
   return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
 }
 

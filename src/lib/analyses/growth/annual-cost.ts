@@ -8,7 +8,12 @@ import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {getFiscalPeriod} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {computeDepreciationInWholeUsd, type ForecastCostTotals, findExtraHostPurchase} from "./money.js";
+import {
+  computeDepreciationInWholeUsd,
+  type ForecastCostTotals,
+  findExtraHostPurchase,
+  nameDepreciatedAssets
+} from "./money.js";
 import {describePaymentPeriod} from "./payments.js";
 
 /**
@@ -23,8 +28,12 @@ export const tcoComponentLabels: Readonly<Record<TcoComponentId, string>> = {
   upfront: "Upfront (CapEx)",
   later: "Later purchases and prepayments",
   recurring: "Recurring payments (OpEx)",
-  depreciation: "Depreciation of existing hosts"
+  depreciation: "Depreciation of what you have"
 };
+
+/** Names a part of one forecast's TCO. Unlike `tcoComponentLabels`, it says what is depreciated. */
+export const nameTcoComponent = (part: TcoComponentId, money: ForecastCostTotals): string =>
+  part === "depreciation" ? `Depreciation of ${nameDepreciatedAssets(money)}` : tcoComponentLabels[part];
 
 /** The cost of one fiscal year in USD, split into the parts of the TCO. */
 export interface FiscalYearCost extends Readonly<Record<TcoComponentId, number>> {

@@ -2,6 +2,7 @@
 
 import type {Approval, OwnedHosts, Prepayment} from "../../inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
 import {recordPools} from "../../model/fleet/recorded-design.js";
@@ -16,6 +17,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
   const {months, growth, money} = forecast;
   const {fleet, design} = months[0] as GrowthForecastMonth;
   const order = getOrder(forecast, 0).filter(({kind}) => kind !== "management-cluster");
+  const {clusters, globalTier} = recordPools(design);
 
   const approved: Approval = {
     date: growth.today,
@@ -32,7 +34,8 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
       upfront
     })),
     design: {
-      ...recordPools(design),
+      clusters: clusters.map((entry) => ({...entry, priceBook: getRegionPriceBookId(entry.region, growth.scenario)})),
+      globalTier,
       hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
       prepaid: recordPrepayments(forecast)
     }

@@ -7,7 +7,7 @@ import {specifiesGrowth} from "../../model/fleet/projection.js";
 import type {ActionPlanStep} from "./actions.js";
 import {buildActionPlan} from "./actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./capacity-table.js";
-import {forecastGrowth} from "./forecast.js";
+import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import type {HardwareAndCostForecast} from "./hardware-outlook.js";
 import {buildHardwareAndCostForecast} from "./hardware-outlook.js";
 
@@ -27,8 +27,11 @@ export function buildExportedGrowthForecast(
   catalog: Catalog,
   today: string
 ): ExportedGrowthForecast | undefined {
-  if (!specifiesGrowth(scenario)) return undefined;
-  const forecast = forecastGrowth(scenario, catalog, today);
+  return specifiesGrowth(scenario) ? selectExportedParts(forecastGrowth(scenario, catalog, today)) : undefined;
+}
+
+export function selectExportedParts(forecast: GrowthForecast): ExportedGrowthForecast {
+  const {catalog} = forecast;
   return defineLazyProperties(
     {},
     {

@@ -145,7 +145,8 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   const prepayments = computeServerAndCommitmentCosts(needs, ownedLots);
   const {installed, orders} = buildLedger(designs, prepayments, ownedLots, growth, catalog);
   const lifetime = catalog.prices ? getPrepaidTermMonths(growth.scenario, catalog.prices) : 1;
-  const months = addCosts(designs, prepayments, orders, fill, valueOwnedLots(ownedLots, lifetime, growth));
+  const ownedUsd = valueOwnedLots(ownedLots, lifetime, growth);
+  const months = addCosts(designs, prepayments, orders, fill, ownedUsd);
   const payments = groupPaymentsByYear(months, orders);
 
   const ledger = {
@@ -156,7 +157,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
     orders,
     payments,
     firstLots: prepayments[0]?.lots ?? [],
-    money: summarizeForecastCosts(months, orders, payments)
+    money: summarizeForecastCosts({months, orders, installed}, payments, ownedUsd)
   };
   const scaleOuts = lazy(() => listRegionScaleOuts(ledger));
   const quotaWarnings = lazy(() => collectQuotaRequests(months, catalog));

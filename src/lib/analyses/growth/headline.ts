@@ -2,7 +2,6 @@
 
 import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -11,6 +10,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
 import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
@@ -22,6 +22,7 @@ import {describeInfeasibility, describeManagementClusters} from "../../notices/h
 import {nameBottleneck} from "../../notices/resources.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
+import {describeChangeSinceApproval, describeNextOrder} from "./next-order.js";
 import {sumCapacity, sumQuantity} from "./orders/describe.js";
 import {findLastCoveredMonth, getOrder, listPurchaseMonths} from "./orders/schedule.js";
 import {describeCeiling, getRunway} from "./runway.js";
@@ -63,6 +64,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     isSmall(plan) &&
     !plan.cost?.priceBooks &&
     next?.month !== 0 &&
+    !forecast.installed.length &&
     !params.own &&
     (growth.isAssumed || isSmall(last.plan))
   ) {
@@ -100,18 +102,31 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     need: next && describeRemedy(next, forecast)
   });
 
-  const {forGrowth, servers: ordered} = forecast.money ?? {};
+  const hasOwned = forecast.installed.length > 0;
+  const {forGrowth, servers: ordered, ownedServers} = forecast.money ?? {};
   const needs =
     plan.cost?.priceBooks && !params.own
       ? describeHybridNeeds(plan, catalog)
-      : formatMessage(catalog, `answer/${getInfrastructureKind(plan)}`, {...params, ordered, forGrowth, until});
-  const requirement = `${needs} ${outlookSentence}`;
+      : formatMessage(catalog, `answer/${getInfrastructureKind(plan)}`, {
+          ...params,
+          ordered: !hasOwned && ordered,
+          forGrowth,
+          until,
+          ownedServers
+        });
+  const requirement = `${needs} ${hasOwned ? `${describeNextOrder(forecast)}.` : outlookSentence}`;
   const obstacle = describeInfeasibility(plan, catalog);
 
   // The action plan always lists the reservation, so the lead states it if the heading does not.
   const reservation =
-    reservesGrowth && variant !== "reserve" && formatMessage(catalog, "answer/reserve", {...reserved, until});
-  const lead = () => [obstacle && requirement, reservation, writeLead(forecast)].filter(Boolean).join(" ");
+    reservesGrowth &&
+    !hasOwned &&
+    variant !== "reserve" &&
+    formatMessage(catalog, "answer/reserve", {...reserved, until});
+  const lead = () =>
+    [obstacle && requirement, describeChangeSinceApproval(forecast), reservation, writeLead(forecast)]
+      .filter(Boolean)
+      .join(" ");
   return defineLazyProperties({heading: obstacle || requirement, isSmall: false}, {lead});
 }
 

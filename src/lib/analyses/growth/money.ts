@@ -3,15 +3,15 @@
 import {sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {roundToCents} from "../../common/engine/formula-compiler.js";
-import {formatCount} from "../../common/text/format.js";
+import {formatCount, formatList, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal} from "../../model/cost/cost.js";
 import {isChargebackLine} from "../../model/cost/hosts.js";
 import type {Plan} from "../../model/plan/plan.js";
+import {paysForLicenses} from "../../notices/headline.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";
 import type {OrderItem} from "./orders/item.js";
 import type {Ledger} from "./orders/schedule.js";
@@ -30,6 +30,8 @@ export interface ForecastCostTotals {
   readonly atStart: number;
   /** The part of `atStart` that is for one-time costs that the user entered. */
   readonly ownAtStart: number;
+  /** The part of the plan's `cost.upfront` that the user already has. It is present if there is any. */
+  readonly alreadyPaid?: number;
   /** The recurring payment for the first month's fleet with a full metrics bucket, excluding amortization. */
   readonly eachMonth: number;
   /** The recurring payment at the planning horizon. */
@@ -46,6 +48,8 @@ export interface ForecastCostTotals {
   readonly total: number;
   /** The depreciation, within the horizon, of the existing hardware that the plan uses. It is a cost but not a payment. */
   readonly depreciation: number;
+  /** The part of `depreciation` that is the remaining value of earlier purchases. It is present if there are any. */
+  readonly earlierPurchases?: number;
   /** The total cost of ownership: `total` plus `depreciation`. */
   readonly tco: number;
   /** The ISO date of the planning horizon. */
@@ -56,17 +60,23 @@ export interface ForecastCostTotals {
   readonly toClusters: number | null;
   /** The number of servers that are bought at the start. */
   readonly servers: number;
+  /** The number of servers that the user already has. It is present if the plan uses any. */
+  readonly ownedServers?: number;
   /** Whether the plan runs on premises, so that recurring payments include operating the hosts. */
   readonly isOnHosts: boolean;
   /** It is present if the plan also rents cloud instances. */
   readonly isHybrid?: true;
   /** It is present if the plan pays chargeback prices for its VMs. */
   readonly hasChargeback?: true;
+  /** It is present if the recurring payments include licenses. */
+  readonly hasLicenses?: true;
   readonly lacksLicences: boolean;
   /** Whether the plan buys servers but omits their networking cost, because the user has not entered it. */
   readonly lacksNetwork: boolean;
   /** How many of the initial servers are bought for the growth of the first purchase period. */
   readonly forGrowth: number;
+  /** It is present if the first order includes hard drives that only growth requires. */
+  readonly hasDrivesForGrowth?: true;
   /** The ISO date from which a node's high estimate exceeds the initial server model. The TCO includes new servers. */
   readonly serversOutgrownOn?: string;
 }
@@ -75,11 +85,12 @@ export interface ForecastCostTotals {
  * Computes a forecast's upfront cost, monthly cost and TCO, or returns `undefined` without prices.
  *
  * @param payments the upfront payment, followed by the payments of each fiscal year
+ * @param ownedUsd the remaining value of what is already paid for
  */
 export function summarizeForecastCosts(
-  months: readonly GrowthForecastMonth[],
-  orders: readonly OrderItem[],
-  payments: readonly PaymentTotalsForPeriod[]
+  {months, orders, installed}: Omit<Ledger, "growth">,
+  payments: readonly PaymentTotalsForPeriod[],
+  ownedUsd: number
 ): ForecastCostTotals | undefined {
   const [start, ...years] = payments;
   const first = months[0];
@@ -91,10 +102,17 @@ export function summarizeForecastCosts(
   const total = sumUsd(payments, (payment) => payment.total);
   const depreciation = roundToNearestCent(sum(months.slice(0, -1), (month) => month.depreciation));
   const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
+  const forGrowth = listHardwareBoughtForGrowth({months, orders});
+  const ownedServers = sum(installed, ({product, quantity}) => (product.unit === "servers" ? quantity : 0));
+  const alreadyPaid = roundToNearestCent(
+    first.plan.cost.upfront.plan + sum(forGrowth, ({upfront}) => upfront) - start.total
+  );
   return {
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
     atStart: start.total,
     ownAtStart: sumUsdOfOneTimeItems(orders),
+    // A smaller difference comes from rounding.
+    ...(alreadyPaid >= 1 && {alreadyPaid}),
     eachMonth: first.plan.cost.eachMonth.plan,
     lastMonth: last.paid.byMonth,
     amortizedMonthly: first.plan.cost.month.plan,
@@ -103,6 +121,7 @@ export function summarizeForecastCosts(
     later: sumUsd(years, ({purchased, renewed}) => purchased + renewed),
     total,
     depreciation,
+    ...(ownedUsd > 0 && {earlierPurchases: roundToNearestCent(ownedUsd)}),
     tco: roundToNearestCent(total + depreciation),
     until: last.fleet.date,
     months: months.length - 1,
@@ -111,12 +130,15 @@ export function summarizeForecastCosts(
       orders.filter(({month}) => !month),
       "server"
     ),
+    ...(ownedServers > 0 && {ownedServers}),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     ...(first.plan.scenario.priceBook === "onprem" && first.plan.cost.priceBooks && {isHybrid: true}),
     ...(first.plan.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
+    ...(paysForLicenses(first.plan) && {hasLicenses: true}),
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicenseCosts(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && sumQuantity(listHardwareBoughtForGrowth({months, orders}), "server")
+    forGrowth: first.plan.cost.hosts.length && sumQuantity(forGrowth, "server"),
+    ...(sumQuantity(forGrowth, "drives") > 0 && {hasDrivesForGrowth: true})
   };
 }
 
@@ -140,6 +162,12 @@ export function listHardwareBoughtForGrowth({months, orders}: Pick<Ledger, "mont
  */
 export function computeDepreciationInWholeUsd({total, tco}: Pick<ForecastCostTotals, "total" | "tco">): number {
   return Math.round(tco) - Math.round(total);
+}
+
+/** Names what the TCO's depreciation is for, such as "existing hosts". */
+export function nameDepreciatedAssets({depreciation, earlierPurchases = 0}: ForecastCostTotals): string {
+  if (!earlierPurchases) return "existing hosts";
+  return depreciation - earlierPurchases < 1 ? "earlier purchases" : "existing hosts and earlier purchases";
 }
 
 /**
@@ -170,6 +198,7 @@ export function buildCostSummaryRows(
 
   const included = formatMessage(catalog, "money/total-includes", {
     depreciation: computeDepreciationInWholeUsd(money),
+    assets: nameDepreciatedAssets(money),
     laterHardware: money.isOnHosts && later,
     laterTerms: !money.isOnHosts && later
   });
@@ -179,11 +208,12 @@ export function buildCostSummaryRows(
     isPaid: upfront > 0,
     own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
+    alreadyPaid: Math.round(money.alreadyPaid ?? 0),
     hasTerms: !money.isOnHosts && buysUpfront,
     lastMonth: lastMonth !== monthly && lastMonth,
-    running: money.forGrowth && money.servers - money.forGrowth,
+    running: money.forGrowth && (money.ownedServers ?? 0) + money.servers - money.forGrowth,
     spread: amortized - monthly,
-    isOnlyExistingHosts: money.depreciation > 0 && money.servers === 0,
+    isOnlyExistingHosts: money.depreciation - (money.earlierPurchases ?? 0) >= 1 && money.servers === 0,
     included,
     budget
   };
@@ -260,29 +290,36 @@ export function buildCashFlow(
     years: paid.slice(0, -1),
     totals: [
       ...paid.slice(-1),
-      ...(depreciation ? [totalRow("Depreciation of existing hosts", depreciation)] : []),
+      ...(depreciation ? [totalRow(`Depreciation of ${nameDepreciatedAssets(money)}`, depreciation)] : []),
       totalRow(formatTcoLabel(money.months), Math.round(money.tco))
     ]
   };
 }
 
 /**
- * Returns the USD paid upfront for hosts on top of the plan's own upfront cost: hosts added because the existing ones
- * are full, or servers bought early for growth. It is 0 in a cloud.
- */
-export function computeExtraHostUpfrontCost({cost}: Pick<Plan, "cost">, money: ForecastCostTotals | undefined): number {
-  return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
-}
-
-/**
- * Returns a label, such as "2 servers for growth", and the USD amount for hosts bought at the start on top of the
- * plan's own upfront cost. Returns `undefined` if there are none.
+ * Returns what turns a plan's upfront cost into that of the first order: hosts that are bought on top of it, and
+ * whatever is already paid for. Returns `undefined` if the two are equal.
  */
 export function findExtraHostPurchase(
-  plan: Pick<Plan, "cost">,
+  {cost}: Pick<Plan, "cost">,
   money: ForecastCostTotals | undefined
 ): HardwarePrepurchasedForGrowth | undefined {
-  const usd = computeExtraHostUpfrontCost(plan, money);
-  if (!usd) return undefined;
-  return {name: money?.forGrowth ? `${formatCount(money.forGrowth, "servers")} for growth` : "Additional hosts", usd};
+  if (!cost || !money) return undefined;
+
+  const {atStart, alreadyPaid = 0, forGrowth, hasDrivesForGrowth} = money;
+  const usd = cost.priceBook === "onprem" ? exactCostSumFormula.apply(atStart, alreadyPaid, -cost.upfront.plan) : 0;
+  if (!usd && !alreadyPaid) return undefined;
+
+  const items = [forGrowth && formatCount(forGrowth, "servers"), hasDrivesForGrowth && "hard drives"].flatMap(
+    (item) => item || []
+  );
+  const name = items.length ? upperFirst(`${formatList(items)} for growth`) : "Additional hosts";
+  return {name, usd, ...(alreadyPaid > 0 && {paid: {usd: alreadyPaid, remainder: describeRemainder(money)}})};
+}
+
+/** Says what the upfront payment is for, if part of the plan is already paid for. */
+function describeRemainder({atStart, servers, ownedServers}: ForecastCostTotals): string {
+  const owned = ownedServers ? `your ${formatCount(ownedServers, "servers")}` : "what you have";
+  if (!atStart) return `Nothing to add to ${owned}`;
+  return servers ? `${formatCount(servers, "new servers")}, added to ${owned}` : `Additions to ${owned}`;
 }

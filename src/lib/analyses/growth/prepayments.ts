@@ -200,7 +200,7 @@ export function listExtraHostsToBuy({design}: Plan): ServerOrCloudCommitment[] {
   });
 }
 
-const getHardwareKind = (family: string, region: string, model = ""): string =>
+export const getHardwareKind = (family: string, region: string, model = ""): string =>
   [family, region, model].filter(Boolean).join("/");
 
 /** Counts the servers, drives and added hosts of a design, by `kind`. */

@@ -10,6 +10,7 @@ import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {sumBucketTB} from "./bucket-fill.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
+import {findExtraHostPurchase} from "./money.js";
 import {sumRentedAlongside} from "./orders/cloud-resources.js";
 import {sumCapacity} from "./orders/describe.js";
 import {type CapacityKind, capacityKinds} from "./orders/item.js";
@@ -39,15 +40,29 @@ export function describeHardwareToReserveNow(forecast: GrowthForecast): Hardware
 
   const lastCovered = findLastCoveredMonth(forecast, 0);
   const {vcpu, memoryGiB} = sumCapacity(getOrder(forecast, 0));
+  const owned = (kind: CapacityKind) =>
+    sum(forecast.installed, ({product, quantity}) => (product.kind === kind ? quantity : 0));
   const today = plan.provisioned.totals;
   const servers = money?.forGrowth ? money.servers : 0;
   const rented = sumRentedAlongside(plan);
-  if (!servers && vcpu + rented.vcpu <= today.vcpu.plan && memoryGiB + rented.memoryGiB <= today.memoryGiB.plan)
-    return undefined;
+  const exceedsToday = (kind: "vcpu" | "memoryGiB", added: number) =>
+    added > 0 && owned(kind) + added + rented[kind] > today[kind].plan;
+  if (!servers && !exceedsToday("vcpu", vcpu) && !exceedsToday("memoryGiB", memoryGiB)) return undefined;
+
+  const totals = {
+    totalServers: money?.ownedServers && money.ownedServers + servers,
+    totalVcpu: owned("vcpu") && owned("vcpu") + vcpu
+  };
 
   return {
     until: formatForecastDate(lastCovered.fleet.date),
-    hardware: formatMessage(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB, isHybrid: money?.isHybrid}),
+    hardware: formatMessage(catalog, "reserve-now/hardware", {
+      servers,
+      vcpu,
+      memoryGiB,
+      ...totals,
+      isHybrid: money?.isHybrid
+    }),
     vcpu,
     memoryGiB
   };
@@ -79,9 +94,9 @@ export interface ExtraCapacity {
   readonly quantity: number;
 }
 
-/** Subtracts a plan's hardware from the capacity in the first order of the schedule. Servers are not included. */
+/** Subtracts a plan's hardware from the capacity that is held after the first order. Servers are not included. */
 export function listCapacityBeyondPlan(forecast: GrowthForecast, planned: Plan): ExtraCapacity[] {
-  return getOrder(forecast, 0).flatMap(({kind: itemKind, region, quantity}) => {
+  return getOrder(forecast, 0).flatMap(({kind: itemKind, region, total: quantity = 0}) => {
     const kind = capacityKinds.find((candidate) => candidate === itemKind);
     if (!kind) return [];
     const load = planned.design.hosted.find((other) => other.region === region);
@@ -99,11 +114,16 @@ export function findRestOfFirstOrder(
   forecast: GrowthForecast,
   planned: Plan
 ): HardwarePrepurchasedForGrowth | undefined {
-  const usd = Math.max(0, Math.round((forecast.money?.atStart ?? 0) - (planned.cost?.upfront.plan ?? 0)));
+  const {money, months} = forecast;
+  const {paid: today} = findExtraHostPurchase((months[0] as GrowthForecastMonth).plan, money) ?? {};
+  const difference = Math.round((money?.atStart ?? 0) + (today?.usd ?? 0) - (planned.cost?.upfront.plan ?? 0));
+  const usd = Math.max(0, difference);
+  // A larger fleet can also use servers that the user has, but does not need yet.
+  const paid = today && {paid: {...today, usd: today.usd + usd - difference}};
   const extra = listCapacityBeyondPlan(forecast, planned);
   const total = (wanted: CapacityKind) => sum(extra, ({kind, quantity}) => (kind === wanted ? quantity : 0));
   const capacity = {vcpu: total("vcpu"), memoryGiB: total("memoryGiB"), diskGiB: total("diskGiB")};
 
-  if (Object.values(capacity).some(Boolean)) return {name: "Capacity for later growth", usd, capacity};
-  return usd ? {name: "Other servers in the first order", usd} : undefined;
+  if (Object.values(capacity).some(Boolean)) return {name: "Capacity for later growth", usd, capacity, ...paid};
+  return usd || paid ? {name: "Other servers in the first order", usd, ...paid} : undefined;
 }

@@ -9,6 +9,7 @@ import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {buildForecastHeadline} from "../growth/headline.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
+import {describeChangeSinceApproval, describeNextOrder} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
 import {getOrder} from "../growth/orders/schedule.js";
 import {
@@ -34,6 +35,8 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
     | (Pick<Plan, "scenario" | "constraints"> & {readonly rest: HardwarePrepurchasedForGrowth | undefined})
     | undefined;
 
+  /** The next order and the paragraph below it. It is `undefined` unless the user has approved or existing hardware. */
+  readonly nextOrder: {readonly heading: string; readonly lead: string} | undefined;
   readonly actions: readonly ActionPlanStep[];
   /** A sentence or two on whether the planned hardware is sufficient for the growing fleet, and until when. */
   readonly verdict: string;
@@ -60,6 +63,13 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
       rest: findRestOfFirstOrder(forecast, reserved)
     },
 
+    nextOrder:
+      forecast.installed.length || plan.scenario.approved
+        ? {
+            heading: describeNextOrder(forecast),
+            lead: describeChangeSinceApproval(forecast) || buildForecastHeadline(forecast).lead
+          }
+        : undefined,
     actions: buildActionPlan(forecast, catalog),
     misses: findRequirementMisses(forecast.months, catalog),
     verdict: [

@@ -1,11 +1,11 @@
 // Answers the slow questions about node pools: the fleet size at which each is full or grows, and what the high estimate costs.
 
 import type {PoolCapacity} from "../../model/plan/capacity.js";
+import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {getRunway} from "../growth/runway.js";
 import {sizeForHighEstimate} from "../hardware/edits.js";
-import {planOnExistingNodes} from "../hardware/existing-cluster.js";
 import {getPoolKey, listPoolRows} from "../hardware/pool-rows.js";
 import {describeNkpClusterGuidance} from "../offers/nkp-guidance.js";
 import {type Offer, priceOffer} from "../offers/offer.js";
@@ -21,14 +21,13 @@ export interface PoolOutlook {
 
 export function computePoolOutlook(forecast: GrowthForecast): PoolOutlook {
   const {catalog, growth} = forecast;
-  const recommended = (forecast.months[0] as GrowthForecastMonth).plan;
-  const planned = planOnExistingNodes(recommended, catalog) ?? recommended;
-  const changes = planned === recommended ? sizeForHighEstimate(planned, catalog) : undefined;
+  const planned = (forecast.months[0] as GrowthForecastMonth).plan;
+  const changes = hasOwnedPools(planned) ? undefined : sizeForHighEstimate(planned, catalog);
   return {
     capacities: Object.fromEntries(
       listPoolRows(planned, catalog).map((row) => [getPoolKey(row), getRunway(forecast).initial.ofPool(row.lineIds)])
     ),
     highEstimate: changes && planned.cost && priceOffer(growth.scenario, changes, catalog, growth.today),
-    nkpGuidance: describeNkpClusterGuidance(recommended, catalog, growth.today)
+    nkpGuidance: describeNkpClusterGuidance(planned, catalog, growth.today)
   };
 }

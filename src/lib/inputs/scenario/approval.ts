@@ -30,6 +30,8 @@ export interface OwnedClusters {
   readonly environment: string;
   readonly layout: (typeof layouts)[number];
   readonly region: string;
+  /** Where the nodes run, such as "onprem" or "aws". If it is absent, they run on the region's provider. */
+  readonly priceBook?: string;
   readonly count: number;
   /** Whether the environment's management clusters include a standby. */
   readonly hasStandby?: boolean;
@@ -140,6 +142,7 @@ const isHardware = hasFields<OwnedHardware>({
       environment: isText,
       layout: isOneOf(layouts),
       region: isText,
+      priceBook: optional(isText),
       count: isCountIn(1, 1_000),
       hasStandby: optional(isFlag),
       pools: isListOf(hasFields<OwnedPool>(poolFields), 1, 10)

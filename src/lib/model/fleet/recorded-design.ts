@@ -13,6 +13,7 @@ import {
 } from "../../inputs/scenario/approval.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {CANARY_ENVIRONMENT} from "../../inputs/scenario/pool-choices.js";
+import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {BomLineIdentity} from "../base/bill.js";
 import {createBomLineHardware, getNodeOrInstanceCount} from "../base/bill.js";
@@ -38,6 +39,13 @@ function recordPool(pool: Pool): OwnedPool {
   };
 }
 
+/** Adds one management cluster to a record. It is identified by its position, so only consecutive ones are merged. */
+export function appendCluster(recorded: OwnedClusters[], next: OwnedClusters): void {
+  const last = recorded.at(-1);
+  if (last && isSameData({...last, count: 1}, next)) recorded[recorded.length - 1] = {...last, count: last.count + 1};
+  else recorded.push(next);
+}
+
 /** Records the node pools of a design. Buckets have no nodes, so they are left out. */
 export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "globalTier"> {
   const canary = design.canary && {
@@ -48,7 +56,6 @@ export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "g
   };
   const clusters = [...design.subfleets, ...(canary ? [canary] : [])].flatMap(
     ({name, layout, clusters, hasStandby}) => {
-      // A management cluster is identified by its position, so only consecutive ones are merged.
       const merged: OwnedClusters[] = [];
       for (const {region, pools} of clusters) {
         const next = {
@@ -59,9 +66,7 @@ export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "g
           ...(hasStandby && {hasStandby}),
           pools: pools.map(recordPool)
         };
-        const last = merged.at(-1);
-        if (last && isSameData({...last, count: 1}, next)) merged[merged.length - 1] = {...last, count: last.count + 1};
-        else merged.push(next);
+        appendCluster(merged, next);
       }
       return merged;
     }
@@ -100,16 +105,20 @@ function restorePools({pools}: OwnedClusters, scenario: Scenario): Pool[] {
   return pools.map((pool) => restorePool(pool, pool.role === etcdRole, scenario));
 }
 
-/** Lists the recorded management clusters whose environment and region the fleet still has. */
+/** Lists the recorded management clusters whose environment, region and provider the fleet still has. */
 export function listUsableClusters(context: SizingContext): OwnedClusters[] {
   const {clusters = []} = getOwnedHardware(context.scenario) ?? {};
   const subfleets = clusters.length ? splitIntoSubfleets(context) : [];
   const hasRegion = ({scenario}: SizingContext, region: string) => scenario.regions.some(({name}) => name === region);
-  return clusters.filter(({environment, region}) =>
-    environment === CANARY_ENVIRONMENT
-      ? hasRegion(context, region)
-      : subfleets.some((subfleet) => subfleet.name === environment && hasRegion(subfleet.context, region))
-  );
+  const hasProvider = ({region, priceBook}: OwnedClusters) =>
+    !priceBook || priceBook === getRegionPriceBookId(region, context.scenario);
+  return clusters
+    .filter(hasProvider)
+    .filter(({environment, region}) =>
+      environment === CANARY_ENVIRONMENT
+        ? hasRegion(context, region)
+        : subfleets.some((subfleet) => subfleet.name === environment && hasRegion(subfleet.context, region))
+    );
 }
 
 /**

@@ -10,10 +10,6 @@ import {
   lockHardware,
   sizeForHighEstimate
 } from "../../../../src/lib/analyses/hardware/edits.js";
-import {
-  describeExistingNodesOutlook,
-  planOnExistingNodes
-} from "../../../../src/lib/analyses/hardware/existing-cluster.js";
 import type {PoolRow} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {computePoolOutlook} from "../../../../src/lib/analyses/queries/pool-outlook.js";
@@ -153,7 +149,7 @@ test("sizing for the high estimate leaves no node overloaded at that estimate", 
   expect(overloaded(plan({...fleet, ...sizeForHighEstimate(planned, onprem)}, onprem))).toEqual([]);
 });
 
-test("existing nodes are drawn as they are, under a headline with their capacity and the next step", () => {
+test("existing nodes are the plan's pools, with their capacity", () => {
   const ownNodes = {
     controlPlanes: 3,
     controlPlaneVcpu: 8,
@@ -163,14 +159,12 @@ test("existing nodes are drawn as they are, under a headline with their capacity
     workerGiB: 32
   };
   const planned = plan({clusters: 140, provider: "openstack", ownNodes}, onprem);
-  const existing = planOnExistingNodes(planned, onprem) as Plan;
-  expect(listPoolRows(existing, onprem).map(({hardware}) => `${hardware.count}:${hardware.size}`)).toEqual([
+  expect(listPoolRows(planned, onprem).map(({hardware}) => `${hardware.count}:${hardware.size}`)).toEqual([
     "3:8x32",
     "4:8x32"
   ]);
 
   const {clusters} = checkExistingNodeCapacity(planned, onprem);
-  expect(describeExistingNodesOutlook(planned, onprem)).toBe(`Full at ${clusters} clusters; add 1 worker first`);
   expect(
     computePoolOutlook(forecastGrowth(planned.scenario, onprem, "2026-12-28")).capacities["platform@region-1"]
   ).toEqual({clusters, isFixed: true});

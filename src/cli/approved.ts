@@ -1,0 +1,59 @@
+// Reads the saved plan that --approved names.
+
+import {isSameData} from "../lib/common/engine/memoize-by-value.js";
+import {extractSettingsDocument, parseJson} from "../lib/common/text/parse.js";
+import {withPriceBooks} from "../lib/inputs/catalog/catalog-prices.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {Approval} from "../lib/inputs/scenario/approval.js";
+import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
+import {parseScenarioFile, validateScenario} from "../lib/inputs/scenario/file.js";
+import {completeScenario, resolvePriceBookIds} from "../lib/inputs/scenario/scenario.js";
+import type {CliEnvironment} from "./environment.js";
+
+/** Returns a copy of a scenario in which the file's plan is approved. */
+export type ApplyApproval = (saved: ScenarioInput) => ScenarioInput;
+
+/**
+ * Reads the approval of a scenario file, or approves the plan in a plan file.
+ *
+ * @throws Error if the file has neither an approval nor a plan.
+ */
+export async function readApprovedFile(
+  file: string,
+  catalog: Catalog,
+  files: CliEnvironment,
+  today: string
+): Promise<ApplyApproval> {
+  const text = files.read(file);
+  const {input} = parseScenarioFile(text, catalog);
+  const content = parseJson(extractSettingsDocument(text)) as Readonly<Record<string, unknown>>;
+  const isPlan = String(content.schema).startsWith("headroom.plan/");
+
+  // A plan that adds nothing to an approved plan needs no approval of its own.
+  const own = validateScenario({approved: content.approval ?? null}).approved;
+  const {approved, owned} = input;
+  if (approved && !own?.order.length) return (saved) => ({...saved, approved, ...(owned && {owned})});
+  if (!isPlan)
+    throw new Error(
+      'has no approved plan. Select "Mark as approved" on the Orders page before you save the scenario, or use the output of "headroom plan --format json"'
+    );
+
+  // The plan includes the hardware that it started from. Any other hardware is a later correction.
+  const record = own ?? (await importSavedPlan(content, input, file, catalog, files, today));
+  return (saved) => ({...saved, approved: record, ...(isSameData(saved.owned, owned) && {owned: null})});
+}
+
+async function importSavedPlan(
+  content: unknown,
+  input: ScenarioInput,
+  file: string,
+  tables: Catalog,
+  files: CliEnvironment,
+  today: string
+): Promise<Approval> {
+  const {importApproval} = await import("../importers/saved-plan.js");
+  const catalog = withPriceBooks(tables, await Promise.all(resolvePriceBookIds(input).map((id) => files.book(id))));
+  const {approval, assumptions} = importApproval(content, completeScenario(input, catalog), catalog, today);
+  for (const assumption of assumptions) files.log(`--approved ${file}: ${assumption}.`);
+  return validateScenario({approved: approval}).approved as Approval;
+}

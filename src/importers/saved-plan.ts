@@ -1,0 +1,357 @@
+// Builds an approval from the JSON of a plan that has none, such as one from release 0.4.0. Every figure comes from the
+// file, because today's model would size and price the same fleet differently.
+
+import {groups, sort, sum} from "d3-array";
+import {z} from "zod";
+import {ONE_TIME_FAMILY} from "../lib/analyses/growth/owned-lots.js";
+import {
+  getHardwareKind,
+  listServersAndCloudCommitments,
+  type ServerOrCloudCommitment
+} from "../lib/analyses/growth/prepayments.js";
+import {roundToCents} from "../lib/common/engine/formula-compiler.js";
+import {formatNumber} from "../lib/common/text/format.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import type {Approval, ApprovedItem, OwnedClusters, OwnedHosts, OwnedPool} from "../lib/inputs/scenario/approval.js";
+import type {Scenario} from "../lib/inputs/scenario/fields.js";
+import {CANARY_ENVIRONMENT} from "../lib/inputs/scenario/pool-choices.js";
+import {getRegionPriceBookId} from "../lib/inputs/scenario/region-providers.js";
+import {getFirstDayOfNextMonth} from "../lib/model/base/forecast-dates.js";
+import {getHostRegion} from "../lib/model/base/host-region.js";
+import {nameExpense} from "../lib/model/cost/bom-costs.js";
+import {type CostLineItem, getPrepaidTermMonths, type PlanCostBreakdown} from "../lib/model/cost/cost.js";
+import {roundUpQuantity, roundUpToOrderableDiskGiB} from "../lib/model/cost/disk-size.js";
+import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
+import {appendCluster} from "../lib/model/fleet/recorded-design.js";
+
+const text = z.string();
+const amount = z.object({plan: z.number()});
+const disk = <Size extends z.ZodType>(sizeGiB: Size) => z.object({sizeGiB}).nullish();
+
+const planSchema = z.object({
+  management: z.object({
+    layout: text,
+    environments: z.array(z.object({name: text, layout: text, ids: z.array(text)})).optional()
+  }),
+  bill: z.array(
+    z.object({
+      id: text,
+      region: text,
+      managementCluster: text.nullable(),
+      role: text,
+      component: text,
+      instances: z.number().optional(),
+      nodes: amount,
+      vcpu: amount,
+      memoryGiB: amount,
+      storageGB: amount,
+      objectTB: amount.optional()
+    })
+  ),
+  bought: z.object({
+    lines: z.array(
+      z.object({
+        lineId: text,
+        region: text,
+        item: text,
+        count: amount,
+        vcpu: amount,
+        memoryGiB: amount,
+        disk: disk(amount),
+        systemDisk: disk(z.number()),
+        hosts: amount.nullable()
+      })
+    ),
+    orders: z.array(z.object({id: text, cores: z.number(), memoryGiB: z.number()}))
+  }),
+  cost: z.object({
+    lines: z.array(
+      z.object({
+        kind: text,
+        region: text,
+        item: text,
+        priceId: text,
+        quantity: amount,
+        month: amount,
+        upfront: amount.nullable()
+      })
+    ),
+    places: z.array(z.looseObject({region: text, priceRegion: text})),
+    hosts: z.array(z.object({region: text, server: text, hosts: amount, drives: amount, used: z.number()})),
+    notIncluded: z.array(z.object({id: text, item: text}))
+  }),
+  outlook: z
+    .object({
+      from: text,
+      months: z.array(z.object({clusters: z.number(), machines: z.number()})),
+      money: z
+        .object({atStart: z.number(), servers: z.number(), total: z.number(), tco: z.number().optional()})
+        .optional()
+    })
+    .optional(),
+  actions: z.array(z.object({kind: text, date: text, neededBy: text, what: text})).default([])
+});
+
+type SavedPlan = z.infer<typeof planSchema>;
+
+export interface ImportedApproval {
+  readonly approval: Approval;
+  /** What the file does not record, and what was assumed instead. */
+  readonly assumptions: readonly string[];
+}
+
+/**
+ * Records a saved plan as approved.
+ *
+ * @param catalog The tables with the plan's price books, which name the instance families.
+ * @throws Error that names the first missing or invalid figure
+ */
+export function importApproval(
+  content: unknown,
+  scenario: Scenario,
+  catalog: Catalog,
+  today: string
+): ImportedApproval {
+  const {data: saved, error} = planSchema.safeParse(content);
+  if (!saved) {
+    const path = error.issues[0]?.path.join(".");
+    throw new Error(`is a plan without a valid ${path}. Use the complete output of "headroom plan --format json"`);
+  }
+
+  const {outlook, actions, bill} = saved;
+  const start = outlook?.from ?? (scenario.start === "auto" ? getFirstDayOfNextMonth(today) : scenario.start);
+  const assets = addGrowthHardware(listAssets(saved, scenario, catalog), saved, scenario, catalog);
+  const hosts = recordHosts(saved, assets, scenario);
+  const oneTime = listOneTimeCosts(saved);
+  const tco = outlook?.money?.tco ?? outlook?.money?.total;
+
+  const approval: Approval = {
+    date: [start, today, ...actions.map(({date}) => date)].sort()[0] as string,
+    start,
+    clusters: outlook?.months.map(({clusters}) => clusters) ?? [scenario.clusters],
+    machines: outlook?.months[0]?.machines ?? scenario.machines,
+    ...(tco !== undefined && {tco}),
+    order: listOrder(saved, [...assets, ...oneTime], hosts, scenario),
+    design: {
+      clusters: recordClusters(saved, scenario),
+      globalTier: bill.flatMap((line) =>
+        line.managementCluster || line.objectTB ? [] : {id: line.id, ...recordPool(line, saved)}
+      ),
+      hosts,
+      prepaid: [...assets, ...oneTime].map((asset) => ({...asset, since: start}))
+    }
+  };
+  return {approval, assumptions: listAssumptions(saved, hosts, start)};
+}
+
+function listAssumptions(saved: SavedPlan, hosts: readonly OwnedHosts[], start: string): string[] {
+  if (!saved.outlook)
+    return [`the plan has no forecast, so only its BOM counts as approved, with a start date of ${start}`];
+
+  const isDivided = hosts.length > 1 && (countGrowthServers(saved) > 0 || hosts[0]?.kind === "reserved");
+  return isDivided ? ["the plan does not say which regions get its hardware for growth, so it is divided by load"] : [];
+}
+
+function recordPool(line: SavedPlan["bill"][number], {bought}: SavedPlan): OwnedPool {
+  const vcpu = line.vcpu.plan;
+  const memoryGiB = line.memoryGiB.plan;
+  const machine = bought.lines.find(({lineId}) => lineId === line.id);
+  const isLarger = machine && (machine.vcpu.plan > vcpu || machine.memoryGiB.plan > memoryGiB);
+  return {
+    role: line.role as OwnedPool["role"],
+    component: line.component,
+    count: line.instances ?? line.nodes.plan,
+    vcpu,
+    memoryGiB,
+    diskGB: line.storageGB.plan,
+    ...(isLarger && {provisioned: [machine.vcpu.plan, machine.memoryGiB.plan]})
+  };
+}
+
+function recordClusters(saved: SavedPlan, scenario: Scenario): OwnedClusters[] {
+  const {environments, layout} = saved.management;
+  const lines = saved.bill.filter(({managementCluster, nodes}) => managementCluster && nodes.plan);
+  const recorded: OwnedClusters[] = [];
+  for (const [id, pools] of groups(lines, ({managementCluster}) => managementCluster ?? "")) {
+    const environment = environments?.find(({ids}) => ids.includes(id));
+    const isCanary = id === CANARY_ENVIRONMENT;
+    const next: OwnedClusters = {
+      environment: isCanary ? id : (environment?.name ?? ""),
+      layout: (isCanary ? "single" : (environment?.layout ?? layout)) as OwnedClusters["layout"],
+      region: pools[0]?.region ?? "",
+      count: 1,
+      priceBook: getRegionPriceBookId(pools[0]?.region ?? "", scenario),
+      pools: pools.map((line) => recordPool(line, saved))
+    };
+    appendCluster(recorded, next);
+  }
+  return recorded;
+}
+
+/** Lists the servers, drives and cloud commitments that the plan's cost lines pay for. */
+function listAssets({cost}: SavedPlan, scenario: Scenario, catalog: Catalog): ServerOrCloudCommitment[] {
+  return listServersAndCloudCommitments(cost as unknown as PlanCostBreakdown, scenario, catalog);
+}
+
+function listOneTimeCosts({cost}: SavedPlan): ServerOrCloudCommitment[] {
+  return cost.lines.flatMap((line) => {
+    if (line.kind !== "own" || !line.upfront) return [];
+    const kind = nameExpense(line as CostLineItem, cost as unknown as PlanCostBreakdown);
+    const price = {upfrontPerUnit: line.upfront.plan, monthlyPerUnit: 0};
+    return {kind, region: "", family: ONE_TIME_FAMILY, termMonths: 0, units: 1, ...price};
+  });
+}
+
+const countGrowthServers = ({outlook, cost}: SavedPlan): number =>
+  Math.max(0, (outlook?.money?.servers ?? 0) - sum(cost.hosts, ({hosts}) => hosts.plan));
+
+/** Reads a quantity of the first order from the action plan, which is the only place that states it. */
+function readFirstOrder({actions, outlook}: SavedPlan, kind: string, pattern: RegExp): number {
+  const steps = actions.filter((action) => action.kind === kind && action.neededBy === outlook?.from);
+  const [digits = "0"] = steps.flatMap(({what}) => pattern.exec(what)?.[1] ?? []);
+  return Number(digits.replaceAll(",", ""));
+}
+
+/** Adds the servers, drives or hosts that the first order has besides those in the cost lines. */
+function addGrowthHardware(
+  assets: readonly ServerOrCloudCommitment[],
+  saved: SavedPlan,
+  scenario: Scenario,
+  {prices}: Catalog
+): ServerOrCloudCommitment[] {
+  const {cost, outlook} = saved;
+  const servers = countGrowthServers(saved);
+  const extraUsd = (outlook?.money?.atStart ?? 0) - sum(cost.lines, ({upfront}) => upfront?.plan);
+  const [first] = cost.hosts;
+  if (!first) {
+    // The hosts were added to the listed ones.
+    const region = scenario.regions[0]?.name ?? "";
+    const host = {kind: getHardwareKind("hosts", region), region, family: "hosts", termMonths: 0, monthlyPerUnit: 0};
+    return servers ? [...assets, {...host, units: servers, upfrontPerUnit: extraUsd / servers}] : [...assets];
+  }
+
+  const fullestFirst = sort(cost.hosts, ({used}) => -used).map(({region}) => region);
+  const withServers = assets.map((asset) => {
+    if (asset.family !== "hosts") return asset;
+    const added = Math.ceil((servers - fullestFirst.indexOf(asset.region)) / fullestFirst.length);
+    return {...asset, units: asset.units + Math.max(0, added)};
+  });
+
+  const drives =
+    readFirstOrder(saved, "order", /hard drives for ([\d,]+)/) - sum(cost.hosts, ({drives}) => drives.plan);
+  if (drives <= 0) return withServers;
+
+  const priced = withServers.find(({family}) => family === "drives");
+  if (priced) return withServers.map((asset) => (asset === priced ? {...asset, units: asset.units + drives} : asset));
+
+  const serverUsd = servers * (assets.find(({family}) => family === "hosts")?.upfrontPerUnit ?? 0);
+  const upfrontPerUnit = Math.max(0, extraUsd - serverUsd) / drives;
+  const termMonths = prices ? getPrepaidTermMonths(scenario, prices) : 1;
+  const {region, server} = first;
+  const kind = getHardwareKind("drives", region, server);
+  const price = {upfrontPerUnit, monthlyPerUnit: upfrontPerUnit / termMonths};
+  return [...withServers, {kind, region, family: "drives", termMonths, units: drives, ...price}];
+}
+
+function recordHosts(saved: SavedPlan, assets: readonly ServerOrCloudCommitment[], scenario: Scenario): OwnedHosts[] {
+  const count = (family: string, region: string) =>
+    sum(assets, (asset) => (asset.family === family && asset.region === region ? asset.units : 0));
+  const objectTB = readFirstOrder(saved, "order", /([\d,.]+) TB of object storage/);
+  if (saved.cost.hosts.length)
+    return saved.cost.hosts.map(({region, server}, index) => ({
+      kind: "servers",
+      region,
+      model: server,
+      count: count("hosts", region),
+      withDrives: count("drives", region),
+      ...(index === 0 && objectTB > 0 && {objectTB})
+    }));
+
+  const reservations = recordReservations(saved, scenario);
+  if (!hasExistingHostInventory(scenario)) return reservations;
+
+  const hasSeparateStorage = readsSeparateStorage(saved);
+  return reservations.map(({region, objectTB}) => ({
+    kind: "listed",
+    region,
+    count: count("hosts", region),
+    ...(hasSeparateStorage && objectTB && {objectTB})
+  }));
+}
+
+const readsSeparateStorage = ({actions, outlook}: SavedPlan): boolean =>
+  actions.some(({what, neededBy}) => neededBy === outlook?.from && what.includes("separate object storage"));
+
+const reservedAmountPatterns = {
+  vcpu: /([\d,]+) vCPU/,
+  memoryGiB: /([\d,]+) GiB RAM/,
+  diskGiB: /([\d,]+) GiB of disk/,
+  objectTB: /([\d,.]+) TB of object storage/
+};
+
+/** Gives each region its VMs, and the same share of the reservation for growth. */
+function recordReservations(saved: SavedPlan, scenario: Scenario): OwnedHosts[] {
+  const onHosts = saved.bought.lines.filter(({hosts}) => hosts);
+  const today = groups(onHosts, ({region}) => getHostRegion(region, scenario)).map(([region, lines]) => ({
+    region,
+    vms: lines.map(({count, vcpu, memoryGiB}) => [count.plan, vcpu.plan, memoryGiB.plan] as const),
+    vcpu: sum(lines, ({count, vcpu}) => count.plan * vcpu.plan),
+    memoryGiB: sum(lines, ({count, memoryGiB}) => count.plan * memoryGiB.plan),
+    diskGiB: sum(
+      lines,
+      ({count, disk, systemDisk}) =>
+        count.plan * sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB)
+    ),
+    objectTB: sum(saved.bill, (line) => (getHostRegion(line.region, scenario) === region ? line.objectTB?.plan : 0))
+  }));
+
+  return today.map((needs) => {
+    const reserve = (key: keyof typeof reservedAmountPatterns) => {
+      const total = sum(today, (other) => other[key]);
+      const reserved = readFirstOrder(saved, "reserve", reservedAmountPatterns[key]) || total;
+      return total && (reserved * needs[key]) / total;
+    };
+    return {
+      kind: "reserved",
+      ...needs,
+      vcpu: Math.round(reserve("vcpu")),
+      memoryGiB: Math.round(reserve("memoryGiB")),
+      diskGiB: Math.round(reserve("diskGiB")),
+      objectTB: roundUpQuantity(reserve("objectTB"))
+    };
+  });
+}
+
+function listOrder(
+  {bought}: SavedPlan,
+  assets: readonly ServerOrCloudCommitment[],
+  hosts: readonly OwnedHosts[],
+  scenario: Scenario
+): ApprovedItem[] {
+  const formatSize = (cpu: string, memoryGiB: number) => `${cpu}, ${formatNumber(memoryGiB)} GiB RAM`;
+  const server = bought.orders.find(({id}) => id === "host");
+  const serverSize = server ? formatSize(`${server.cores} cores`, server.memoryGiB) : "Same as your existing hosts";
+
+  const prepaid = assets.map(({kind, family, region, units, upfrontPerUnit, termMonths}): ApprovedItem => {
+    const amounts = {region, quantity: units, upfront: roundToCents(units * upfrontPerUnit)};
+    if (family === "hosts") return {name: "Server", specification: serverSize, unit: "servers", ...amounts};
+    if (family === "drives")
+      return {name: "Hard drives", specification: "One set per server", unit: "sets", ...amounts};
+    if (family === ONE_TIME_FAMILY) return {name: kind, specification: "Cost that you entered", unit: "", ...amounts};
+    return {name: `${family} commitment`, specification: `${termMonths} months`, unit: "vCPU", ...amounts};
+  });
+
+  const requested = bought.lines.filter((line) => !line.hosts || hosts[0]?.kind !== "servers");
+  const machines = requested.map((line) => ({
+    name: line.hosts ? "VM" : line.item,
+    specification: formatSize(`${line.vcpu.plan} vCPU`, line.memoryGiB.plan),
+    region: getHostRegion(line.region, scenario),
+    quantity: line.count.plan,
+    unit: line.hosts ? "VMs" : "instances",
+    upfront: 0
+  }));
+  const merged = groups(machines, ({name, specification, region}) => [name, specification, region].join()).map(
+    ([, same]) => ({...(same[0] as ApprovedItem), quantity: sum(same, ({quantity}) => quantity)})
+  );
+  return [...prepaid, ...merged];
+}

@@ -1,0 +1,146 @@
+// Checks that the BOM, the server table, the order list and the memo agree with the ledger once the user has hardware.
+
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {buildBom} from "../../../src/lib/analyses/bom/bom.js";
+import {sumBomLines} from "../../../src/lib/analyses/bom/groups.js";
+import {listPurchases} from "../../../src/lib/analyses/bom/purchases.js";
+import {describeRequestedDecision} from "../../../src/lib/analyses/compare/decision.js";
+import {buildActionPlan} from "../../../src/lib/analyses/growth/actions.js";
+import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth, type GrowthForecast} from "../../../src/lib/analyses/growth/forecast.js";
+import {buildCostSummaryRows, findExtraHostPurchase} from "../../../src/lib/analyses/growth/money.js";
+import {sumQuantity} from "../../../src/lib/analyses/growth/orders/describe.js";
+import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {HYPERVISOR_LICENSE_PRICE_ID} from "../../../src/lib/model/cost/licenses.js";
+import {plan} from "../../../src/lib/model/plan/plan.js";
+import {listWarnings} from "../../../src/lib/notices/plan-notices.js";
+import {buildPurchaseOrderRows} from "../../../src/lib/outputs/order.js";
+import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
+import {getCatalog} from "../../sizing-properties/fleets.js";
+import {cliFiles} from "../../support/cli-files.js";
+
+const texts = cliFiles().loadOperationsTables().orders;
+const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), "2026-12-29");
+const approve = (input: ScenarioInput): ScenarioInput => ({...input, ...approvePlan(forecast(input))});
+
+const fleet = {clusters: 250, centraliseMetrics: true, horizon: 18} as const;
+const newServers: ScenarioInput = {...fleet, hosts: "new"};
+const regions = [
+  {name: "a", share: 0.5},
+  {name: "b", share: 0.5}
+];
+const committed: ScenarioInput = {...fleet, provider: "aws", commitment: "3yr"};
+const fleets: Record<string, ScenarioInput> = {
+  servers: {...newServers, oneTimeCosts: {network: 5_000}, prices: {[HYPERVISOR_LICENSE_PRICE_ID]: 100}},
+  "regional servers": {...newServers, regions, layout: "regional", clustersPercent: 60},
+  "a reservation": fleet,
+  "listed hosts": {...fleet, ownHosts: {hosts: 4, cores: 32, memoryGiB: 256, usedPercent: 30}},
+  commitments: committed
+};
+
+function expectAgreement(input: ScenarioInput): void {
+  const result = forecast(input);
+  const {catalog, money} = result;
+  const planned = plan(input, catalog);
+  const order = getOrder(result, 0);
+  const upfront = sum(order, (item) => item.upfront);
+
+  const bom = buildBom(planned, {addedPurchase: findExtraHostPurchase(planned, money)});
+  expect(sumBomLines(bom.lines).upfront).toBeCloseTo(upfront, 1);
+
+  const rows = buildPurchaseOrderRows(planned, catalog, texts, result);
+  const items = rows.filter(({list}) => list !== "total");
+  expect(sum(items, (row) => row.upfront)).toBeCloseTo(upfront, 1);
+  expect(sum(items, (row) => row.eachMonth)).toBeCloseTo(Number(money?.eachMonth), 1);
+  expect(rows.at(-1)?.upfront).toBeCloseTo(upfront, 1);
+
+  const quote = buildQuoteRequestRows(planned, catalog, texts, result);
+  const servers = sumQuantity(order, "server");
+  expect(sum(quote, ({item, quantity}) => (item === "Server" || item === "Host" ? quantity : 0))).toBe(servers);
+  if (planned.cost?.hosts.length) {
+    const purchases = listPurchases(planned, catalog, order);
+    const count = (wanted: string) => sum(purchases, ({kind, quantity}) => (kind === wanted ? quantity : 0));
+    expect([count("server"), count("drives"), count("hypervisor-license")]).toEqual(
+      (["server", "drives", "license"] as const).map((kind) => sumQuantity(order, kind))
+    );
+  }
+}
+
+describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => {
+  test("requests nothing while it is unchanged", () => {
+    const approved = approve(input);
+    const result = forecast(approved);
+    const {catalog, growth} = result;
+    expectAgreement(approved);
+    expect(buildQuoteRequestRows(plan(approved, catalog), catalog, texts, result)).toEqual([]);
+    expect(describeRequestedDecision(result, false)).toMatch(/^No purchase needs approval now/);
+    expect(
+      buildActionPlan(result, catalog).filter(({kind, neededBy}) => kind === "order" && neededBy === growth.start)
+    ).toEqual([]);
+    expect(listWarnings(plan(approved, catalog)).map(({code}) => code)).not.toContain("owned-not-used");
+  });
+
+  test.each([120, 330, 520, 900])("orders the same difference everywhere at %i clusters", (clusters) => {
+    expectAgreement({...approve(input), clusters});
+  });
+});
+
+test("servers that the user lists are subtracted from the order", () => {
+  const input = {...newServers, clusters: 400, ownHosts: {hosts: 9, cores: 16, memoryGiB: 128, diskTB: 3.84}};
+  const result = forecast(input);
+  const [servers] = listPurchases(plan(input, result.catalog), result.catalog, getOrder(result, 0));
+  expectAgreement(input);
+  expect(servers?.owned).toBe(9);
+  expect(Number(servers?.quantity) - Number(servers?.forGrowth)).toBe(Number(servers?.required) - 9);
+  expect(describeRequestedDecision(result, false)).toContain(`existing hardware: order ${servers?.quantity} servers`);
+});
+
+test("running nodes are on the BOM, and are not ordered", () => {
+  const ownNodes = {
+    controlPlanes: 3,
+    controlPlaneVcpu: 8,
+    controlPlaneGiB: 32,
+    workers: 4,
+    workerVcpu: 16,
+    workerGiB: 64
+  };
+  const input = {clusters: 100, ownNodes};
+  const result = forecast(input);
+  const planned = plan(input, result.catalog);
+  expectAgreement(input);
+  expect(buildBom(planned).lines).toMatchObject([
+    {quantity: 3, existing: 3, vcpu: 8},
+    {quantity: 4, existing: 4, vcpu: 16}
+  ]);
+  expect(buildQuoteRequestRows(planned, result.catalog, texts, result)).toEqual([]);
+});
+
+test.each<[string, ScenarioInput, ScenarioInput, RegExp]>([
+  ["server", newServers, {server: ["64x512:7.68TB"]}, /your \d+ servers in region-1, because you chose another server/],
+  ["kind of host", newServers, {hosts: "existing"}, /servers in region-1, because it runs on existing hosts/],
+  ["provider", newServers, {provider: "aws"}, /management cluster in region-1 and \d+ servers .* another provider/],
+  ["region", fleet, {regions}, /reservation of \d+ vCPU in region-1, because it has no region named region-1/],
+  ["cloud", committed, {provider: "azure"}, /commitment for \d+ vCPU of/]
+])("warns about unused hardware after a change of %s", (_, input, change, message) => {
+  const changed = {...approve(input), ...change};
+  const result = forecast(changed);
+  const warnings = listWarnings(plan(changed, result.catalog));
+  expect(warnings.map((warning) => warning.message).join("\n")).toMatch(message);
+  expect(getOrder(result, 0).some(({quantity}) => quantity > 0)).toBe(true);
+  expectAgreement(changed);
+});
+
+test("the monthly payment names the hypervisor licenses in it", () => {
+  const {money, catalog} = forecast(fleets.servers ?? {});
+  expect(money && buildCostSummaryRows(money, catalog)[1]?.notes[0]).toMatch(
+    /^Power, rack space, support and licenses/
+  );
+});
+
+test("the line for growth names the hard drives in its amount", () => {
+  const {money, months} = forecast(newServers);
+  const growing = money && {...money, atStart: money.atStart + 1, forGrowth: 1, hasDrivesForGrowth: true as const};
+  expect(findExtraHostPurchase(months[0]?.plan ?? {}, growing)?.name).toBe("1 server and hard drives for growth");
+});
