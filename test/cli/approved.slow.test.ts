@@ -1,10 +1,12 @@
 // Reopens saved plans with --approved.
 
+import {catalog, operations, priceBook, verify} from "../support/library.js";
+import {readApprovedFile} from "../../src/cli/approved.js";
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
 import type {Approval} from "../../src/lib/inputs/scenario/approval.js";
-import {commandLine, commandOutput} from "../support/cli-files.js";
+import {cliFiles, commandLine, commandOutput} from "../support/cli-files.js";
 
 const readLines = (name: string) => readFileSync(`test/released/${name}.jsonl`, "utf8").trim().split("\n");
 
@@ -16,7 +18,11 @@ const run = (line: string, saved: string, others = {}) =>
   commandLine(`${line} --approved saved.json ${TODAY}`, {"saved.json": saved, ...others});
 const reopen = async (flags: string, saved: string, others = {}) =>
   JSON.parse((await run(`plan ${flags}`, saved, others)).output);
-const importPlan = async (saved: string): Promise<Approval> => (await reopen("", saved)).scenario.approved;
+
+async function importPlan(saved: string): Promise<Approval> {
+  const approve = await readApprovedFile("saved.json", catalog, cliFiles({read: () => saved}), "2026-12-29");
+  return approve({}).approved as Approval;
+}
 
 describe("a plan from release 0.4.0", () => {
   test("keeps its own servers, prices, forecast and TCO", async () => {
