@@ -1,12 +1,12 @@
 // Reopens saved plans with --approved.
 
-import {catalog, operations, priceBook, verify} from "../support/library.js";
-import {readApprovedFile} from "../../src/cli/approved.js";
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
+import {readApprovedFile} from "../../src/cli/approved.js";
 import type {Approval} from "../../src/lib/inputs/scenario/approval.js";
 import {cliFiles, commandLine, commandOutput} from "../support/cli-files.js";
+import {catalog, operations, priceBook, verify} from "../support/library.js";
 
 const readLines = (name: string) => readFileSync(`test/released/${name}.jsonl`, "utf8").trim().split("\n");
 
