@@ -6,7 +6,7 @@ import {describe, expect, test} from "vitest";
 import {readApprovedFile} from "../../src/cli/approved.js";
 import type {Approval} from "../../src/lib/inputs/scenario/approval.js";
 import {cliFiles, commandLine, commandOutput} from "../support/cli-files.js";
-import {catalog, operations, priceBook, verify} from "../support/library.js";
+import {catalog} from "../support/library.js";
 
 const readLines = (name: string) => readFileSync(`test/released/${name}.jsonl`, "utf8").trim().split("\n");
 

@@ -70,11 +70,14 @@ function patchPurchases(element: HTMLElement, next: HTMLElement): void {
 
 function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableState): HTMLElement {
   const {live} = state;
+  const hasOwned = hasOwnedPurchases(purchases);
   const rows = purchases.map((purchase) => {
     const isHardware = isHardwarePurchase(purchase);
     const isServer = isHardware && purchase.kind === "server";
     const notes = [...(isHardware ? [] : [purchase.specification]), ...listPurchaseNotes(purchase)];
     const isPriced = purchase.unitPrice !== undefined;
+    const fullest =
+      isHardware && el("span", purchase.fullest?.isExceeded ? "warning" : "", formatFullestResource(purchase));
     return {
       Item: purchase.name,
       Region: purchase.region || "All",
@@ -82,16 +85,17 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
         "span",
         "",
         isServer ? renderServerInputs(purchase, live) : formatPurchaseQuantity(purchase),
-        notes.length > 0 && el("small", "", notes.join(". "))
+        notes.length > 0 && el("small", "", notes.join(". ")),
+        // The three quantities take the space of this column.
+        hasOwned && formatFullestResource(purchase) && el("small", "", fullest, " with one server down")
       ),
-      ...(hasOwnedPurchases(purchases) && {
-        Have: renderCount(purchase.owned),
-        Needed: renderCount(purchase.required),
-        Order: el("b", "", renderCount(purchase.quantity))
-      }),
-      [FULLEST_RESOURCE_HEADING]: isHardware
-        ? el("span", purchase.fullest?.isExceeded ? "warning" : "", formatFullestResource(purchase))
-        : "",
+      ...(hasOwned
+        ? {
+            Have: purchase.owned,
+            Needed: purchase.required,
+            Order: el("b", "number", formatNumber(purchase.quantity))
+          }
+        : {[FULLEST_RESOURCE_HEADING]: fullest || ""}),
       "Unit price": el("span", "number", renderUnitPrice(purchase, live)),
       Cost: el("span", isPriced ? "number" : "number unpriced", formatPurchaseCost(purchase, live.currency))
     };
@@ -105,8 +109,6 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
   const footnote = el("p", "footnote", describeDeadline(state), describeNetworkEquipment(purchases));
   return el("div", "", table, footnote);
 }
-
-const renderCount = (count: number): HTMLElement => el("span", "number", formatNumber(count));
 
 /** Identifies hardware by its region, and a license by its position among those of its kind. */
 function getRowId(purchase: Purchase, purchases: readonly Purchase[]): string {

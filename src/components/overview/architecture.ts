@@ -10,7 +10,13 @@ import {
   type ManagementClusterDiagramCard,
   type RegionBlastRadius
 } from "../../lib/analyses/bom/architecture.js";
-import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/analyses/bom/bom.js";
+import {
+  type Bom,
+  type BomLine,
+  type BomTierId,
+  describeExistingNodes,
+  getBomTierName
+} from "../../lib/analyses/bom/bom.js";
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
@@ -21,6 +27,7 @@ import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/fo
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
 import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
+import {listOwnedHosts} from "../../lib/model/plan/existing-design.js";
 import {renderDeltaFromBaseline} from "../delta.js";
 import {
   createButton,
@@ -326,8 +333,17 @@ function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLEle
     const {monthly, upfront, vms} = sumBomLines(lines);
     // The legend gives the size of one management cluster's pool, but the price covers all of them.
     const scope = clusterTiers.includes(tier) && lines.length > 1 && vms > 0 && `All ${formatMachineCount(lines)}: `;
-    const upfrontText = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
-    return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`);
+    // A tier's share of the servers says nothing about what is left to pay.
+    const existing = describeExistingNodes(lines);
+    const isPaid = bom.lines.some((line) => line.existing) || listOwnedHosts(live.plan).length > 0;
+    const upfrontText = upfront && !isPaid ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
+    return el(
+      "small",
+      "",
+      existing && [existing, el("br", "")],
+      scope,
+      `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`
+    );
   }
 
   const {lockedBecause} = getBomTierToggleState(tier, live.plan, bom);

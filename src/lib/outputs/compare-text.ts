@@ -108,9 +108,10 @@ function listMetrics(compared: readonly NamedPlanToCompare[], currency: Currency
 
 function hardwareTotals(compared: readonly NamedPlanToCompare[], totals: readonly BomTotals[]): Metric[] {
   const group = "Required today";
+  const servers = compared.some(({money}) => money?.ownedServers) ? "Servers" : "New servers";
   return [
     {group, name: "Management clusters", values: compared.map(({plan}) => plan.management.clusters)},
-    {group, name: "New servers", values: compared.map(({plan}) => getPlanHardwareTotals(plan).hosts?.plan)},
+    {group, name: servers, values: compared.map(({plan}) => getPlanHardwareTotals(plan).hosts?.plan)},
     ...hardwareMetrics(group, totals)
   ];
 }

@@ -1,10 +1,10 @@
 // Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import type {Currency} from "../../common/text/currency.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatPercent, upperFirst} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {getPurchasedServerCount} from "../../model/plan/plan.js";
 import {type Bom, buildBom} from "../bom/bom.js";
 import {getTotalDiskGiBExplanationPath} from "../bom/explain.js";
@@ -102,6 +102,7 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
     values: totals.map((optionTotals) => optionTotals[key]),
     path
   });
+  const ownsServers = options.some(({money}) => money?.ownedServers);
   const rows: DecisionMemoTableRow[] = [
     {name: "Layout", values: options.map(({plan, catalog}) => getLayoutNameAndDescription(plan, catalog).name)},
     {
@@ -109,7 +110,11 @@ function hardwareRows(options: readonly AnalyzedCandidatePlan[], totals: readonl
       values: options.map(({plan}) => plan.management.clusters),
       path: "management.clusters"
     },
-    {name: "New servers", values: options.map(({plan}) => getPurchasedServerCount(plan.provisioned)?.plan ?? 0)},
+    {
+      name: ownsServers ? "Servers" : "New servers",
+      values: options.map(({plan}) => getPurchasedServerCount(plan.provisioned)?.plan ?? 0)
+    },
+    ...(ownsServers ? [{name: "Servers you have", values: options.map(({money}) => money?.ownedServers ?? 0)}] : []),
     total("VMs", "vms", "bought.totals.instances.plan"),
     total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
     asDetail(total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan")),
