@@ -77,7 +77,15 @@ const planSchema = z.object({
       })
     ),
     places: z.array(z.looseObject({region: text, priceRegion: text})),
-    hosts: z.array(z.object({region: text, server: text.default(""), hosts: amount, drives: amount, used: z.number()})),
+    hosts: z.array(
+      z.object({
+        region: text,
+        server: text.default(""),
+        hosts: amount,
+        drives: amount.default({plan: 0}),
+        used: z.number()
+      })
+    ),
     notIncluded: z.array(z.object({id: text, item: text}))
   }),
   outlook: z
