@@ -5,6 +5,7 @@ import {
   countNetworkEquipment,
   formatFullestResource,
   formatPurchaseQuantity,
+  hasOwnedPurchases,
   isHardwarePurchase,
   type LicensePurchase,
   listPurchaseNotes,
@@ -13,7 +14,7 @@ import {
 } from "../../lib/analyses/bom/purchases.js";
 import {formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatLongDate} from "../../lib/common/text/dates.js";
-import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {formatCount, formatList, formatNumber} from "../../lib/common/text/format.js";
 import {FULLEST_RESOURCE_HEADING, formatPurchaseCost, getPurchasesTitle} from "../../lib/outputs/purchases.js";
 import {createCostOrQuotaOverrideInput} from "../amount-input.js";
 import type {CurrentAndBaselinePlans} from "../bom-table.js";
@@ -69,11 +70,14 @@ function patchPurchases(element: HTMLElement, next: HTMLElement): void {
 
 function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableState): HTMLElement {
   const {live} = state;
+  const hasOwned = hasOwnedPurchases(purchases);
   const rows = purchases.map((purchase) => {
     const isHardware = isHardwarePurchase(purchase);
     const isServer = isHardware && purchase.kind === "server";
     const notes = [...(isHardware ? [] : [purchase.specification]), ...listPurchaseNotes(purchase)];
     const isPriced = purchase.unitPrice !== undefined;
+    const fullest =
+      isHardware && el("span", purchase.fullest?.isExceeded ? "warning" : "", formatFullestResource(purchase));
     return {
       Item: purchase.name,
       Region: purchase.region || "All",
@@ -81,11 +85,17 @@ function renderPurchases(purchases: readonly Purchase[], state: PurchaseTableSta
         "span",
         "",
         isServer ? renderServerInputs(purchase, live) : formatPurchaseQuantity(purchase),
-        notes.length > 0 && el("small", "", notes.join(". "))
+        notes.length > 0 && el("small", "", notes.join(". ")),
+        // The three quantities take the space of this column.
+        hasOwned && formatFullestResource(purchase) && el("small", "", fullest, " with one server down")
       ),
-      [FULLEST_RESOURCE_HEADING]: isHardware
-        ? el("span", purchase.fullest?.isExceeded ? "warning" : "", formatFullestResource(purchase))
-        : "",
+      ...(hasOwned
+        ? {
+            Have: purchase.owned,
+            Needed: purchase.required,
+            Order: el("b", "number", formatNumber(purchase.quantity))
+          }
+        : {[FULLEST_RESOURCE_HEADING]: fullest || ""}),
       "Unit price": el("span", "number", renderUnitPrice(purchase, live)),
       Cost: el("span", isPriced ? "number" : "number unpriced", formatPurchaseCost(purchase, live.currency))
     };
@@ -132,9 +142,14 @@ function describeDeadline({forecast}: PurchaseTableState): string {
 }
 
 function describeNetworkEquipment(purchases: readonly Purchase[]): string {
-  const regions = purchases.flatMap(({kind, quantity}) => (kind === "server" ? countNetworkEquipment(quantity) : []));
+  const regions = purchases.flatMap((purchase) => (purchase.kind === "server" ? countNetworkEquipment(purchase) : []));
   const cards = sum(regions, (region) => region["network-cards"]);
   const switches = sum(regions, (region) => region.switches);
   const cables = sum(regions, (region) => region.cables);
-  return `Also required, and not priced: ${formatCount(cards, "network cards")}, ${switches} switches and ${formatNumber(cables)} cables.`;
+  const items = [
+    formatCount(cards, "network cards"),
+    switches && `${switches} switches`,
+    `${formatNumber(cables)} cables`
+  ];
+  return cards ? `Also required, and not priced: ${formatList(items.flatMap((item) => item || []))}.` : "";
 }

@@ -10,11 +10,16 @@ import {
   type ManagementClusterDiagramCard,
   type RegionBlastRadius
 } from "../../lib/analyses/bom/architecture.js";
-import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/analyses/bom/bom.js";
+import {
+  type Bom,
+  type BomLine,
+  type BomTierId,
+  describeExistingNodes,
+  getBomTierName
+} from "../../lib/analyses/bom/bom.js";
 import {describeBomLineSizes, formatMachineCount, getMachineNoun, sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {describeTiersOmittedByInstaller} from "../../lib/analyses/bom/installer-support.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../../lib/analyses/bom/switches.js";
-import {planOnExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
 import type {PlannerQueryResults} from "../../lib/analyses/queries/protocol.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
@@ -22,6 +27,7 @@ import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/fo
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
 import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
+import {listOwnedHosts} from "../../lib/model/plan/existing-design.js";
 import {renderDeltaFromBaseline} from "../delta.js";
 import {
   createButton,
@@ -74,9 +80,7 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
   let failedRegion: string | undefined;
 
   function show(state: ArchitectureDiagramInputPlans): void {
-    const {offers} = state;
-    const live = withExistingNodes(state.live);
-    const baseline = withExistingNodes(state.baseline);
+    const {live, baseline, offers} = state;
     const bom = buildBomInCurrency(live, live.currency);
     const before = buildBomInCurrency(baseline, live.currency);
     const architecture = buildArchitectureDiagram(live.plan, bom);
@@ -107,12 +111,6 @@ export function createArchitectureDiagramSection(): UpdatablePageSection<Archite
 
   return {element, show};
 }
-
-/** The diagram draws the user's existing nodes if there are any. */
-const withExistingNodes = memoize((context: PlanRenderContext): PlanRenderContext => {
-  const plan = planOnExistingNodes(context.plan, context.catalog);
-  return plan ? {...context, plan} : context;
-});
 
 /** Renders a tier's name, as a button that opens its pools if it has any. */
 function renderTierName(tier: BomTierId, lines: readonly BomLine[]): ElementChild {
@@ -335,8 +333,17 @@ function renderPriceNote(tier: BomTierId, {live, bom, offers}: Diagram): HTMLEle
     const {monthly, upfront, vms} = sumBomLines(lines);
     // The legend gives the size of one management cluster's pool, but the price covers all of them.
     const scope = clusterTiers.includes(tier) && lines.length > 1 && vms > 0 && `All ${formatMachineCount(lines)}: `;
-    const upfrontText = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
-    return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`);
+    // A tier's share of the servers says nothing about what is left to pay.
+    const existing = describeExistingNodes(lines);
+    const isPaid = bom.lines.some((line) => line.existing) || listOwnedHosts(live.plan).length > 0;
+    const upfrontText = upfront && !isPaid ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
+    return el(
+      "small",
+      "",
+      existing && [existing, el("br", "")],
+      scope,
+      `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`
+    );
   }
 
   const {lockedBecause} = getBomTierToggleState(tier, live.plan, bom);

@@ -79,11 +79,11 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
     patchChildren(name, [toggle, ...(reset ? [Object.assign(reset, {ariaLabel: `Reset ${label}`})] : [])]);
 
     controls.show({row, options, currency, label, apply});
-    controls.element.hidden = view.isExisting;
+    controls.element.hidden = isExisting;
     const edit = isExisting && Object.assign(createWhatYouHaveLink("Edit"), {ariaLabel: `Edit ${label}`});
     const shape = parseNodeShape(row.hardware.size);
     const hardware = `${row.hardware.count} × ${shape ? describeNodeShape(shape) : row.hardware.size} `;
-    patchChildren(existing, view.isExisting ? [el("span", "", hardware, edit)] : []);
+    patchChildren(existing, isExisting ? [el("span", "", hardware, edit)] : []);
     patchChildren(cpu, renderUtilization(row, "vcpu"));
     patchChildren(memory, renderUtilization(row, "memoryGiB"));
     patchChildren(fullAt, [

@@ -1,33 +1,33 @@
-// Decides which pools a page shows, and applies the user's edits of them to the scenario.
+// Applies the user's edits of node pools to the scenario.
 
 import {editPools, fixUndersizedPools} from "../../lib/analyses/hardware/edits.js";
-import {planOnExistingNodes} from "../../lib/analyses/hardware/existing-cluster.js";
 import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/inputs/scenario/forms/form.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
+import {hasOwnedPools} from "../../lib/model/plan/existing-design.js";
 import type {Plan} from "../../lib/model/plan/values.js";
 import {createButton} from "../dom.js";
 import {createWhatYouHaveLink} from "../orders/link.js";
 import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 
-/** The pools on screen: the user's existing nodes if there are any, and otherwise those of the plan. */
+/** The pools on screen. */
 export interface PoolView {
   readonly live: PlanRenderContext;
   readonly plan: Plan;
+  /** Whether the plan builds on running nodes, which are edited on the Orders page. */
   readonly isExisting: boolean;
 }
 
 export function getPoolView(live: PlanRenderContext): PoolView {
-  const existing = planOnExistingNodes(live.plan, live.catalog);
-  return {live, plan: existing ?? live.plan, isExisting: existing !== undefined};
+  return {live, plan: live.plan, isExisting: hasOwnedPools(live.plan)};
 }
 
-/** Converts changes of the pools to changes of the scenario. */
-function toScenarioChanges(changes: ScenarioInput): ScenarioChanges {
-  return {...changes, pools: changes.pools?.length ? changes.pools : undefined};
-}
+const toScenarioChanges = (changes: ScenarioInput): ScenarioChanges => ({
+  ...changes,
+  pools: changes.pools?.length ? changes.pools : undefined
+});
 
 /** Gives several pools the same settings. Returns an error message, or "" on success. */
 export function applyPoolSettings(view: PoolView, rows: readonly PoolRow[], settings: PoolSettings): string {

@@ -108,9 +108,10 @@ function listMetrics(compared: readonly NamedPlanToCompare[], currency: Currency
 
 function hardwareTotals(compared: readonly NamedPlanToCompare[], totals: readonly BomTotals[]): Metric[] {
   const group = "Required today";
+  const servers = compared.some(({money}) => money?.ownedServers) ? "Servers" : "New servers";
   return [
     {group, name: "Management clusters", values: compared.map(({plan}) => plan.management.clusters)},
-    {group, name: "New servers", values: compared.map(({plan}) => getPlanHardwareTotals(plan).hosts?.plan)},
+    {group, name: servers, values: compared.map(({plan}) => getPlanHardwareTotals(plan).hosts?.plan)},
     ...hardwareMetrics(group, totals)
   ];
 }
@@ -128,10 +129,8 @@ function costTotals(compared: readonly NamedPlanToCompare[], totals: readonly Bo
   const tco = fromForecast("tco");
   const payments = fromForecast("total");
   const depreciation = tco.map((amount, index) => amount - (payments[index] ?? 0));
-  const tcoParts = [
-    metric("TCO: depreciation of existing hosts", depreciation),
-    metric("TCO: total payments", payments)
-  ];
+  const assets = compared.some(({money}) => money?.earlierPurchases) ? "what you have" : "existing hosts";
+  const tcoParts = [metric(`TCO: depreciation of ${assets}`, depreciation), metric("TCO: total payments", payments)];
   return [
     metric("Upfront (CapEx)", fromBom("upfront")),
     metric("Monthly (OpEx)", fromBom("monthly")),

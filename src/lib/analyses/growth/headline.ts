@@ -22,6 +22,7 @@ import {describeInfeasibility, describeManagementClusters} from "../../notices/h
 import {nameBottleneck} from "../../notices/resources.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
+import {describeChangeSinceApproval, describeNextOrder} from "./next-order.js";
 import {sumCapacity, sumQuantity} from "./orders/describe.js";
 import {findLastCoveredMonth, getOrder, listPurchaseMonths} from "./orders/schedule.js";
 import {describeCeiling, getRunway} from "./runway.js";
@@ -63,6 +64,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     isSmall(plan) &&
     !plan.cost?.priceBooks &&
     next?.month !== 0 &&
+    !forecast.installed.length &&
     !params.own &&
     (growth.isAssumed || isSmall(last.plan))
   ) {
@@ -105,18 +107,31 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     need: next && describeRemedy(next, forecast)
   });
 
-  const {forGrowth, servers: ordered} = forecast.money ?? {};
+  const hasOwned = forecast.installed.length > 0;
+  const {forGrowth, servers: ordered, ownedServers} = forecast.money ?? {};
   const needs =
     plan.cost?.priceBooks && !params.own
       ? describeHybridNeeds(plan, catalog)
-      : formatMessage(catalog, `answer/${getInfrastructureKind(plan)}`, {...params, ordered, forGrowth, until});
-  const requirement = `${needs} ${outlookSentence}`;
+      : formatMessage(catalog, `answer/${getInfrastructureKind(plan)}`, {
+          ...params,
+          ordered: !hasOwned && ordered,
+          forGrowth,
+          until,
+          ownedServers
+        });
+  const requirement = `${needs} ${hasOwned ? `${describeNextOrder(forecast)}.` : outlookSentence}`;
   const obstacle = describeInfeasibility(plan, catalog);
 
   // The action plan always lists the reservation, so the lead states it if the heading does not.
   const reservation =
-    reservesGrowth && variant !== "reserve" && formatMessage(catalog, "answer/reserve", {...reserved, until});
-  const lead = () => [obstacle && requirement, reservation, writeLead(forecast)].filter(Boolean).join(" ");
+    reservesGrowth &&
+    !hasOwned &&
+    variant !== "reserve" &&
+    formatMessage(catalog, "answer/reserve", {...reserved, until});
+  const lead = () =>
+    [obstacle && requirement, describeChangeSinceApproval(forecast), reservation, writeLead(forecast)]
+      .filter(Boolean)
+      .join(" ");
   return defineLazyProperties({heading: obstacle || requirement, isSmall: false}, {lead});
 }
 
