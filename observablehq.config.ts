@@ -47,17 +47,20 @@ function formatDocumentTitle({path, title}: SitePage): string {
   return path ? `${title} | Headroom` : "Headroom";
 }
 
-const renderPageLink = ({path, question}: SitePage, name: string, isCurrent: boolean) =>
-  `<a href="/${path}" title="${question}"${isCurrent ? ' aria-current="page"' : ""}>${name}</a>`;
+/** Renders the site header, with the main pages in a row and the others under More. */
+function renderHeader(current: SitePage): string {
+  const markCurrent = (path: string) => (path === current.path ? ' aria-current="page"' : "");
+  const renderLinks = (menu: SitePage["menu"]) =>
+    sitePages
+      .filter((page) => page.menu === menu)
+      .map(({path, title, question}) => `<a href="/${path}" title="${question}"${markCurrent(path)}>${title}</a>`)
+      .join("");
+  const more = `<details class="more"><summary${current.menu === "more" ? ' aria-current="true"' : ""}>More</summary><div>${renderLinks("more")}</div></details>`;
 
-/** Renders the site header. Each menu entry links to the first of its pages. */
-function renderHeader({menu, path}: SitePage): string {
-  const menuPages = sitePages.filter((page, index) => page.menu && page.menu !== sitePages[index - 1]?.menu);
-  const links = menuPages.map((page) => renderPageLink(page, page.menu ?? "", page.menu === menu));
   return `<a class="skip" href="#observablehq-main">Skip to content</a>
 <nav class="site" aria-label="Pages"><a class="brand" href="/" aria-label="Headroom"><svg width="16" height="16" viewBox="0 0 16 16" fill="currentColor" aria-hidden="true"><path d="M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z"/></svg> <span>Headroom</span></a>
-<span class="pages">${links.join("")}</span>
-<span class="tools"><button type="button" class="search" aria-keyshortcuts="/">Search</button><a class="button" href="/pages/memo"${path === "pages/memo" ? ' aria-current="page"' : ""}>Decision memo</a></span></nav>`;
+<div class="pages">${renderLinks("main")}${more}</div>
+<span class="tools"><button type="button" class="search" aria-keyshortcuts="/">Search</button><a class="button" href="/pages/memo"${markCurrent("pages/memo")}>Decision memo</a></span></nav>`;
 }
 
 const pageHeading: RewriteStep = {
@@ -74,23 +77,18 @@ interface MarkdownIt {
 }
 
 /**
- * Extends the Markdown renderer to group each page's heading with its lead paragraph and with tabs for the pages in the
- * same menu entry. A computed heading reads "Calculating…" until it has a value.
+ * Extends the Markdown renderer to group each page's heading with its lead paragraph. A computed heading reads
+ * "Calculating…" until it has a value.
  */
 function groupPageHeading<Markdown extends MarkdownIt>(markdown: Markdown): Markdown {
   const {renderer} = markdown;
   const render = renderer.render.bind(renderer);
-  renderer.render = (tokens, options, page) => {
-    const current = findPageByUrl(page.path);
-    const pages = sitePages.filter(({menu}) => menu && menu === current.menu);
-    const links = pages.map((sibling) => renderPageLink(sibling, sibling.title, sibling === current));
-    const tabs = links.length > 1 ? `<nav class="tabs" aria-label="${current.menu}">${links.join("")}</nav>` : "";
-    return replaceOrThrow(pageHeading, render(tokens, options, page), (headingHtml) => {
+  renderer.render = (tokens, options, page) =>
+    replaceOrThrow(pageHeading, render(tokens, options, page), (headingHtml) => {
       const labeled = headingHtml.includes(CELL_MARKER)
         ? replaceOrThrow(headingPlaceholder, headingHtml, (tag) => `${tag}Calculating…`)
         : headingHtml;
-      return `<div class="answer">${labeled}${tabs}</div>\n`;
+      return `<div class="answer">${labeled}</div>\n`;
     });
-  };
   return markdown;
 }

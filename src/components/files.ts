@@ -3,6 +3,7 @@
 import {html} from "htl";
 import {decodeTextFile, findFileTooLargeError, isGzip, MAX_FILE_BYTES} from "../lib/common/text/files.js";
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
+import {closeMenuOnDismiss} from "./menu.js";
 
 const REVOKE_MS = 10_000;
 
@@ -20,16 +21,7 @@ export const createDownloadMenu = (...files: readonly HTMLElement[]): HTMLElemen
 /** Creates a button that opens a dropdown menu. Pressing Escape or clicking elsewhere closes the menu. */
 export function createDropdownMenu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
   const menu = html<HTMLDetailsElement>`<details class="downloads"><summary>${title}</summary><div>${commands}</div></details>`;
-  const close = (event: Event) => {
-    const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
-    if (isEscape) menu.querySelector("summary")?.focus();
-    if (isEscape || !event.composedPath().includes(menu)) menu.open = false;
-  };
-  menu.addEventListener("toggle", () => {
-    for (const type of ["pointerdown", "keyup"])
-      if (menu.open) addEventListener(type, close);
-      else removeEventListener(type, close);
-  });
+  closeMenuOnDismiss(menu);
   return menu;
 }
 

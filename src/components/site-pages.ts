@@ -4,63 +4,48 @@
 export interface SitePage {
   /** The page's URL path, relative to the site's root and without an extension. It is "" for the Overview. */
   readonly path: string;
-  /** The navigation menu entry that the page belongs to. Pages with the same entry appear as tabs. */
-  readonly menu?: string;
+  /** Where the navigation lists the page: in the header itself, or under More. The decision memo has its own button. */
+  readonly menu?: "main" | "more";
   readonly title: string;
   readonly question: string;
 }
 
 /** Lists every page of the site in menu order. Tests and the benchmark iterate over this list. */
 export const sitePages: readonly SitePage[] = [
-  {path: "", menu: "Overview", title: "Overview", question: "What does this fleet need, and when?"},
-  {
-    path: "pages/scale",
-    menu: "Scale map",
-    title: "Scale map",
-    question: "At which fleet sizes does the design change?"
-  },
-  {path: "pages/bill", menu: "BOM", title: "BOM", question: "What exactly do you need to order?"},
-  {
-    path: "pages/targets",
-    menu: "BOM",
-    title: "Storage and network",
-    question: "How fast must the disks and network be?"
-  },
-  {
-    path: "pages/layouts",
-    menu: "Layouts",
-    title: "Layouts",
-    question: "Do you need one management cluster or several?"
-  },
-  {path: "pages/cost", menu: "Cost", title: "Cost", question: "What does it cost, and what drives the cost?"},
-  {path: "pages/orders", menu: "Orders", title: "Orders", question: "What do you order, and when?"},
+  {path: "", menu: "main", title: "Overview", question: "What does this fleet need, and when?"},
+  {path: "pages/bill", menu: "main", title: "BOM", question: "What exactly do you need to order?"},
+  {path: "pages/targets", menu: "main", title: "IOPS and network", question: "How fast must the disks and network be?"},
+  {path: "pages/layouts", menu: "main", title: "Layouts", question: "Do you need one management cluster or several?"},
+  {path: "pages/cost", menu: "main", title: "Cost", question: "What does it cost, and what drives the cost?"},
+  {path: "pages/orders", menu: "main", title: "Orders", question: "What do you order, and when?"},
+  {path: "pages/scale", menu: "main", title: "Scale map", question: "At which fleet sizes does the design change?"},
   {
     path: "pages/limits",
-    menu: "Limits",
+    menu: "more",
     title: "Limits",
     question: "What is the bottleneck, and when will you reach it?"
   },
   {
     path: "pages/workload",
-    menu: "Limits",
+    menu: "more",
     title: "Workload cluster",
     question: "What does a single workload cluster need?"
   },
   {
     path: "pages/configuration",
-    menu: "Deploy",
+    menu: "more",
     title: "Deploy",
     question: "Which files, flags and alerts do you need to apply?"
   },
   {
     path: "pages/verification",
-    menu: "Health check",
+    menu: "more",
     title: "Health check",
     question: "Is your existing management cluster healthy and large enough?"
   },
   {
     path: "pages/measurements",
-    menu: "Sources",
+    menu: "more",
     title: "Sources",
     question: "How accurate is the model, and where do its numbers come from?"
   },

@@ -3,6 +3,7 @@
 
 import {insertNonBreakingCharacters} from "../lib/common/text/unbroken.js";
 import {watchForLoadFailures} from "./load-failure.js";
+import {closeMenuOnDismiss} from "./menu.js";
 import {getReconciliationKey} from "./patch.js";
 
 const FOLLOW_HASH_MS = 10_000;
@@ -16,6 +17,9 @@ function carryQuery({target}: Event): void {
 }
 
 for (const event of ["pointerdown", "focusin", "click"]) document.addEventListener(event, carryQuery, {capture: true});
+
+const moreMenu = document.querySelector<HTMLDetailsElement>(".site .more");
+if (moreMenu) closeMenuOnDismiss(moreMenu);
 
 async function search(): Promise<void> {
   const {openSearchDialog: openSearch} = await import("./search.js");

@@ -125,11 +125,12 @@ export async function showAll(within: Page | Locator): Promise<void> {
   while (await showAllButtons.count()) await showAllButtons.first().click();
 }
 
-/** Opens the Settings drawer and expands the given groups. */
+/** Opens the Settings drawer and expands the given groups under Advanced. */
 export async function openDrawer(page: Page, ...groups: readonly string[]): Promise<void> {
   const toggle = page.getByRole("button", {name: "Settings", exact: true});
   if ((await toggle.getAttribute("aria-expanded")) !== "true") await toggle.click();
   await page.locator(".drawer .common").waitFor();
+  if (groups.length) await openAll(page, ".drawer .advanced");
   for (const group of groups) await openAll(page, `.drawer details:has(> summary:text-is("${group}"))`);
 }
 
@@ -155,14 +156,12 @@ export function settingsInAddress(page: Page): Record<string, string> {
   return Object.fromEntries(parameters.filter(([name, value]) => !name.includes(".") && value !== "demand"));
 }
 
-/** Goes to a page through its link in the header, and then through its tab if it shares that link with another page. */
+/** Goes to a page through its link in the header, which may be under More. */
 export async function goTo(page: Page, title: string): Promise<void> {
-  const {menu = title} = sitePages.find((sitePage) => sitePage.title === title) ?? {};
-  await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name: menu, exact: true}).click();
-  await waitForPageLoad(page);
-  const tab = page.getByRole("navigation", {name: menu}).getByRole("link", {name: title, exact: true});
-  if (menu === title || (await tab.getAttribute("aria-current"))) return;
-  await tab.click();
+  const header = page.getByRole("navigation", {name: "Pages"});
+  const isUnderMore = sitePages.some((sitePage) => sitePage.title === title && sitePage.menu === "more");
+  if (isUnderMore) await header.getByText("More", {exact: true}).click();
+  await header.getByRole("link", {name: title, exact: true}).click();
   await waitForPageLoad(page);
 }
 

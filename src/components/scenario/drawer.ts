@@ -71,7 +71,8 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
   addEventListener(
     "keydown",
     ({key}) => {
-      if (key === "Escape" && !element.hidden && !document.querySelector("dialog[open], .downloads[open]")) close();
+      if (key === "Escape" && !element.hidden && !document.querySelector("dialog[open], .downloads[open], .more[open]"))
+        close();
     },
     {capture: true}
   );
