@@ -101,12 +101,14 @@ describe("tasks across pages", () => {
     expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
     const search = async (query: string, result: RegExp) => {
       await page.getByRole("button", {name: "Search"}).click();
-      await page.getByRole("searchbox").fill(query);
+      await page.getByRole("dialog").getByRole("searchbox").fill(query);
       await page.getByRole("dialog").getByRole("link", {name: result}).first().click();
     };
 
     await search("cloud discount", /^Cloud discount/);
-    await page.getByRole("textbox", {name: "Cloud discount"}).and(page.locator(":focus")).waitFor();
+    await page.getByText("Cloud discount: Applies only to a cloud price book.").waitFor();
+    await search("sync period", /^Sync period/);
+    await page.getByRole("textbox", {name: "Sync period"}).and(page.locator(":focus")).waitFor();
     await search("database space exceeded", /^etcd rejects writes/);
     await page.locator("#trouble-etcd-nospace").waitFor();
     expect(settingsInAddress(page).clusters).toBe("140");

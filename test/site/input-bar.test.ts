@@ -62,14 +62,14 @@ describe("the input bar", () => {
     await inAddress(page).toEqual({clusters: "150"});
     await reload(page);
     const strip = page.locator(".baseline-strip");
-    expect(await strip.textContent()).toMatch(/^Baseline 100 clusters, 2,000 machinesWhat-if \+50 clusters/);
+    expect(await strip.innerText()).toMatch(/^Baseline 100 clusters, 2,000 machines\s+What-if \+50 clusters/);
 
     await button(page, "Reset to baseline").press("Enter");
     await inAddress(page).toEqual({clusters: "100"});
     expect(await page.locator(":focus").textContent()).toBe("Reset to baseline");
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
     await button(page, "Pin as baseline").click();
-    expect(await strip.textContent()).toMatch(/^Baseline 150 clusters/);
+    expect(await strip.innerText()).toMatch(/^Baseline 150 clusters/);
     await expect.poll(() => page.locator(".key-figures .delta:not(:empty)").count()).toBe(0);
     expect(page.url()).not.toContain("baseline");
     expect(problems).toEqual([]);
@@ -120,16 +120,17 @@ describe("the input bar", () => {
 
     await button(page, "Medium").click();
     await button(page, "Small").click();
-    expect(await strip.textContent()).toMatch(/^Baseline 15 clusters(?!.*What-if)/);
+    await enter(page, "Workload clusters", "20");
+    expect(await strip.innerText()).toMatch(/^Small example 15 clusters.*What-if \+5 clusters/s);
 
-    await strip.getByRole("button", {name: "Undo"}).click();
-    await strip.getByRole("button", {name: "Undo"}).click();
-    expect(await strip.textContent()).toMatch(/^XL example 1,800 clusters(?!.*What-if)/);
+    await strip.getByRole("button", {name: "Undo"}).click({clickCount: 3});
+    expect(await strip.innerText()).toContain("This is an example.");
+    expect(await box(page, "Workload clusters").inputValue()).toBe("1,800");
 
     await enter(page, "Workload clusters", "700");
     await button(page, "Pin as baseline").click();
     await button(page, "Small").click();
-    expect(await strip.textContent()).toMatch(/^Baseline 700 clusters.*What-if −685 clusters/);
+    expect(await strip.innerText()).toMatch(/^Baseline 700 clusters.*What-if −685 clusters/s);
   });
 
   test("shares a plan, saves it to a file, reopens it and resets it", async () => {
@@ -187,28 +188,5 @@ describe("the input bar", () => {
     await page.locator(".drawer .common").waitFor();
     expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(phoneViewport.height / 2);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phoneViewport.width);
-  });
-
-  test('"Start my own plan" discards the example fleet\'s settings and does not use the example as the baseline', async () => {
-    const {page, problems} = await visit("");
-    const strip = page.locator(".baseline-strip");
-    await button(page, "Start my own plan").click();
-    await enter(page, "Workload clusters", "350");
-    await inAddress(page).toEqual({clusters: "350"});
-    expect(await strip.textContent()).toMatch(/^New plan 350 clusters/);
-    expect(page.url()).not.toContain("baseline");
-
-    await clusterSlider(page).press("ArrowRight");
-    await expect
-      .poll(() => strip.textContent())
-      .toMatch(/^Baseline 350 clusters, 7,000 machinesWhat-if \+\d+ clusters/);
-    expect(problems).toEqual([]);
-  });
-
-  test("restores the default example when the user undoes starting a new plan", async () => {
-    const {page} = await visit("");
-    await button(page, "Start my own plan").click();
-    await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
-    expect(await page.locator(".baseline-strip").textContent()).toMatch(/^XL example 1,800 clusters/);
   });
 });

@@ -24,6 +24,31 @@ async function typeCells(page: Page, ...texts: readonly string[]): Promise<void>
 }
 
 describe("the Settings drawer", () => {
+  test("opens with the main settings and the changed ones, and finds the rest by search", async () => {
+    const {page, problems} = await visit("?clusters=45&provider=vsphere&scrapeSeconds=60");
+    const shown = page.locator(".drawer .setting").filter({visible: true});
+    const search = page.getByRole("searchbox", {name: "Search settings"});
+    await openDrawer(page);
+    const count = await shown.count();
+    expect(count).toBeLessThanOrEqual(17);
+    expect(await box(page, "Scrape interval (s)").inputValue()).toBe("60");
+
+    await search.fill("sync period");
+    await enter(page, "Sync period (min)", "20");
+    await inAddress(page).toHaveProperty("syncPeriodMin", "20");
+    await search.fill("commitment");
+    expect(await shown.count()).toBe(0);
+    await page.getByText("Commitment: Applies only to a cloud price book.").waitFor();
+    await search.fill("zzz");
+    await page.getByText("No settings found.").waitFor();
+
+    await page.keyboard.press("Escape");
+    await openDrawer(page);
+    expect(await shown.count()).toBe(count + 1);
+    expect(await box(page, "Sync period (min)").isVisible()).toBe(true);
+    expect(problems).toEqual([]);
+  });
+
   test("accepts growth as a rate, a target cluster count or milestones", async () => {
     const {page, problems} = await visit("?clusters=60", {permissions: ["clipboard-write"]});
     await button(page, "+20%/year").click();
@@ -35,6 +60,7 @@ describe("the Settings drawer", () => {
 
     await combobox(page, "Growth model").selectOption("Target cluster count");
     await enter(page, "Target clusters", "200");
+    await openDrawer(page, "Fleet");
     await enter(page, "End date", "December 2028");
     await inAddress(page).toEqual({to: "200", by: "2028-12"});
     expect(await box(page, "Growth rate (%)").isVisible()).toBe(false);
@@ -60,20 +86,18 @@ describe("the Settings drawer", () => {
     await combobox(page, "Platform").selectOption("NKP (auto)");
     await combobox(page, "Control plane type").selectOption("Self-managed (control plane machines)");
 
-    await enter(page, "vCPU", "64");
-    await enter(page, "RAM (GiB)", "256 GiB");
-    await inAddress(page).toEqual({free: "vcpu:64,memoryGiB:256"});
+    await combobox(page, "Hosts").selectOption("New servers");
+    await inAddress(page).toEqual({hosts: "new"});
     const provider = combobox(page, "Infrastructure provider");
     await provider.selectOption("Azure with AKS");
     await inAddress(page).toMatchObject({provider: "azure", workersIn: "managed-pools", managedControlPlane: "true"});
     await page.getByText("No effect on this plan. Applies only on-premises.").first().waitFor({state: "attached"});
-    expect(await box(page, "vCPU").inputValue()).toBe("64");
 
     await reload(page);
     await openDrawer(page);
     expect(await provider.inputValue()).toBe("aks");
     await provider.selectOption("vSphere");
-    await inAddress(page).toEqual({provider: "vsphere", free: "vcpu:64,memoryGiB:256"});
+    await inAddress(page).toEqual({provider: "vsphere", hosts: "new"});
   });
 
   test("validates and accepts retention in months and a currency with an exchange rate", async () => {
@@ -136,7 +160,6 @@ describe("the Settings drawer", () => {
       residency: "eu"
     });
 
-    await page.getByLabel("Show settings that have no effect").check();
     await waitForCurrentResults(page);
     await pruneRepeatedElements(page);
     await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));

@@ -44,11 +44,18 @@ describe("the Overview page", () => {
     }
   });
 
-  test("offers the NKP guide as a sizing method, but not as a layout, on another platform", async () => {
+  test("does not offer the NKP guide on another platform", async () => {
     const {page} = await visit("?clusters=300&platform=rancher");
     await revealSection(page, "layouts");
 
-    expect(await page.getByText(/guide/).filter({visible: true}).allTextContents()).toEqual(["NKP guide"]);
+    await openDrawer(page);
+
+    expect(
+      await page
+        .getByText(/guide|Sizing method/)
+        .filter({visible: true})
+        .allTextContents()
+    ).toEqual([]);
   });
 
   test("keeps the key figures on one row and the menu whole at 1280 × 720 with Settings open", async () => {

@@ -11,7 +11,7 @@ const FLAGS =
 /** Drops the Date column, because the browser and the CLI can disagree about today's date. */
 const parseWithoutDates = (csv: string) => csvParse(csv.slice(1), ({Date: _, ...row}) => row);
 
-describe("the Storage and network page", () => {
+describe("the IOPS and network page", () => {
   test("exports the same tables as the CLI", async () => {
     const {page, problems} = await visit(`pages/targets${QUERY}`);
     for (const table of ["storage", "network"]) {

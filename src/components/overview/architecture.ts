@@ -20,6 +20,7 @@ import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/common/text/format.js";
 import {GLOBAL_REGION} from "../../lib/inputs/scenario/parse.js";
+import {offersGuideSizing} from "../../lib/inputs/scenario/platform.js";
 import {poolRoles} from "../../lib/inputs/scenario/pool-choices.js";
 import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/inputs/tiers/registry.js";
 import {renderDeltaFromBaseline} from "../delta.js";
@@ -145,7 +146,8 @@ function renderHeading({live: {plan}, bom}: Diagram, architecture: ArchitectureD
     "",
     el("a", {href: `${getSiteRootUrl()}pages/measurements.html#guides`}, "Compare methods")
   );
-  const actions = el("span", "actions", el("small", "", "Sizing method"), sizeBy, compare, svg);
+  const sizing = offersGuideSizing(plan.scenario) && [el("small", "", "Sizing method"), sizeBy, compare];
+  const actions = el("span", "actions", sizing, svg);
   return el(
     "div",
     "section-head",

@@ -56,8 +56,7 @@ function createPresetButtons(store: ScenarioStore, onApply: () => void) {
     // Differences from another example say nothing about the user's fleet, so only their own baseline is kept.
     const next = applyScenarioPreset(store.value, preset.input);
     const message = `Loaded the ${preset.label} example fleet.`;
-    const isExampleBaseline = scaleTierPresets.some(({input}) => store.hasBaseline(input));
-    if (isExampleBaseline) store.replaceWithBaseline(next, preset.input, message);
+    if (store.example) store.replaceWithBaseline(next, preset.input, message);
     else store.replace(next, message);
     onApply();
   });
@@ -180,23 +179,6 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
     clusters.recenter();
     machines.recenter();
     updateZones();
-  }
-
-  // Typing a count enters a new plan, but dragging a slider starts a what-if, which needs a baseline.
-  const pinDraft = ({target}: Event) => {
-    const isDrag = target instanceof HTMLInputElement && target.type === "range";
-    if (isDrag && store.isDraft) pinBeforeDrag(target);
-  };
-  for (const {element} of [clusters, machines]) element.addEventListener("input", pinDraft, {capture: true});
-
-  /**
-   * Saves the scenario as the baseline at the start of a drag, so that the page shows what the drag changes. Saving
-   * redraws the slider, so the dragged position is restored afterward.
-   */
-  function pinBeforeDrag(slider: HTMLInputElement): void {
-    const dragged = slider.value;
-    store.setBaseline(store.value);
-    slider.value = dragged;
   }
 
   store.on("settle", updateZones);

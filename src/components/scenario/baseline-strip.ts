@@ -1,9 +1,9 @@
-// Builds the strip below the input bar, which names the baseline and lists the settings that differ from it.
+// Builds the strip below the input bar, which names the baseline and lists the settings that differ from it. On an
+// example, it says what Headroom does and offers to plan the user's own fleet.
 
 import {formatCount} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {describeScenarioChanges} from "../../lib/inputs/scenario/describe-changes.js";
-import {omitSettingsInheritedFromExample} from "../../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
 import {createButton, el, setText} from "../dom.js";
@@ -13,12 +13,7 @@ import {getTodayIsoDate} from "../state/today.js";
 import {addComparedScenario} from "./alternatives.js";
 import {createOverridesPopover} from "./override-list.js";
 
-const HINTS = {
-  example: "Drag a slider to try a what-if.",
-  draft: "Enter your fleet, then pin it to compare changes.",
-  baseline: "Change any input to compare."
-};
-const TITLES = {example: "XL example", draft: "New plan", baseline: "Baseline"};
+const PURPOSE = "Headroom sizes and prices the clusters that manage a Cluster API fleet.";
 
 /**
  * Creates the bar that summarizes changes from the baseline, with buttons to reset, pin, undo and save them.
@@ -30,50 +25,53 @@ export function createChangesFromBaselineBar(store: ScenarioStore): HTMLElement 
   const resetToBaseline = () => store.differsFromBaseline && store.replace(store.baseline, "Reset to the baseline.");
   const reset = createButton("Reset to baseline", resetToBaseline, "on-demand");
   const pin = createButton("Pin as baseline", () => store.setBaseline(store.value), "on-demand");
-  const undo = createButton("Undo", () => store.undo());
+  const undo = createButton("Undo", () => store.undo(), "on-demand");
   undo.title = "Undo (Ctrl+Z)";
   const save = createButton("Save for comparison", () => saveForComparison(store));
-  const start = createButton("Start my own plan", startOwnPlan, "primary");
-  start.title = "Removes the example's regions and optional tiers, and keeps your changes";
+  const start = createButton("Plan your fleet", planOwnFleet, "primary");
+  const intro = el("span", "intro", `${PURPOSE} `, el("b", "", "This is an example."));
+  const baseline = el("span", "", el("i", "baseline-ring"), title, " ", fleet);
 
-  function startOwnPlan(): void {
-    store.startDraft(
-      omitSettingsInheritedFromExample(store.value),
-      "Removed the example's settings and kept your changes."
-    );
-    pin.focus(); // the button that had the focus is now hidden
+  async function planOwnFleet(): Promise<void> {
+    const module = await import("./fleet-dialog.js").catch(() => undefined);
+    if (module) module.openFleetDialog(store);
+    else store.notify("The questions could not be loaded. Check your connection, and then try again.");
   }
 
   function show(): void {
-    const state = store.isExample ? "example" : store.isDraft ? "draft" : "baseline";
+    const {example} = store;
     const {clusters, machines} = completeScenario(store.baseline, store.catalog);
     const changed = describeScenarioChanges(store.baseline, store.value, store.catalog).join("; ");
 
-    setText(title, TITLES[state]);
+    setText(title, example ? `${example.label} example` : "Baseline");
     setText(fleet, `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`);
     changes.title = changed;
     changes.replaceChildren(
-      ...(changed ? [el("b", "", "What-if"), " ", el("span", "delta", changed)] : [el("span", "hint", HINTS[state])])
+      ...(changed
+        ? [el("b", "", "What-if"), " ", el("span", "delta", changed)]
+        : [el("span", "hint", "Change any input to compare.")])
     );
 
-    start.hidden = state !== "example";
+    intro.hidden = !example || Boolean(changed);
+    for (const element of [baseline, changes, save]) element.hidden = !intro.hidden;
+    start.hidden = !example;
     // A button with the disabled attribute would lose the focus as soon as it was pressed.
     undo.ariaDisabled = String(!store.canUndo);
     reset.ariaDisabled = String(!changed);
-    pin.ariaDisabled = String(!changed && state !== "draft");
+    pin.ariaDisabled = String(!changed);
   }
 
   store.on("change", show);
   store.on("baseline", show);
   show();
 
-  const baseline = el("span", "", el("i", "baseline-ring"), title, " ", fleet);
   return el(
     "div",
     "baseline-strip",
+    intro,
     baseline,
     changes,
-    el("span", "actions", createOverridesPopover(store), reset, pin, start, undo, save)
+    el("span", "actions", createOverridesPopover(store), reset, pin, undo, save, start)
   );
 }
 

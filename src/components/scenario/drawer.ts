@@ -50,7 +50,7 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
     }
 
     setOpen(true);
-    panel.show();
+    panel.arrange();
     if (key) panel.focus(key);
     else closeButton.focus();
   }

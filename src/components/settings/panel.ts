@@ -1,22 +1,24 @@
-// Builds the contents of the Settings drawer: the common inputs first, and the rest in collapsed groups.
+// Builds the contents of the Settings drawer: the settings that matter most first, and the rest behind a search box and
+// Advanced.
 
 import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
 import {formatCount} from "../../lib/common/text/format.js";
 import {listLoadedPriceBooks} from "../../lib/inputs/catalog/catalog-prices.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {describeSettingValue} from "../../lib/inputs/scenario/describe-changes.js";
-import {
-  type FieldGroup,
-  type FieldKey,
-  fieldGroupNames,
-  listFieldsInGroup,
-  type Scenario,
-  scenarioFields
-} from "../../lib/inputs/scenario/fields.js";
+import {type FieldKey, fieldGroupNames, type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {nameNumberPairFormsBySetting} from "../../lib/inputs/scenario/forms/amount-forms.js";
 import {fleetFormsBySetting} from "../../lib/inputs/scenario/forms/fleet-forms.js";
 import type {ScenarioFormContext, SettingFormDefinition} from "../../lib/inputs/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../lib/inputs/scenario/forms/relevance.js";
+import {
+  drawerSettingKeys,
+  explainWhySettingIsNotOffered,
+  getEditingSettingKey,
+  listChangedSettings,
+  listMainSettingBlocks,
+  matchesSettingSearch
+} from "../../lib/inputs/scenario/forms/settings-layout.js";
 import {unitPickerFormsBySetting} from "../../lib/inputs/scenario/forms/unit-forms.js";
 import {
   completeScenario,
@@ -37,25 +39,6 @@ import {loadCatalogWithPrices} from "../state/prices.js";
 import type {ScenarioStore} from "../state/store.js";
 import {multiSettingDropdownsByField, needsSeparateNkpEditionInput} from "./combined-selects.js";
 import {createMultiValueSettingEditor} from "./form-editor.js";
-
-/** The common settings shown at the top of the Settings drawer, in blocks of related fields. */
-const commonBlocks: readonly (readonly FieldKey[])[] = [
-  ["provider", "platform", "edition", "hostedControlPlanes", "basis", "headroomPercent"],
-  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "by"],
-  ["centraliseMetrics", "objectRetentionDays", "rawRetentionDays", "fiveMinuteRetentionDays", "tieredRetention"],
-  ["regions", "hybridManagement"],
-  ["hosts", "bareMetal", "server", "free"],
-  ["currency"]
-];
-
-/** The settings that share another setting's form control. For example, `per` is edited in the control for `mode`. */
-const editedWith: Partial<Record<FieldKey, FieldKey>> = {
-  clustersPercent: "growthPercent",
-  per: "mode",
-  regionClusters: "regions",
-  regionProviders: "regions"
-};
-const editedElsewhere: readonly FieldKey[] = ["clusters", "machines", "approved", "owned"];
 
 const forms: Partial<Record<FieldKey, SettingFormDefinition>> = {
   ...nameNumberPairFormsBySetting,
@@ -84,6 +67,11 @@ const importButtons = {
 /** The contents of the Settings drawer, with the methods that update and focus its inputs. */
 export interface SettingsPanel {
   readonly element: HTMLElement;
+  /**
+   * Clears the search, and moves the settings that the user changed out of Advanced. Call it when the drawer opens, so
+   * that no input moves while it is being edited.
+   */
+  readonly arrange: () => void;
   /** Brings the inputs up to date with the scenario. */
   readonly show: () => void;
   /** Expands the group that contains a field's input, and focuses the input. */
@@ -96,33 +84,45 @@ interface Setting {
   readonly note: HTMLElement;
 }
 
-/** Creates the inputs for all scenario settings. By default, it hides those that have no effect on the current plan. */
+/** Creates the inputs for the scenario settings. It hides those that cannot affect the plan, unless the user set them. */
 export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
-  const settings = new Map<FieldKey, Setting>();
-  /**
-   * The settings that the user opened from a link or search result. They stay visible even if they do not affect the
-   * plan.
-   */
-  const requested = new Set<FieldKey>();
+  const settings = new Map(drawerSettingKeys.map((key) => [key, createSetting(key, store)]));
+  const search = el("input", {type: "search", "aria-label": "Search settings", placeholder: "Search settings"});
+  const searchNotes = el("div", {class: "aside", role: "status"});
+  const main = el("div", "common");
+  const groups = fieldGroupNames.map((name) => ({name, element: el("details", "group")}));
   const changed = el("ul", {class: "changes", "aria-label": "Changed settings"});
   const changedTitle = el("summary", "");
-  const showsAll = el("input", {type: "checkbox"});
+  const advanced = el(
+    "details",
+    "advanced",
+    el("summary", "", "Advanced"),
+    groups.map(({element}) => element),
+    el("details", "changed", changedTitle, changed)
+  );
   const showsHelp = el("input", {type: "checkbox"});
   let catalog: Catalog = store.catalog;
 
-  function addSetting(key: FieldKey): HTMLElement {
-    const input = createInput(key, (changes) => store.trySet(changes));
-    const note = el("small", "note");
-    const element = el("div", "setting", input, note);
-    settings.set(key, {element, input, note});
-    return element;
+  const getElements = (keys: readonly FieldKey[]) => keys.map((key) => settings.get(key)?.element);
+
+  function arrange(): void {
+    const blocks = listMainSettingBlocks(listChangedSettings(store.value, store.catalog, store.example?.input));
+    const others = drawerSettingKeys.filter((key) => !blocks.flat().includes(key));
+    main.replaceChildren(...blocks.map((keys) => el("div", "block", getElements(keys))));
+    for (const {name, element} of groups) {
+      const keys = others.filter((key) => scenarioFields[key].group === name);
+      element.replaceChildren(el("summary", "", name), el("div", "", getElements(keys)));
+    }
+    setSearch("");
   }
 
-  function createCollapsedGroup(group: FieldGroup): HTMLElement {
-    const keys = listFieldsInGroup(group).filter(
-      (key) => !settings.has(key) && !editedWith[key] && !editedElsewhere.includes(key)
-    );
-    return el("details", "", el("summary", "", group), keys.map(addSetting));
+  /** Filters the settings. Advanced is open during a search, so that every match is in view. */
+  function setSearch(text: string): void {
+    const isSearching = Boolean(text.trim());
+    if (search.value !== text) search.value = text;
+    element.classList.toggle("searching", isSearching);
+    for (const details of [advanced, ...groups.map((group) => group.element)]) details.open = isSearching;
+    show();
   }
 
   function show(): void {
@@ -134,19 +134,29 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
         .join() === resolvePriceBookIds(input).join();
     const context: ScenarioFormContext = {scenario, input, catalog: hasBook ? catalog : store.catalog};
     const nonDefaultFields = pickNonDefaultFields(input, store.catalog);
+    const query = search.value.trim();
+    const notes: string[] = [];
 
     for (const [key, setting] of settings) {
-      const reason = explainWhySettingHasNoEffect(key, context);
-      const isWanted = showsAll.checked || (key in nonDefaultFields && key in input) || requested.has(key);
-      // The RTO replaces this older limit, which is shown only to the scenarios that set it.
-      const isRetired = key === "outageMinutes" && scenario.outageMinutes === "none";
+      const noEffect = explainWhySettingHasNoEffect(key, context);
+      const isSet = key in nonDefaultFields && key in input;
+      const reason = isSet ? "" : explainWhySettingIsNotOffered(key, context);
+      const isMatch = matchesSettingSearch(key, query) && (key !== "edition" || needsSeparateNkpEditionInput(scenario));
       setting.input.show(context);
-      setting.note.textContent = reason ? `No effect on this plan. ${reason}` : describeResult(key, scenario);
-      setting.element.hidden =
-        key === "edition" ? !needsSeparateNkpEditionInput(scenario) : isRetired || (Boolean(reason) && !isWanted);
+      setting.note.textContent = noEffect ? `No effect on this plan. ${noEffect}` : describeResult(key, scenario);
+      // Resetting a setting that has no effect must not hide the input that has the focus.
+      setting.element.hidden = !isMatch || (Boolean(reason) && !setting.element.contains(document.activeElement));
+
+      const {label} = scenarioFields[key];
+      if (query && isMatch && reason && label.toLowerCase().includes(query.toLowerCase()))
+        notes.push(`${label}: ${reason}`);
     }
-    for (const section of element.querySelectorAll<HTMLElement>(":scope > details:has(.setting), .block"))
+    for (const section of element.querySelectorAll<HTMLElement>(".block, .group, .advanced"))
       section.hidden = !section.querySelector(".setting:not([hidden])");
+
+    const isFound = notes.length > 0 || [...settings.values()].some((setting) => !setting.element.hidden);
+    const lines = isFound ? notes : ["No settings found."];
+    searchNotes.replaceChildren(...lines.map((line) => el("p", "", line)));
 
     showChanged(Object.keys(nonDefaultFields) as FieldKey[], context);
     if (!hasBook) loadPrices();
@@ -175,33 +185,30 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
   }
 
   function focus(requestedKey: FieldKey): void {
-    const key = requestedKey === "edition" ? "platform" : (editedWith[requestedKey] ?? requestedKey);
-    requested.add(key);
-    show();
-
+    const key = requestedKey === "edition" ? "platform" : getEditingSettingKey(requestedKey);
     const setting = settings.get(key)?.element;
-    setting?.closest("details")?.setAttribute("open", "");
-    setting?.scrollIntoView({block: "start"});
-    setting?.querySelector<HTMLElement>("input:not([hidden]), select, button")?.focus();
+    if (!setting || setting.hidden) {
+      setSearch(scenarioFields[key].label); // The search says why the setting is not offered.
+      search.focus();
+      return;
+    }
+
+    for (const details of element.querySelectorAll("details")) details.open ||= details.contains(setting);
+    setting.scrollIntoView({block: "start"});
+    setting.querySelector<HTMLElement>("input:not([hidden]), select, button")?.focus();
   }
 
-  const blocks = commonBlocks.map((keys) => el("div", "block", keys.map(addSetting)));
-  const element = el(
-    "div",
-    "settings",
-    el("div", "common", blocks),
-    fieldGroupNames.map(createCollapsedGroup),
-    el("details", "", changedTitle, changed),
-    el(
-      "p",
-      "view-options",
-      el("label", "", showsHelp, "Show descriptions"),
-      el("label", "", showsAll, "Show settings that have no effect on this plan")
-    )
-  );
-  showsAll.addEventListener("change", show);
+  const viewOptions = el("p", "view-options", el("label", "", showsHelp, "Show descriptions"));
+  const element = el("div", "settings", search, searchNotes, main, advanced, viewOptions);
+  search.addEventListener("input", () => setSearch(search.value));
   showsHelp.addEventListener("change", () => element.classList.toggle("with-help", showsHelp.checked));
-  return {element, show, focus};
+  return {element, arrange, show, focus};
+}
+
+function createSetting(key: FieldKey, store: ScenarioStore): Setting {
+  const input = createInput(key, (changes) => store.trySet(changes));
+  const note = el("small", "note");
+  return {element: el("div", "setting", input, note), input, note};
 }
 
 /** States the fleet that a growth target leads to, or returns "" for other settings. */

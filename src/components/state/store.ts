@@ -8,7 +8,7 @@ import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
 import type {OverridableScenarioEntry} from "../../lib/inputs/scenario/overrides/targets.js";
 import {findOverrideProblem} from "../../lib/inputs/scenario/overrides/validate.js";
 import {validateFieldValue} from "../../lib/inputs/scenario/parse.js";
-import {initialExampleScenario} from "../../lib/inputs/scenario/scale-tiers.js";
+import {type ScaleTierPreset, scaleTierPresets} from "../../lib/inputs/scenario/scale-tiers.js";
 import {findConflictBetweenScenarioFields, omitFieldsWithNoEffect} from "../../lib/inputs/scenario/scenario.js";
 
 export type {ScenarioChanges};
@@ -35,8 +35,6 @@ export class ScenarioStore {
   #value: ScenarioInput;
   #settledValue: ScenarioInput;
   #baseline: ScenarioInput;
-  /** The state for Undo to restore while the user is entering a new plan. It is `undefined` at other times. */
-  #beforeDraft: {readonly value: ScenarioInput; readonly baseline: ScenarioInput} | undefined;
   /** The baseline for Undo and Redo to restore with each scenario, on either side of a change that replaced both. */
   readonly #pairedBaselines = new Map<ScenarioInput, ScenarioInput>();
   #timer: NodeJS.Timeout | undefined;
@@ -71,22 +69,9 @@ export class ScenarioStore {
     return this.#differ(this.#value, this.#baseline);
   }
 
-  /**
-   * Returns whether the user is still entering a new plan. During that time, the baseline tracks the scenario, so pages
-   * show no differences between them.
-   */
-  get isDraft(): boolean {
-    return this.#beforeDraft !== undefined;
-  }
-
-  /** Returns whether the baseline is the example fleet that the site opens with. */
-  get isExample(): boolean {
-    return this.hasBaseline(initialExampleScenario);
-  }
-
-  /** Returns whether the baseline has the same settings as `input`. A draft has no baseline of its own. */
-  hasBaseline(input: ScenarioInput): boolean {
-    return !this.isDraft && !this.#differ(this.#baseline, input);
+  /** Returns the example fleet that is the baseline, or `undefined` if the baseline is the user's own plan. */
+  get example(): ScaleTierPreset | undefined {
+    return scaleTierPresets.find(({input}) => !this.#differ(this.#baseline, input));
   }
 
   /** Adds a listener and returns a function that removes it. */
@@ -164,7 +149,6 @@ export class ScenarioStore {
 
   setBaseline(baseline: ScenarioInput): void {
     this.settle();
-    this.#beforeDraft = undefined;
     this.#pairedBaselines.clear();
     this.#showBaseline(baseline);
   }
@@ -176,16 +160,6 @@ export class ScenarioStore {
     this.replace(next, message);
     this.#pairedBaselines.set(this.#settledValue, baseline);
     this.#showBaseline(baseline);
-  }
-
-  /**
-   * Replaces the scenario with a draft: a new plan that the user is still entering. Until `setBaseline()` is called,
-   * the baseline follows every change, so pages show no differences from it.
-   */
-  startDraft(next: ScenarioChanges, message: string): void {
-    this.settle();
-    this.#beforeDraft = {value: this.#value, baseline: this.#baseline};
-    this.replace(next, message);
   }
 
   notify(text: string, canUndo = false): void {
@@ -218,11 +192,10 @@ export class ScenarioStore {
     if (!next) return;
 
     to.push(this.#value);
-    if (next === this.#beforeDraft?.value) this.setBaseline(this.#beforeDraft.baseline);
     this.#settledValue = next;
     this.#show(next);
     const pairedBaseline = this.#pairedBaselines.get(next);
-    if (pairedBaseline && !this.isDraft) this.#showBaseline(pairedBaseline);
+    if (pairedBaseline) this.#showBaseline(pairedBaseline);
     this.notify("");
     this.settle();
   }
@@ -235,9 +208,7 @@ export class ScenarioStore {
   #show(input: ScenarioInput): void {
     this.#value = input;
     this.#scheduleSettle();
-    if (this.isDraft) this.#baseline = input;
     this.#emit("change");
-    if (this.isDraft) this.#emit("baseline");
   }
 
   /**

@@ -22,6 +22,14 @@ export function resolvePlatformId({
 }
 
 /**
+ * Returns whether the site offers a choice of sizing method. The guide describes only NKP, but a scenario that already
+ * follows it keeps the choice, so that the user can switch back.
+ */
+export function offersGuideSizing(scenario: Pick<Scenario, "platform" | "provider" | "edition" | "basis">): boolean {
+  return scenario.basis !== "demand" || resolvePlatformId(scenario).startsWith("nkp");
+}
+
+/**
  * Lists the IDs of the enabled platform components. A bundled component is omitted if the platform's published or
  * benchmarked total already includes it.
  */

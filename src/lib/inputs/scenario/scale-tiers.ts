@@ -41,9 +41,11 @@ export const scaleTierPresets: readonly ScaleTierPreset[] = [
 /** The example scenario that the site shows if the URL has no query string. */
 export const initialExampleScenario: ScenarioInput = xl.input;
 
-/** Returns a scenario without the settings that it inherited unchanged from the site's initial example scenario. */
-export function omitSettingsInheritedFromExample(input: ScenarioInput): ScenarioInput {
-  const example: Readonly<Record<string, unknown>> = initialExampleScenario;
+/** Returns a scenario without the settings that it inherited unchanged from an example scenario. */
+export function omitSettingsInheritedFromExample(
+  input: ScenarioInput,
+  example: Readonly<Record<string, unknown>> = initialExampleScenario
+): ScenarioInput {
   const {regions, ...others} = input;
   const changed = Object.fromEntries(Object.entries(others).filter(([key, value]) => value !== example[key]));
   const hasCustomRegions = regions && listNames(regions) !== listNames(threeRegions);

@@ -148,6 +148,7 @@ describe("settings that the form marks as having no effect", () => {
   test.each([
     "clusters=300",
     "clusters=300&provider=aws&layout=single",
+    "clusters=300&provider=vsphere&platform=rancher&centraliseMetrics=true",
     "clusters=1800&basis=guide&regions=us,eu",
     "provider=metal3&classes=edge:40:1:2:1"
   ])("affect neither hardware nor cost for %s", (query) => {

@@ -1,6 +1,7 @@
 // Finds the settings that have no effect on a plan, so that the site can hide them or say why.
 
 import type {FieldKey, Scenario} from "../fields.js";
+import {listEnabledComponentIds, resolvePlatformId} from "../platform.js";
 import {isHybridFleet, listFleetPriceBookIds, listFleetProviders} from "../region-providers.js";
 import {canPriceVmManagers, hasVmManager} from "../vm-managers.js";
 import {providerHasQuotas} from "./amount-forms.js";
@@ -21,6 +22,12 @@ const createGrowthRule = (model: GrowthModel, keys: readonly FieldKey[]): Releva
 
 const usesCloud = (scenario: Scenario): boolean => listFleetPriceBookIds(scenario).some((id) => id !== "onprem");
 
+function usesGitOps(scenario: Scenario, {catalog}: ScenarioFormContext): boolean {
+  const platform = catalog.platforms.find(({id}) => id === resolvePlatformId(scenario));
+  const components = platform ? listEnabledComponentIds(scenario, platform) : [];
+  return components.includes("argo-cd") || components.includes("flux");
+}
+
 const rules: readonly RelevanceRule[] = [
   createGrowthRule("compound", ["growthPercent", "machinesPercent"]),
   createGrowthRule("target", ["to"]),
@@ -34,19 +41,30 @@ const rules: readonly RelevanceRule[] = [
     applies: usesCloud,
     reason: "Applies only to a cloud price book."
   },
-  {keys: ["instanceFamilies"], applies: usesCloud, reason: "Applies only to a cloud price book."},
+  {keys: ["instanceFamilies", "remoteWritePath"], applies: usesCloud, reason: "Applies only to a cloud price book."},
   {
     keys: ["controlPlaneTier", "extendedSupport"],
     applies: ({managedControlPlane}) => managedControlPlane,
     reason: "Applies only to managed control planes."
   },
   {
-    keys: ["hosts", "bareMetal", "server", "serverCount", "serverSize", "ownHosts", "free"],
+    keys: [
+      "hosts",
+      "bareMetal",
+      "server",
+      "serverCount",
+      "serverSize",
+      "ownHosts",
+      "free",
+      "leadMonths",
+      "leadDays",
+      "startsOnDelivery"
+    ],
     applies: ({priceBook}) => priceBook === "onprem",
     reason: "Applies only on-premises."
   },
   {
-    keys: ["bareMetal", "server", "serverCount", "serverSize"],
+    keys: ["bareMetal", "server", "serverCount", "serverSize", "startsOnDelivery"],
     applies: ({hosts}) => hosts === "new",
     reason: "Applies only to new servers."
   },
@@ -73,9 +91,24 @@ const rules: readonly RelevanceRule[] = [
     reason: "Applies only with centralized metrics (Thanos)."
   },
   {
-    keys: ["objectRetentionDays", "rawRetentionDays", "fiveMinuteRetentionDays", "tieredRetention"],
+    keys: ["objectRetentionDays", "rawRetentionDays", "fiveMinuteRetentionDays", "tieredRetention", "resolutions"],
     applies: ({centraliseMetrics, basis}) => centraliseMetrics || basis !== "demand",
     reason: "Applies only with centralized metrics (Thanos)."
+  },
+  {
+    keys: ["metricsFilter", "seriesPerCluster"],
+    applies: ({centraliseMetrics, managedMetrics, basis}) => centraliseMetrics || managedMetrics || basis !== "demand",
+    reason: "Applies only with centralized metrics (Thanos) or managed Prometheus."
+  },
+  {
+    keys: ["applicationsPerCluster", "objectsPerApplication"],
+    applies: usesGitOps,
+    reason: "Applies only with Argo CD or Flux."
+  },
+  {
+    keys: ["ownTenant"],
+    applies: ({tenants}) => Boolean(tenants.own),
+    reason: "Applies only if the extra objects per workload cluster include custom operators."
   },
   {
     keys: ["controlPlaneMachines", "machineDeployments"],

@@ -1,0 +1,99 @@
+// Opens the Plan your fleet dialog, which replaces an example with the user's own plan. It loads on demand.
+
+import {formatMachineCount, sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
+import {formatNumber} from "../../lib/common/text/format.js";
+import {getErrorMessage} from "../../lib/common/text/parse.js";
+import {createNewPlanInput} from "../../lib/inputs/scenario/forms/new-plan.js";
+import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
+import {describeProblemForLead} from "../../lib/notices/summary.js";
+import {createButton, el} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
+import {formatSectionUrl} from "../redirects.js";
+import {buildBomInCurrency, loadPricesAndComputePlan, type PlanRenderContext} from "../state/live-plan.js";
+import {ScenarioStore} from "../state/store.js";
+import {createFleetQuestions} from "./fleet-questions.js";
+
+/** Asks the opening questions. The page keeps its plan until the user confirms the answers. */
+export function openFleetDialog(page: ScenarioStore): void {
+  if (document.querySelector(".fleet-dialog")) return;
+
+  const {catalog} = page;
+  const answers = new ScenarioStore(catalog, {});
+  answers.replace(createNewPlanInput(page.value, page.baseline));
+  let isRunning = false;
+
+  const result = el("p", {class: "result", role: "status"});
+  const confirm = el("button", {type: "submit", class: "primary"}, "Show my plan");
+  const cancel = createButton("Cancel", () => dialog.close());
+  const questions = createFleetQuestions(
+    (changes) => answers.trySet(changes),
+    (value) => {
+      isRunning = value;
+      confirm.textContent = isRunning ? "Enter what you have" : "Show my plan";
+    }
+  );
+  const title = el("h2", {id: "fleet-dialog-title"}, "Plan your fleet");
+  const form = el("form", "", title, questions, el("div", "row", result, cancel, confirm));
+  const dialog = el("dialog", {class: "fleet-dialog", "aria-labelledby": title.id}, form);
+
+  async function show(): Promise<void> {
+    const input = answers.value;
+    const scenario = completeScenario(input, catalog);
+    for (const question of questions) question.show({scenario, input, catalog});
+
+    result.ariaBusy = "true";
+    const text = await loadPricesAndComputePlan(catalog, input).then(
+      summarizePlan,
+      (error: unknown) => `The plan could not be calculated: ${getErrorMessage(error)}.`
+    );
+    if (input !== answers.value) return;
+    result.textContent = text;
+    result.ariaBusy = null;
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    const invalid = form.querySelector<HTMLElement>('[aria-invalid="true"]');
+    if (invalid) {
+      invalid.focus();
+      return;
+    }
+
+    // A choice of hosts may remain from before the user selected a cloud.
+    if (resolvePriceBookId(answers.value) !== "onprem") answers.set({hosts: undefined});
+    dialog.close();
+    page.replaceWithBaseline(answers.value, answers.value, "Replaced the example with your fleet.");
+    if (isRunning) location.assign(formatSectionUrl("orders#have", getSiteRootUrl()));
+    else focusHeading();
+  }
+
+  form.addEventListener("submit", submit);
+  dialog.addEventListener("close", () => dialog.remove());
+  // The page's shortcuts, such as Undo, would change the plan behind the dialog.
+  dialog.addEventListener("keydown", (event) => event.stopPropagation());
+  answers.on("change", show);
+  show();
+
+  document.querySelector("main")?.append(dialog);
+  dialog.showModal();
+  form.querySelector("input")?.select();
+}
+
+/** States a plan's hardware and cost, or why it cannot be built. */
+function summarizePlan(live: PlanRenderContext): string {
+  const problem = describeProblemForLead(live.plan, live.catalog);
+  if (problem) return problem;
+
+  const {lines} = buildBomInCurrency(live, live.currency);
+  const {vcpu, amortized} = sumBomLines(lines);
+  const cost = formatCurrencyAmount(amortized, live.currency);
+  return `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}/month amortized`;
+}
+
+/** Moves the focus to the page's answer, because the button that opened the dialog is gone. */
+function focusHeading(): void {
+  const heading = document.querySelector("h1");
+  heading?.setAttribute("tabindex", "-1");
+  heading?.focus();
+}

@@ -1,0 +1,157 @@
+/** Tests the navigation, the example's introduction and the Plan your fleet dialog. */
+
+import {csvParse} from "d3-dsv";
+import type {Page} from "playwright-core";
+import {describe, expect, test} from "vitest";
+import {enter, exportBom, goTo, phoneViewport, readHeadline, resize, settingsInAddress, visit} from "./browser.js";
+import {findClippedElements} from "./clipped-elements.js";
+import {waitForCurrentResults} from "./rendering.js";
+import {findAxeViolations} from "./violations.js";
+
+const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
+const dialog = (page: Page) => page.getByRole("dialog", {name: "Plan your fleet"});
+const select = (page: Page, name: string) => dialog(page).getByRole("combobox", {name, exact: true});
+const result = (page: Page) =>
+  expect.poll(() => page.locator(".fleet-dialog .result").textContent(), {timeout: 20_000});
+const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
+
+async function openDialog(page: Page): Promise<void> {
+  await button(page, "Plan your fleet").press("Enter");
+  await dialog(page).waitFor();
+}
+
+describe("the navigation", () => {
+  test("lists seven pages, and the rest under More", async () => {
+    const {page} = await visit("pages/targets?clusters=45");
+    const links = page.locator(".site .pages").getByRole("link");
+    const more = page.locator(".site .more summary");
+    const main = ["Overview", "BOM", "IOPS and network", "Layouts", "Cost", "Orders", "Scale map"];
+    expect(await links.allTextContents()).toEqual(main);
+    expect(await page.locator(".site [aria-current]").allTextContents()).toEqual(["IOPS and network"]);
+
+    await more.press("Enter");
+    const others = ["Limits", "Workload cluster", "Deploy", "Health check", "Sources"];
+    expect(await links.allTextContents()).toEqual([...main, ...others]);
+    await resize(page, phoneViewport);
+    expect(await findClippedElements(page)).toEqual([]);
+    await page.keyboard.press("Tab");
+    await page.keyboard.press("Escape");
+    await expect.poll(() => links.count()).toBe(main.length);
+    expect(await page.locator(":focus").textContent()).toBe("More");
+
+    await goTo(page, "Workload cluster");
+    expect(await page.locator(".site [aria-current]").allTextContents()).toEqual(["More", "Workload cluster"]);
+    expect(settingsInAddress(page)).toEqual({clusters: "45"});
+  });
+});
+
+describe("Plan your fleet", () => {
+  test("takes a vSphere fleet from the first screen to its BOM, by keyboard, with one dialog and one click", async () => {
+    const {page, problems, requests} = await visit("", {folded: true});
+    expect(await page.locator(".baseline-strip").innerText()).toMatch(/^Headroom sizes .* This is an example\./);
+    expect(requests.filter(({url}) => url.includes("fleet-dialog"))).toEqual([]);
+
+    await openDialog(page);
+    // The third stop is the import button.
+    for (const text of ["45", "600", "", "vSphere"]) {
+      await page.keyboard.type(text);
+      await page.keyboard.press("Tab");
+    }
+    await result(page).toMatch(/^3 VMs, 24 vCPU, \$\d+\/month amortized$/);
+    const [cost = ""] = /\$\d+/.exec(await dialog(page).innerText()) ?? [];
+    expect(await select(page, "Managed with").locator(":checked").textContent()).toContain("Argo CD");
+    await button(page, "Show my plan").press("Enter");
+
+    await inAddress(page).toEqual({clusters: "45", machines: "600", provider: "vsphere"});
+    await expect.poll(() => readHeadline(page)).toMatch(/^45 clusters/);
+    expect(await page.locator("h1:focus").count()).toBe(1);
+    expect(await page.locator(".key-figures").textContent()).toContain(cost);
+    expect(page.url()).not.toContain("baseline");
+
+    const [row] = csvParse((await exportBom(page)).replace(/^\ufeff/, ""));
+    expect(row).toMatchObject({Tier: "Control plane", Quantity: "3"});
+
+    await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
+    await page.getByText("This is an example.").waitFor();
+    await expect.poll(() => readHeadline(page)).toMatch(/^1,800 clusters/);
+    expect(problems).toEqual([]);
+  });
+
+  test("is accessible and fits a small laptop and a phone, in light and dark", async () => {
+    const {page} = await visit("pages/workload", {folded: true});
+    await openDialog(page);
+    await result(page).toContain("amortized");
+    await waitForCurrentResults(page);
+
+    for (const viewport of [{width: 1280, height: 720}, phoneViewport]) {
+      await resize(page, viewport);
+      const overflow = await dialog(page).evaluate((box) => [
+        box.scrollWidth - box.clientWidth,
+        box.scrollHeight - box.clientHeight
+      ]);
+      expect(overflow).toEqual([0, 0]);
+      for (const colorScheme of ["light", "dark"] as const) {
+        await page.emulateMedia({colorScheme});
+        expect(await findAxeViolations(page)).toEqual([]);
+      }
+    }
+  });
+
+  test("starts from typed counts, refuses an invalid one, and changes nothing if canceled", async () => {
+    const {page} = await visit("", {folded: true});
+    await enter(page, "Workload clusters", "100");
+    await openDialog(page);
+    const clusters = dialog(page).getByRole("textbox", {name: "clusters"});
+    const machines = dialog(page).getByRole("textbox", {name: "machines"});
+    expect([await clusters.inputValue(), await machines.inputValue()]).toEqual(["100", "2,500"]);
+
+    await machines.fill("30");
+    await machines.press("Enter");
+    await dialog(page)
+      .getByText(/^Machines must be at least the number of clusters \(100\)/)
+      .waitFor();
+    await clusters.fill("10");
+    await clusters.press("Tab");
+    expect(await dialog(page).locator('[aria-invalid="true"]').count()).toBe(0);
+
+    await page.keyboard.press("Escape");
+    expect(await page.locator(":focus").textContent()).toBe("Plan your fleet");
+    await inAddress(page).toMatchObject({clusters: "100", regions: "us-west,us-east,eu"});
+  });
+
+  test("imports a cluster list, and offers only the hardware that the provider has", async () => {
+    const {page, problems} = await visit("", {folded: true});
+    await openDialog(page);
+    const buffer = Buffer.from("Cluster,Workers\nshop,12\nlab,2\n");
+    await dialog(page)
+      .getByLabel("Cluster profiles file")
+      .setInputFiles({name: "sites.csv", mimeType: "text/csv", buffer});
+    await button(page, "Import").click();
+    expect(await dialog(page).getByRole("textbox", {name: "clusters"}).inputValue()).toBe("2");
+
+    await button(page, "New servers").click();
+    await select(page, "Runs on").selectOption("aws");
+    await select(page, "Regions").selectOption("2");
+    const hardware = dialog(page).locator(".segmented").getByRole("button");
+    expect(await hardware.allTextContents()).toEqual(["New cloud instances", "A running cluster"]);
+
+    await button(page, "Show my plan").click();
+    await inAddress(page).toEqual({
+      provider: "aws",
+      regions: expect.any(String),
+      classes: expect.stringContaining("shop")
+    });
+    expect(problems).toEqual([]);
+  });
+
+  test("continues to What you have for a running cluster", async () => {
+    const {page} = await visit("", {folded: true});
+    await openDialog(page);
+    await dialog(page).getByRole("textbox", {name: "clusters"}).fill("220");
+    await button(page, "A running cluster").click();
+    await button(page, "Enter what you have").click();
+
+    await page.waitForURL(/pages\/orders\.html\?clusters=220&.*#have$/);
+    await page.locator("#have").getByText("What you have").waitFor();
+  });
+});
