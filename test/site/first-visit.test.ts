@@ -48,7 +48,7 @@ describe("the navigation", () => {
 describe("Plan your fleet", () => {
   test("takes a vSphere fleet from the first screen to its BOM, by keyboard, with one dialog and one click", async () => {
     const {page, problems, requests} = await visit("", {folded: true});
-    expect(await page.locator(".baseline-strip").innerText()).toMatch(/^Headroom sizes .* This is an example\./);
+    expect(await page.getByText(/^Headroom sizes .* This is an example\.$/).isVisible()).toBe(true);
     expect(requests.filter(({url}) => url.includes("fleet-dialog"))).toEqual([]);
 
     await openDialog(page);
@@ -58,7 +58,7 @@ describe("Plan your fleet", () => {
       await page.keyboard.press("Tab");
     }
     await result(page).toMatch(/^3 VMs, 24 vCPU, \$\d+\/month amortized$/);
-    const [cost = ""] = /\$\d+/.exec(await dialog(page).innerText()) ?? [];
+    const [cost = ""] = /\$\d+/.exec((await dialog(page).textContent()) ?? "") ?? [];
     expect(await select(page, "Managed with").locator(":checked").textContent()).toContain("Argo CD");
     await button(page, "Show my plan").press("Enter");
 

@@ -12,6 +12,7 @@ const button = (page: Page, name: string) => page.getByRole("button", {name, exa
 const clusterSlider = (page: Page) => page.getByRole("slider", {name: "Workload clusters"});
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
 const figure = (page: Page, name: string) => page.locator(".key-figures > div", {has: page.getByText(name)});
+const readStrip = async (page: Page) => (await page.locator(".baseline-strip").allInnerTexts()).join();
 const getSliderRange = async (slider: Locator) => [await slider.getAttribute("min"), await slider.getAttribute("max")];
 
 describe("the input bar", () => {
@@ -61,15 +62,14 @@ describe("the input bar", () => {
     await enter(page, "Workload clusters", "150");
     await inAddress(page).toEqual({clusters: "150"});
     await reload(page);
-    const strip = page.locator(".baseline-strip");
-    expect(await strip.innerText()).toMatch(/^Baseline 100 clusters, 2,000 machines\s+What-if \+50 clusters/);
+    expect(await readStrip(page)).toMatch(/^Baseline 100 clusters, 2,000 machines\s+What-if \+50 clusters/);
 
     await button(page, "Reset to baseline").press("Enter");
     await inAddress(page).toEqual({clusters: "100"});
     expect(await page.locator(":focus").textContent()).toBe("Reset to baseline");
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
     await button(page, "Pin as baseline").click();
-    expect(await strip.innerText()).toMatch(/^Baseline 150 clusters/);
+    expect(await readStrip(page)).toMatch(/^Baseline 150 clusters/);
     await expect.poll(() => page.locator(".key-figures .delta:not(:empty)").count()).toBe(0);
     expect(page.url()).not.toContain("baseline");
     expect(problems).toEqual([]);
@@ -116,21 +116,20 @@ describe("the input bar", () => {
 
   test("replaces an example baseline with a preset, restores it on Undo, and keeps a baseline of the user's", async () => {
     const {page} = await visit("");
-    const strip = page.locator(".baseline-strip");
 
     await button(page, "Medium").click();
     await button(page, "Small").click();
     await enter(page, "Workload clusters", "20");
-    expect(await strip.innerText()).toMatch(/^Small example 15 clusters.*What-if \+5 clusters/s);
+    expect(await readStrip(page)).toMatch(/^Small example 15 clusters.*What-if \+5 clusters/s);
 
-    await strip.getByRole("button", {name: "Undo"}).click({clickCount: 3});
-    expect(await strip.innerText()).toContain("This is an example.");
+    await page.locator(".baseline-strip").getByRole("button", {name: "Undo"}).click({clickCount: 3});
+    expect(await readStrip(page)).toContain("This is an example.");
     expect(await box(page, "Workload clusters").inputValue()).toBe("1,800");
 
     await enter(page, "Workload clusters", "700");
     await button(page, "Pin as baseline").click();
     await button(page, "Small").click();
-    expect(await strip.innerText()).toMatch(/^Baseline 700 clusters.*What-if −685 clusters/s);
+    expect(await readStrip(page)).toMatch(/^Baseline 700 clusters.*What-if −685 clusters/s);
   });
 
   test("shares a plan, saves it to a file, reopens it and resets it", async () => {

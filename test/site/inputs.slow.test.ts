@@ -60,7 +60,6 @@ describe("the Settings drawer", () => {
 
     await combobox(page, "Growth model").selectOption("Target cluster count");
     await enter(page, "Target clusters", "200");
-    await openDrawer(page, "Fleet");
     await enter(page, "End date", "December 2028");
     await inAddress(page).toEqual({to: "200", by: "2028-12"});
     expect(await box(page, "Growth rate (%)").isVisible()).toBe(false);

@@ -199,7 +199,7 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
   }
 
   const viewOptions = el("p", "view-options", el("label", "", showsHelp, "Show descriptions"));
-  const element = el("div", "settings", search, searchNotes, main, advanced, viewOptions);
+  const element = el("div", "settings", search, main, advanced, searchNotes, viewOptions);
   search.addEventListener("input", () => setSearch(search.value));
   showsHelp.addEventListener("change", () => element.classList.toggle("with-help", showsHelp.checked));
   return {element, arrange, show, focus};

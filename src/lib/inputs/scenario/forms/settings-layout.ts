@@ -14,7 +14,7 @@ import {explainWhySettingHasNoEffect} from "./relevance.js";
 const mainBlocks: readonly (readonly FieldKey[])[] = [
   ["provider", "platform", "edition", "applicationsPerCluster", "hostedControlPlanes"],
   ["regions", "hybridManagement"],
-  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "horizon"],
+  ["mode", "growthPercent", "to", "clustersNumber", "milestones", "profileGrowth", "by", "horizon"],
   ["basis", "survive", "headroomPercent", "managementTopology", "centraliseMetrics", "objectRetentionDays"],
   ["hosts", "bareMetal", "server", "commitment", "discountPercent", "currency"]
 ];
