@@ -129,7 +129,7 @@ describe("Plan your fleet", () => {
     await button(page, "Import").click();
     expect(await dialog(page).getByRole("textbox", {name: "clusters"}).inputValue()).toBe("2");
 
-    await button(page, "New servers").click();
+    await dialog(page).getByRole("button", {name: "New servers"}).click();
     await select(page, "Runs on").selectOption("aws");
     await select(page, "Regions").selectOption("2");
     const hardware = dialog(page).locator(".segmented").getByRole("button");
@@ -152,6 +152,6 @@ describe("Plan your fleet", () => {
     await button(page, "Enter what you have").click();
 
     await page.waitForURL(/pages\/orders\.html\?clusters=220&.*#have$/);
-    await page.locator("#have").getByText("What you have").waitFor();
+    await page.locator("#have").getByRole("heading", {name: "What you have"}).waitFor();
   });
 });

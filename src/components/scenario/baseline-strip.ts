@@ -71,7 +71,8 @@ export function createChangesFromBaselineBar(store: ScenarioStore): HTMLElement 
     intro,
     baseline,
     changes,
-    el("span", "actions", createOverridesPopover(store), reset, pin, undo, save, start)
+    // Undo comes last, so that it stays under the pointer while the other buttons come and go.
+    el("span", "actions", createOverridesPopover(store), reset, pin, save, start, undo)
   );
 }
 

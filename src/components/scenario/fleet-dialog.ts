@@ -8,8 +8,7 @@ import {createNewPlanInput} from "../../lib/inputs/scenario/forms/new-plan.js";
 import {completeScenario, resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {createButton, el} from "../dom.js";
-import {getSiteRootUrl} from "../explain.js";
-import {formatSectionUrl} from "../redirects.js";
+import {getWhatYouHaveUrl} from "../orders/link.js";
 import {buildBomInCurrency, loadPricesAndComputePlan, type PlanRenderContext} from "../state/live-plan.js";
 import {ScenarioStore} from "../state/store.js";
 import {createFleetQuestions} from "./fleet-questions.js";
@@ -64,7 +63,7 @@ export function openFleetDialog(page: ScenarioStore): void {
     if (resolvePriceBookId(answers.value) !== "onprem") answers.set({hosts: undefined});
     dialog.close();
     page.replaceWithBaseline(answers.value, answers.value, "Replaced the example with your fleet.");
-    if (isRunning) location.assign(formatSectionUrl("orders#have", getSiteRootUrl()));
+    if (isRunning) location.assign(getWhatYouHaveUrl());
     else focusHeading();
   }
 

@@ -3,7 +3,7 @@
 import {range} from "d3-array";
 import {formatNumber} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
-import {formatNumberCell, type ScenarioFormContext, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
+import {type ScenarioFormContext, toFormOptions} from "../../lib/inputs/scenario/forms/form.js";
 import {resizeRegionList} from "../../lib/inputs/scenario/forms/new-plan.js";
 import {createSegmentedControl, type ElementChild, el} from "../dom.js";
 import {
@@ -69,8 +69,8 @@ function createSizeQuestion(apply: ScenarioChangeHandler): ScenarioFieldControl 
   function show(next: ScenarioFormContext): void {
     context = next;
     const {scenario, input} = context;
-    clusters.write(formatNumberCell(scenario.clusters));
-    machines.write(input.machines || scenario.classes.length ? formatNumberCell(scenario.machines) : "");
+    clusters.write(formatNumber(scenario.clusters));
+    machines.write(input.machines || scenario.classes.length ? formatNumber(scenario.machines) : "");
     machines.control.placeholder = formatNumber(scenario.machines);
   }
 

@@ -35,6 +35,7 @@ import {
   type ScenarioFieldControl
 } from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
+import {createWhatYouHaveLink} from "../orders/link.js";
 import {loadCatalogWithPrices} from "../state/prices.js";
 import type {ScenarioStore} from "../state/store.js";
 import {multiSettingDropdownsByField, needsSeparateNkpEditionInput} from "./combined-selects.js";
@@ -59,7 +60,6 @@ const formHelp: Partial<Record<FieldKey, string>> = {
 
 const importButtons = {
   classes: "Import cluster list",
-  ownHosts: "Import host list",
   vmSizes: "Import VM sizes",
   milestones: "Import spreadsheet"
 };
@@ -198,8 +198,9 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
     setting.querySelector<HTMLElement>("input:not([hidden]), select, button")?.focus();
   }
 
+  const ownedHardware = el("p", "", "Enter existing nodes, servers and hosts under ", createWhatYouHaveLink(), ".");
   const viewOptions = el("p", "view-options", el("label", "", showsHelp, "Show descriptions"));
-  const element = el("div", "settings", search, main, advanced, searchNotes, viewOptions);
+  const element = el("div", "settings", search, main, ownedHardware, advanced, searchNotes, viewOptions);
   search.addEventListener("input", () => setSearch(search.value));
   showsHelp.addEventListener("change", () => element.classList.toggle("with-help", showsHelp.checked));
   return {element, arrange, show, focus};
@@ -207,8 +208,16 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
 
 function createSetting(key: FieldKey, store: ScenarioStore): Setting {
   const input = createInput(key, (changes) => store.trySet(changes));
+  prefixElementIds(input);
   const note = el("small", "note");
   return {element: el("div", "setting", input, note), input, note};
+}
+
+/** Gives a control its own IDs, because the page beside the drawer can have a control for the same field. */
+function prefixElementIds(control: HTMLElement): void {
+  for (const name of ["id", "for", "aria-describedby"])
+    for (const element of control.querySelectorAll(`[${name}^="field-"]`))
+      element.setAttribute(name, `setting-${element.getAttribute(name)}`);
 }
 
 /** States the fleet that a growth target leads to, or returns "" for other settings. */
@@ -226,6 +235,6 @@ function createInput(key: FieldKey, apply: ScenarioChangeHandler): ScenarioField
   const editor = form
     ? createMultiValueSettingEditor(form, formHelp[key] ?? scenarioFields[key].help, apply)
     : createScenarioFieldControl(key, apply);
-  const canImport = key === "classes" || key === "ownHosts" || key === "vmSizes" || key === "milestones";
+  const canImport = key === "classes" || key === "vmSizes" || key === "milestones";
   return canImport ? addFileImportButton(key, importButtons[key], editor, apply) : editor;
 }

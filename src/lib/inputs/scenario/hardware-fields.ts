@@ -1,6 +1,7 @@
 // Defines the scenario fields with which users choose the hardware of the management plane.
 
 import {booleanFieldConstraints, defineField} from "./field-kinds.js";
+import type {FieldKey} from "./fields.js";
 import {validatePoolChoices} from "./pool-choices.js";
 import {validateVmSizes} from "./vm-sizes.js";
 
@@ -19,3 +20,6 @@ export const hardwareFields = {
   instanceFamilies: defineField("Management nodes", "Instance families", {type: "names", maxItems: 30}, [])`
     Cloud instance families to choose from, such as m6i,r6i. By default, every family in the price book is allowed.`
 };
+
+/** The settings for hardware that the user already has. On the site, only the Orders page edits them. */
+export const ownedHardwareKeys: readonly FieldKey[] = ["ownNodes", "ownHosts", "free", "owned", "approved"];

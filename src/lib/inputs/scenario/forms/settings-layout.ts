@@ -3,6 +3,7 @@
 import type {Catalog} from "../../catalog/tables.js";
 import type {FieldDefinition} from "../field-kinds.js";
 import {type FieldKey, fieldKeys, type ScenarioInput, scenarioFields} from "../fields.js";
+import {ownedHardwareKeys} from "../hardware-fields.js";
 import {offersGuideSizing} from "../platform.js";
 import {getInfrastructureOption} from "../runs-on.js";
 import {omitSettingsInheritedFromExample} from "../scale-tiers.js";
@@ -26,7 +27,7 @@ const editedWith: Partial<Record<FieldKey, FieldKey>> = {
   regionClusters: "regions",
   regionProviders: "regions"
 };
-const editedElsewhere: readonly FieldKey[] = ["clusters", "machines", "approved", "owned"];
+const editedElsewhere: readonly FieldKey[] = ["clusters", "machines", ...ownedHardwareKeys];
 
 /** The settings that have a control of their own in the drawer. */
 export const drawerSettingKeys: readonly FieldKey[] = fieldKeys.filter(
