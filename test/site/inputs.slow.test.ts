@@ -85,18 +85,20 @@ describe("the Settings drawer", () => {
     await combobox(page, "Platform").selectOption("NKP (auto)");
     await combobox(page, "Control plane type").selectOption("Self-managed (control plane machines)");
 
-    await combobox(page, "Hosts").selectOption("New servers");
-    await inAddress(page).toEqual({hosts: "new"});
+    await openDrawer(page, "Growth");
+    await enter(page, "Hardware lead time (months)", "6");
+    await inAddress(page).toEqual({leadMonths: "6"});
     const provider = combobox(page, "Infrastructure provider");
     await provider.selectOption("Azure with AKS");
     await inAddress(page).toMatchObject({provider: "azure", workersIn: "managed-pools", managedControlPlane: "true"});
     await page.getByText("No effect on this plan. Applies only on-premises.").first().waitFor({state: "attached"});
+    expect(await box(page, "Hardware lead time (months)").isVisible()).toBe(true);
 
     await reload(page);
     await openDrawer(page);
     expect(await provider.inputValue()).toBe("aks");
     await provider.selectOption("vSphere");
-    await inAddress(page).toEqual({provider: "vsphere", hosts: "new"});
+    await inAddress(page).toEqual({provider: "vsphere", leadMonths: "6"});
   });
 
   test("validates and accepts retention in months and a currency with an exchange rate", async () => {
