@@ -1,7 +1,6 @@
 // Defines the scenario fields with which users choose the hardware of the management plane.
 
 import {booleanFieldConstraints, defineField} from "./field-kinds.js";
-import type {FieldKey} from "./fields.js";
 import {validatePoolChoices} from "./pool-choices.js";
 import {validateVmSizes} from "./vm-sizes.js";
 
@@ -22,4 +21,4 @@ export const hardwareFields = {
 };
 
 /** The settings for hardware that the user already has. On the site, only the Orders page edits them. */
-export const ownedHardwareKeys: readonly FieldKey[] = ["ownNodes", "ownHosts", "free", "owned", "approved"];
+export const ownedHardwareKeys: readonly string[] = ["ownNodes", "ownHosts", "free", "owned", "approved"];
