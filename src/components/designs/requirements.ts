@@ -19,7 +19,6 @@ export async function createRequirementInputs(): Promise<UpdatablePageSection<St
   const store = await getScenarioStore();
   const items = requirementIds.map((id) => {
     const control = createScenarioFieldControl(id, (changes) => store.trySet(changes));
-    renameElementIds(control);
     return {id, control, status: dimElementWhenStale(el("small", "status"))};
   });
 
@@ -42,13 +41,6 @@ export async function createRequirementInputs(): Promise<UpdatablePageSection<St
   };
   const cells = items.map(({control, status}) => el("div", "", control, status));
   return {element: el("div", "requirements", cells), show};
-}
-
-/** Gives a control its own IDs, because the Settings drawer has a control for the same field. */
-function renameElementIds(control: HTMLElement): void {
-  for (const name of ["id", "for", "aria-describedby"])
-    for (const element of control.querySelectorAll(`[${name}]`))
-      element.setAttribute(name, `required-${element.getAttribute(name)}`);
 }
 
 const describeCurrentValue: Readonly<Record<RequirementId, (design: DesignAssessment) => string>> = {

@@ -2,8 +2,9 @@
 
 import {getFieldElementId} from "../../lib/inputs/scenario/field-kinds.js";
 import {type FieldKey, scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {ownedHardwareKeys} from "../../lib/inputs/scenario/hardware-fields.js";
 import {createButton, el} from "../dom.js";
-import {getWhatYouHaveUrl, ownedHardwareKeys} from "../orders/link.js";
+import {getWhatYouHaveUrl} from "../orders/link.js";
 import type {SettingsPanel} from "../settings/panel.js";
 import type {ScenarioStore} from "../state/store.js";
 
@@ -51,7 +52,7 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
     }
 
     setOpen(true);
-    panel.show();
+    panel.arrange();
     if (key) panel.focus(key);
     else closeButton.focus();
   }
@@ -73,7 +74,8 @@ export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
   addEventListener(
     "keydown",
     ({key}) => {
-      if (key === "Escape" && !element.hidden && !document.querySelector("dialog[open], .downloads[open]")) close();
+      if (key === "Escape" && !element.hidden && !document.querySelector("dialog[open], .downloads[open], .more[open]"))
+        close();
     },
     {capture: true}
   );

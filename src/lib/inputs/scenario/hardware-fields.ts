@@ -19,3 +19,6 @@ export const hardwareFields = {
   instanceFamilies: defineField("Management nodes", "Instance families", {type: "names", maxItems: 30}, [])`
     Cloud instance families to choose from, such as m6i,r6i. By default, every family in the price book is allowed.`
 };
+
+/** The settings for hardware that the user already has. On the site, only the Orders page edits them. */
+export const ownedHardwareKeys: readonly string[] = ["ownNodes", "ownHosts", "free", "owned", "approved"];
