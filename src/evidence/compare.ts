@@ -5,15 +5,7 @@ import {renderMessage} from "../lib/common/text/message-template.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {capiBenchmarks} from "./cluster-api.js";
 import {type Measured, requireDefined} from "./measured.js";
-import {
-  acm,
-  etcdBenchmark,
-  etcdLoadTests,
-  fieldReports,
-  metal3,
-  prometheusHosts,
-  prometheusLoadTests
-} from "./systems.js";
+import {acm, etcdLoadTests, fieldReports, metal3, prometheusHosts, prometheusLoadTests} from "./systems.js";
 import type {Reference} from "./tables.js";
 import {thanosBenchmarks} from "./thanos.js";
 
@@ -25,7 +17,6 @@ const systems = [
   thanosBenchmarks,
   acm,
   prometheusHosts,
-  etcdBenchmark,
   fieldReports
 ];
 

@@ -8,7 +8,6 @@ import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {AuxiliaryControllerId, CapiControllerManagerId} from "../lib/inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {parseScenarioQuery} from "../lib/inputs/scenario/link.js";
-import {getCapacityLimitRow} from "../lib/model/base/context.js";
 import {
   etcdMemoryFormula,
   type ManagementClusterDemand,
@@ -87,27 +86,6 @@ function memoryBySeries(program: string, series: number, churn: number, catalog:
   const baseMemory = constant(`${program}-memory`, catalog);
   const perSeries = constant(`${program}-memory-per-series`, catalog);
   return predict(metricSeriesMemoryGBFormula, baseMemory, perSeries, series, churn);
-}
-
-/** Compares the model's write limit with etcd's published benchmark. */
-export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Measured[] {
-  const limit = getCapacityLimitRow("etcd-writes", catalog);
-  const limitSource = requireDefined(
-    catalog.sources.find(({id}) => id === limit.source),
-    limit.source
-  );
-  const rows = etcdBenchmarks.filter(({id}) => id === "write-1000-leader");
-  return rows.map(({id, value, source, section, note}) => ({
-    id: `etcd-benchmarks-${id}`,
-    figure: "etcd-benchmarks/writes",
-    at: "1,000 clients",
-    measured: value,
-    predicted: createExactLowLikelyHigh(limit.value),
-    rows: [`etcdBenchmarks/${id}`],
-    source,
-    section,
-    fillings: {source: limitSource.title, note}
-  }));
 }
 
 /** Compares the disk usage of seven days of samples with Alauda's lab runs. */

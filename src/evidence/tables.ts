@@ -144,15 +144,6 @@ const fieldReportRow = createRowSchemaWithCitationAndNote({
   unit: textCellSchema
 });
 
-const etcdBenchmarkRow = createRowSchemaWithCitationAndNote({
-  figure: textCellSchema,
-  clients: nullableCellSchema(integerCellSchema),
-  keyBytes: nullableCellSchema(integerCellSchema),
-  valueBytes: nullableCellSchema(integerCellSchema),
-  value: nonNegativeNumberCellSchema,
-  unit: textCellSchema
-});
-
 export type FieldReport = z.infer<typeof fieldReportRow>;
 
 const prismOperationRow = createRowSchemaWithCitation({
@@ -212,7 +203,6 @@ export const measuredTables = {
   openshiftNodes: loadTable("openshiftNodes", openshiftNodeRow),
   prometheusHosts: loadTable("prometheusHosts", prometheusHostRow),
   fieldReports: loadTable("fieldReports", fieldReportRow),
-  etcdBenchmarks: loadTable("etcdBenchmarks", etcdBenchmarkRow),
   etcdLoad: loadTable("etcdLoad", etcdLoadRowSchema),
   capiRuns: loadTable("capiRuns", capiRunRowSchema),
   capiFigures: loadTable("capiFigures", capiMeasurementRowSchema),

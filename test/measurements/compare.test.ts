@@ -1,7 +1,12 @@
+import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {compare} from "../../src/evidence/compare.js";
 import {isListedAsUnpredicted} from "../../src/evidence/measured.js";
-import {formatPredictionError, summarizePredictionAccuracy} from "../../src/lib/analyses/compare/evidence.js";
+import {
+  formatPredictionError,
+  type MeasuredVsPredictedValue,
+  summarizePredictionAccuracy
+} from "../../src/lib/analyses/compare/evidence.js";
 import {explain} from "../../src/lib/analyses/explain/explain.js";
 import {referenceTableDefinitions, sizingTableDefinitions} from "../../src/lib/inputs/catalog/tables.js";
 import {checkCoefficientsAgainstMeasuredRange} from "../../src/lib/model/demand/demand.js";
@@ -195,17 +200,27 @@ describe("extrapolation detection", () => {
 });
 
 describe("benchmark summary text", () => {
-  test("excludes calibration and reference-only measurements from the pass count", () => {
-    const rows = [
-      {checks: "checked", within: true},
-      {checks: "checked", within: false},
-      {checks: "checked", within: null},
-      {checks: "fitted", within: true},
-      {checks: "shown", within: null}
-    ] as const;
-    expect(summarizePredictionAccuracy(rows, catalog)).toBe(
-      "1 of 2 measurements fall within the model's predicted range. Other measurements are not scored: 1 has no predicted range, 1 was used to calibrate the model and 1 is only for reference."
+  test("separates Headroom's benchmarks from third parties, and counts every miss", () => {
+    const measure = (source: string, likely: number, checks: string, within: boolean | null) =>
+      ({source, measured: 100, likely, errorPercent: likely - 100, checks, within}) as MeasuredVsPredictedValue;
+    const measurements = [
+      measure("capi-measured", 100, "fitted", true),
+      measure("capi-measured", 90, "checked", true),
+      measure("capi-measured", 120, "checked", null),
+      measure("thanos-measured", 300, "shown", false),
+      measure("alauda-monitor", 50, "checked", false),
+      measure("alauda-monitor", 4, "fitted", false)
+    ];
+    // Without calibration, our errors are 10%, 20% and 200%.
+    expect(summarizePredictionAccuracy(measurements, catalog)).toBe(
+      "Typical error: 20% on our benchmarks, 50% on third-party measurements. " +
+        "The worst prediction is 3× too high on our benchmarks, and 25× too low on third-party measurements. " +
+        "The predicted range misses 1 of our 3 measurements that have one, and 2 of 2 from third parties."
     );
+  });
+
+  test("has the same figures as the documentation", () => {
+    expect(readFileSync("docs/numbers.md", "utf8")).toContain(summarizePredictionAccuracy(rows, catalog));
   });
 
   test("shows one decimal for errors below 10%", () => {

@@ -3,8 +3,11 @@
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
 import {
+  formatErrorFactor,
   formatPredictionError,
+  getErrorFactor,
   type MeasuredVsPredictedValue,
+  measurePredictionAccuracy,
   summarizePredictionAccuracy
 } from "../../lib/analyses/compare/evidence.js";
 import {formatToAboutThreeDigits, splitSentences} from "../../lib/common/text/format.js";
@@ -28,12 +31,11 @@ const getPredictionRatio = ({likely, measured}: MeasuredVsPredictedValue) => lik
 const formatMetricName = ({what, system}: MeasuredVsPredictedValue) => `${what} (${system})`;
 const getRangeStatus = ({within}: MeasuredVsPredictedValue) =>
   rangeNames[within === null ? "none" : within ? "within" : "outside"];
-const sortByError = (evidence: readonly MeasuredVsPredictedValue[]) =>
-  sort(evidence, (row) => -Math.abs(Math.log(getPredictionRatio(row))));
+const sortByError = (evidence: readonly MeasuredVsPredictedValue[]) => sort(evidence, (row) => -getErrorFactor(row));
 
 /**
- * Describes the model's accuracy for the Sources page. `heading` says how many measurements fall within their predicted
- * range. `details` covers the measurements used only for calibration or reference.
+ * Describes the model's accuracy for the Sources page. `heading` gives the typical errors, and `details` gives the
+ * worst errors and the misses.
  */
 export function describeModelAccuracy(
   evidence: readonly MeasuredVsPredictedValue[],
@@ -41,6 +43,23 @@ export function describeModelAccuracy(
 ): {heading: string; details: string} {
   const [heading = "", ...details] = splitSentences(summarizePredictionAccuracy(evidence, catalog));
   return {heading: heading.replace(/\.$/, ""), details: details.join(" ")};
+}
+
+/** Renders the worst prediction for Headroom's benchmarks and for third parties, and every miss. */
+export function renderPredictionMisses(evidence: readonly MeasuredVsPredictedValue[], catalog: Catalog): HTMLElement {
+  const {own, thirdParty} = measurePredictionAccuracy(evidence, catalog);
+  const listed = evidence.filter((row) => row.within === false || row === own.worst || row === thirdParty.worst);
+  const rows = sortByError(listed).map((row) => ({
+    Measurement: el("span", "", row.what, el("small", "", `${row.system}, ${row.at}`)),
+    Prediction: formatErrorFactor(row),
+    Range: getRangeStatus(row),
+    "Used for": useNames[row.checks],
+    Notes: row.note
+  }));
+  return renderTable("The worst predictions, and every measurement outside its predicted range", rows, {
+    id: "misses",
+    initialRows: rows.length
+  });
 }
 
 /** Charts the measured quantities that the model predicts least accurately, with a checkbox to show all of them. */

@@ -1,6 +1,8 @@
 // Describes how the model's predictions compare with measurements of real systems.
 
+import {greatest, median} from "d3-array";
 import type {LowLikelyHigh} from "../../common/engine/estimates.js";
+import {formatPercent} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 
@@ -33,22 +35,67 @@ export function formatPredictionError(percent: number): string {
   return `${rounded > 0 ? "+" : rounded < 0 ? "−" : ""}${Math.abs(rounded)}%`;
 }
 
-/**
- * Summarizes the model's accuracy in a sentence: how many real measurements fall within their predicted range, how many
- * calibrated the model, and how many are listed only for reference.
- */
+/** How closely the model predicts one group of measurements. */
+export interface PredictionAccuracy {
+  readonly measurements: number;
+  /** The median absolute error in percent. It omits calibration points, which the model was fitted to. */
+  readonly typicalErrorPercent: number;
+  /** The measurement whose prediction is off by the largest factor, whatever it is used for. */
+  readonly worst: MeasuredVsPredictedValue;
+  /** The number of measurements whose prediction has a range. */
+  readonly ranges: number;
+  /** The number of measurements outside their predicted range, whatever they are used for. */
+  readonly misses: number;
+}
+
+/** The model's accuracy on Headroom's own benchmarks, and on the measurements of third parties. */
+export type AccuracyByPublisher = Readonly<Record<"own" | "thirdParty", PredictionAccuracy>>;
+
+export function measurePredictionAccuracy(
+  rows: readonly MeasuredVsPredictedValue[],
+  {sources}: Pick<Catalog, "sources">
+): AccuracyByPublisher {
+  const ownSources = sources.flatMap(({id, publisher}) => (publisher === "Headroom" ? id : []));
+  return {
+    own: measureGroup(rows.filter(({source}) => ownSources.includes(source))),
+    thirdParty: measureGroup(rows.filter(({source}) => !ownSources.includes(source)))
+  };
+}
+
+function measureGroup(rows: readonly MeasuredVsPredictedValue[]): PredictionAccuracy {
+  const independent = rows.filter(({checks}) => checks !== "fitted");
+  return {
+    measurements: rows.length,
+    typicalErrorPercent: median(independent, ({errorPercent}) => Math.abs(errorPercent)) ?? Number.NaN,
+    worst: greatest(rows, getErrorFactor) as MeasuredVsPredictedValue,
+    ranges: rows.filter(({within}) => within !== null).length,
+    misses: rows.filter(({within}) => within === false).length
+  };
+}
+
+/** Returns the factor by which a prediction is too high or too low. It is 1 if the prediction is exact. */
+export const getErrorFactor = ({likely, measured}: MeasuredVsPredictedValue): number =>
+  Math.max(likely / measured, measured / likely);
+
+/** Formats the error of a prediction as a factor, such as "3.1× too low". A percentage would hide a large shortfall. */
+export function formatErrorFactor(row: MeasuredVsPredictedValue): string {
+  return `${Number(getErrorFactor(row).toPrecision(2))}× too ${row.likely < row.measured ? "low" : "high"}`;
+}
+
+/** States the typical error, the worst error and the number of misses, in one sentence each. */
 export function summarizePredictionAccuracy(
-  rows: readonly Pick<MeasuredVsPredictedValue, "checks" | "within">[],
-  catalog: Pick<Catalog, "sentences">
+  rows: readonly MeasuredVsPredictedValue[],
+  catalog: Pick<Catalog, "sentences" | "sources">
 ): string {
-  const count = (role: MeasuredVsPredictedValue["checks"]) => rows.filter(({checks}) => checks === role).length;
-  const ranges = rows.filter(({checks, within}) => checks === "checked" && within !== null);
-  const within = ranges.filter((row) => row.within).length;
-  return formatMessage(catalog, "tally", {
-    within,
-    ranges: ranges.length,
-    single: count("checked") - ranges.length || undefined,
-    fitted: count("fitted"),
-    shown: count("shown")
+  const {own, thirdParty} = measurePredictionAccuracy(rows, catalog);
+  return formatMessage(catalog, "accuracy", {
+    ownTypical: formatPercent(own.typicalErrorPercent / 100),
+    otherTypical: formatPercent(thirdParty.typicalErrorPercent / 100),
+    ownWorst: formatErrorFactor(own.worst),
+    otherWorst: formatErrorFactor(thirdParty.worst),
+    ownMisses: own.misses,
+    ownRanges: own.ranges,
+    otherMisses: thirdParty.misses,
+    otherRanges: thirdParty.ranges
   });
 }
