@@ -67,7 +67,7 @@ describe("the ready-made options", () => {
   test("keep their names and prices when one is selected and the link is reopened", async () => {
     const {page, problems} = await visit(`pages/memo?${eks}`);
     await expect.poll(() => optionNames(page), slow).toEqual(names);
-    expect(await page.locator(".memo-summary").textContent()).toContain("$13,140/month");
+    expect(await page.locator("#excluded").textContent()).toContain("$13,140/month");
     const readTcos = async () => (await readRowCells(page, "3-year TCO")).map((cell) => cell.split(" ")[0]);
     const tcos = await readTcos();
 
@@ -126,6 +126,17 @@ describe("printing", () => {
       expect(await isPrinted(text), text).toBe(true);
     expect(await isPrinted(/and \d+ more|Save for comparison/)).toBe(false);
     expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
+  });
+
+  test.each(["", `?${rancher}`])("everything before the appendix fits on the first sheet of memo%s", async (query) => {
+    const {page} = await visit(`pages/memo${query}`);
+    await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
+    await page.getByText("is selected").waitFor(slow);
+    await waitUntilStable(page);
+    expect(await page.locator("#risks li").count()).toBe(3);
+
+    await page.addStyleTag({content: "#appendix, #appendix ~ *, .memo ~ * {display: none !important}"});
+    expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
   });
 
   test("the printed Overview lists its inputs and hides its controls", async () => {

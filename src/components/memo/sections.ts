@@ -1,9 +1,10 @@
-// Renders the memo sections that describe the selected option: diagram, BOM, action plan, open issues and assumptions.
+// Renders the memo sections that describe the selected option: its excluded costs and risks, and the appendix.
 
 import {buildArchitectureDiagram} from "../../lib/analyses/bom/architecture.js";
 import {describePrerequisites} from "../../lib/analyses/bom/prerequisites.js";
 import {formatActionDeadline} from "../../lib/analyses/growth/actions.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {splitSentences} from "../../lib/common/text/format.js";
 import {toSentenceCase} from "../../lib/common/text/sentence-case.js";
 import {describeServersToOrder} from "../../lib/notices/headline.js";
 import {renderArchitectureSvg} from "../../lib/outputs/architecture-svg.js";
@@ -14,6 +15,22 @@ import {isCurrentScenario} from "../page-scenario.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
+
+export function renderMemoExcludedCosts(state: DecisionMemoState): HTMLElement {
+  const items = state.memo.excludedCosts.map((text) =>
+    el("li", "", convertDollarAmountsInText(text, state.forecast.currency))
+  );
+  return dimWhileStale(state, el("ul", "", items));
+}
+
+/** Renders the ranked risks, each with its first sentence in bold. */
+export function renderMemoRisks(state: DecisionMemoState): HTMLElement {
+  const items = state.memo.risks.map((text) => {
+    const [title, ...details] = splitSentences(convertDollarAmountsInText(text, state.forecast.currency));
+    return el("li", "", el("b", "", title), " ", details.join(" "));
+  });
+  return dimWhileStale(state, el("ol", "", items));
+}
 
 export function renderMemoArchitectureDiagram(live: PlanRenderContext): HTMLElement {
   const architecture = buildArchitectureDiagram(live.plan, buildBomInCurrency(live, live.currency, undefined));

@@ -20,7 +20,7 @@ export function buildDecisionMemoSpreadsheetRows(
   budget?: number,
   editedDecision?: string
 ): CsvCell[][] {
-  const {title, date, options, selected, fleet, warnings, openIssues, assumptions, prices} = memo;
+  const {title, date, options, selected, fleet, warnings, excludedCosts, risks, openIssues, assumptions, prices} = memo;
   const {plan, money} = options[selected] ?? {};
   const currency = getDisplayCurrency(plan?.scenario ?? {});
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
@@ -37,8 +37,12 @@ export function buildDecisionMemoSpreadsheetRows(
     [],
     ["Option", ...options.map(({letter, name}) => `${letter.toUpperCase()}: ${name}`)],
     ...rows.map(({name, values, isMoney}) => [isMoney ? `${name}, ${currency.code}` : name, ...values]),
-    ["Action plan", ...options.map(({actions}) => convert(actions.join(". ")))],
     [],
+    ...excludedCosts.map((text) => ["Excluded cost", convert(text)]),
+    ...risks.map((text, index) => [`Risk ${index + 1}`, convert(text)]),
+    [],
+    ["Appendix"],
+    ["Action plan", ...options.map(({actions}) => convert(actions.join(". ")))],
     ...openIssues.map((text) => ["Open issue", convert(text)]),
     ...prices.map((text) => ["Assumption", text]),
     ...assumptions.flatMap((group) => group.assumptions.map(({label, value}) => ["Assumption", `${label}: ${value}`]))

@@ -1,10 +1,10 @@
-// Builds the contents of a decision memo: the options with their forecasts, a summary, the open issues and the
-// assumptions.
+// Builds the contents of a decision memo: the options with their forecasts, a summary, the excluded costs, the risks
+// and the assumptions.
 
-import {least, sum} from "d3-array";
+import {least} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
-import {type Currency, formatCurrencyAmount, getDisplayCurrency, USD} from "../../common/text/currency.js";
-import {formatNumber, formatPercent, formatQuantity, lowerFirst, splitSentences} from "../../common/text/format.js";
+import {type Currency, formatCurrencyAmount, getDisplayCurrency} from "../../common/text/currency.js";
+import {formatNumber, formatPercent, formatQuantity, lowerFirst} from "../../common/text/format.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, type PriceBook} from "../../inputs/catalog/price-books.js";
@@ -14,17 +14,15 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import type {Notice} from "../../model/base/bill.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {listUnmodeledCosts} from "../../model/cost/cost.js";
-import {estimateWorkloadControlPlaneFees} from "../../model/cost/workload-fees.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {countManageableClusters, countNextManagementClusters} from "../../model/plan/capacity.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
-import {formatPriceDateRange, listEstimatedCostLines} from "../../notices/cost-notices.js";
+import {formatPriceDateRange} from "../../notices/cost-notices.js";
 import {describeInfeasibility, describeManagementClusters} from "../../notices/headline.js";
 import {listNotices} from "../../notices/plan-notices.js";
 import {noticeCodesDuplicatingForecastActions} from "../../notices/sizing-notices.js";
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
-import {describeWorkloadLicenses} from "../../notices/workload-licenses.js";
 import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {type FailureScope, failureScopes} from "../failure/losses.js";
 import {
@@ -43,6 +41,8 @@ import {findRequirementMisses} from "../search/requirements.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
 import {describeRequestedDecision, type FailoverOffer, offerFailover} from "./decision.js";
+import {listLargestExcludedCosts} from "./excluded-costs.js";
+import {rankDecisionRisks, withoutInputHints} from "./risks.js";
 
 /** A candidate plan in a decision memo (a printable comparison of plans), with the letter that identifies it. */
 export interface CandidatePlan extends NamedPlanToCompare {
@@ -98,12 +98,19 @@ export interface DecisionMemo {
   readonly failover: FailoverOffer | undefined;
   /** What the readers are asked to approve, or "" if the option is infeasible, exceeds a limit or misses a requirement. */
   readonly decision: string;
+  /** The largest costs that the totals leave out, largest first. */
+  readonly excludedCosts: readonly string[];
+  /** The risks that are most likely to change the decision, most serious first. There are at most three. */
+  readonly risks: readonly string[];
+  /** The remaining risks and the plan's technical notices, for the appendix. */
   readonly openIssues: readonly string[];
   readonly assumptions: readonly FormattedScenarioSettingGroup[];
   /** Sentences that state the sources of the prices in the decision memo. */
   readonly prices: readonly string[];
   readonly dataVersion: string;
 }
+
+const MAX_RISKS = 3;
 
 /**
  * Builds the decision memo for a set of plans, one of which is selected.
@@ -134,6 +141,7 @@ export function buildDecisionMemo(
   const warnings = chosen.obstacle
     ? []
     : [...misses.map(({message}) => message), `${gap} ${failover?.text ?? ""}`.trim(), problem];
+  const risks = rankDecisionRisks(chosen.plan, chosen.forecast);
   const mixedPrices = findPriceBookMismatchWarning(compared, catalog)?.message;
   return {
     title: formatMessage(catalog, "memo-title", {name}),
@@ -145,7 +153,9 @@ export function buildDecisionMemo(
     missesRequirements: misses.length > 0,
     failover,
     decision: problem || misses.length ? "" : describeRequestedDecision(chosen.forecast, Boolean(chosen.redundancyGap)),
-    openIssues: [...listOpenIssues(chosen), ...(mixedPrices ? [mixedPrices] : [])],
+    excludedCosts: listLargestExcludedCosts(chosen.plan, chosen.catalog),
+    risks: risks.slice(0, MAX_RISKS),
+    openIssues: [...listOpenIssues(chosen, risks), ...(mixedPrices ? [mixedPrices] : [])],
     assumptions: listScenarioSettingsForPrintout(scenario, catalog, date),
     prices: describePrices(chosen),
     dataVersion: catalog.version
@@ -189,37 +199,22 @@ function describeCapacity(plan: Plan, catalog: Catalog): string {
  */
 const omittedNotices: readonly string[] = ["estimated-prices", "guide-above-demand"];
 
-/**
- * Lists the plan's warnings and notes that the action plan does not address, most serious first, then caveats on the
- * cost.
- */
-function listOpenIssues({plan, catalog, actions}: AnalyzedCandidatePlan): string[] {
+/** Lists the risks that are not among the first, the notices that nothing else covers, and all excluded costs. */
+function listOpenIssues({plan, catalog, actions}: AnalyzedCandidatePlan, risks: readonly string[]): string[] {
   const {scenario, cost} = plan;
   const omitted = [...omittedNotices, ...(actions.length ? noticeCodesDuplicatingForecastActions : [])];
   const severity = ({level, code}: Notice) => Number(level === "warning") + Number(code === "limit-hard");
   const notices = listNotices(plan)
     .filter(({code}) => !omitted.includes(code))
-    .sort((a, b) => severity(b) - severity(a));
-  const estimated = sum(listEstimatedCostLines(cost?.lines ?? []), ({month}) => month.plan) / (cost?.month.plan || 1);
+    .sort((a, b) => severity(b) - severity(a))
+    .map(({message}) => withoutInputHints(message));
   const excluded = (cost?.notIncluded ?? listUnmodeledCosts(scenario, catalog)).filter(({month}) => month === null);
-  const licenses = describeWorkloadLicenses(plan, USD);
 
-  const issues = [
-    ...notices.map(({message}) => withoutInputHints(message)),
-    notices.some(({code, level}) => code === "extrapolated" && level === "warning") &&
-      formatMessage(catalog, "memo-extrapolated"),
-    estimated > 0 && formatMessage(catalog, "memo-estimated", {share: formatPercent(estimated)}),
-    licenses && `${licenses}.`,
+  return [
+    ...risks.slice(MAX_RISKS),
+    ...notices.filter((text) => text && !risks.includes(text)),
     formatMessage(catalog, "memo-not-included", {parts: excluded.map(({item}) => lowerFirst(item)).join("; ")})
   ];
-  return issues.flatMap((issue) => issue || []);
-}
-
-/** Removes the sentences that ask the user to enter a value, because a printed memo has no input fields. */
-function withoutInputHints(message: string): string {
-  return splitSentences(message)
-    .filter((sentence) => !sentence.startsWith("Enter "))
-    .join(" ");
 }
 
 function describePrices({plan: {cost, scenario}, catalog}: AnalyzedCandidatePlan): string[] {
@@ -291,18 +286,9 @@ export function summarizeSelectedPlan(
     isLowest((each) => convertTco(each, currency)) && formatMessage(catalog, "memo-cheapest", params),
     isLowest(({plan}) => getPlanHardwareTotals(plan).nodes.plan) && formatMessage(catalog, "memo-fewest-nodes"),
     !hasSameForecast(baseline, chosen) && compareWithBaseline(chosen, baseline, currency, catalog),
-    ...comparable.map((other) => compareAlternative(other, chosen, currency, catalog)),
-    describeExcludedFees(chosen, currency)
+    ...comparable.map((other) => compareAlternative(other, chosen, currency, catalog))
   ];
   return summary.filter(Boolean).join(" ");
-}
-
-/** States the workload clusters' managed control plane fees, which can exceed the whole plan. Returns "" without any. */
-function describeExcludedFees({plan, catalog}: AnalyzedCandidatePlan, currency: Currency): string {
-  const fees = catalog.prices && estimateWorkloadControlPlaneFees(plan.scenario, catalog.prices);
-  if (!fees) return "";
-  const amount = formatCurrencyAmount(fees.monthly * currency.rate, currency);
-  return formatMessage(catalog, "memo-excluded-fees", {amount, clusters: fees.clusters});
 }
 
 function buildOptionParams(option: AnalyzedCandidatePlan, currency: Currency, catalog: Catalog): MessageParams {

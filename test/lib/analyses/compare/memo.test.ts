@@ -6,6 +6,7 @@ import {buildScaleOutThresholdRow} from "../../../../src/lib/analyses/compare/op
 import {formatUsd} from "../../../../src/lib/common/text/format.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {buildDecisionMemoSpreadsheetRows} from "../../../../src/lib/outputs/memo.js";
 import {pricedCatalog} from "../../../support/library.js";
 
 const today = new Date("2026-11-22T23:00:00Z");
@@ -157,15 +158,47 @@ describe("the options of a memo", () => {
     expect(summarize(options)).toContain("a region failure affects 33% of the fleet instead of 100%");
   });
 
-  test("state the workload clusters' control plane fees that they exclude", () => {
-    // 180 EKS clusters × $0.10 per hour × 730 hours.
-    const eks = {clusters: 180, provider: "aws", priceBook: "aws", controlPlaneMachines: 0} as const;
-    expect(summarize([eks])).toContain("$13,140/month");
-    expect(summarize([{clusters: 180}])).not.toContain("fees");
-  });
-
   test("are compared directly if only the server delivery date separates their forecasts", () => {
     const summary = summarize([{clusters: 200}, {clusters: 200, hosts: "new"}], 1);
     expect(summary).toMatch(/Option A's 3-year TCO is \S+ lower/);
+  });
+});
+
+describe("the memo's first page", () => {
+  const eks = {clusters: 180, provider: "aws", priceBook: "aws", controlPlaneMachines: 0} as const;
+  const nkp = {clusters: 1000, machines: 20_000, platform: "nkp", centraliseMetrics: true} as const;
+
+  test("states the workload clusters' control plane fees", () => {
+    // 180 EKS clusters × $0.10 per hour × 730 hours.
+    expect(buildMemo([eks]).excludedCosts[0]).toContain("$13,140/month");
+    expect(buildMemo([{clusters: 180}]).excludedCosts.join()).not.toContain("fees");
+  });
+
+  test("lists the largest excluded amount first", () => {
+    const [licenses, prismCentral] = buildMemo([{...nkp, licences: {fleetCore: 200}}]).excludedCosts;
+    expect(licenses).toMatch(/^\$[\d,]{7,}\/month in licenses/);
+    expect(prismCentral).toMatch(/^\$\d+\/month.* Prism Central/);
+    expect(buildMemo([{...nkp, includeVmManagers: true}]).excludedCosts.join()).not.toContain("Prism Central");
+  });
+
+  test("ranks three risks by the cost at stake, and moves the others to the appendix", () => {
+    const {risks, openIssues} = buildMemo([nkp]);
+    const amounts = risks.map((text) => Number(/\$([\d,]+)\/month/.exec(text)?.[1]?.replaceAll(",", "")));
+    expect(amounts).toHaveLength(3);
+    expect(amounts).toEqual(amounts.toSorted((a, b) => b - a));
+    expect(openIssues[0]).toMatch(/Sizing determines/);
+    expect(risks.join()).not.toMatch(/series/);
+  });
+
+  test("puts a risk to the whole design before any amount, and does not repeat it", () => {
+    const {risks, openIssues} = buildMemo([{clusters: 5, provider: "vsphere", managementTopology: "single-node"}]);
+    expect(risks[0]).toMatch(/single-node/);
+    expect(openIssues).not.toContain(risks[0]);
+  });
+
+  test("comes before the appendix in the downloads", () => {
+    const labels = buildDecisionMemoSpreadsheetRows(buildMemo([eks]), "", cloud).map(([label]) => label);
+    const order = ["Decision requested", "Option", "Excluded cost", "Risk 1", "Appendix", "Action plan", "Open issue"];
+    expect([...new Set(labels)].filter((label) => order.includes(String(label)))).toEqual(order);
   });
 });

@@ -1,0 +1,43 @@
+// Lists the largest costs that a decision memo's totals leave out.
+
+import {sort} from "d3-array";
+import {formatUsd, lowerFirst} from "../../common/text/format.js";
+import {formatMessage} from "../../inputs/catalog/messages.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getProviderMetadata, providers} from "../../inputs/catalog/vocabulary.js";
+import {canPriceVmManagers} from "../../inputs/scenario/vm-managers.js";
+import {listUnmodeledCosts} from "../../model/cost/cost.js";
+import {estimateWorkloadControlPlaneFees} from "../../model/cost/workload-fees.js";
+import {type Plan, plan} from "../../model/plan/plan.js";
+
+/** The rows of data/not-included.csv that have no amount, but often cost more than the management plane. */
+const largeUnpricedIds: readonly string[] = ["workload-clusters", "licences", "hypervisor", "support", "staff"];
+
+const vmManagerCostIds = providers.flatMap((id) => getProviderMetadata(id).vmManager?.costItem ?? []);
+
+/** Returns one sentence per excluded cost that has an amount, largest first, and one for the large costs without one. */
+export function listLargestExcludedCosts(planned: Plan, catalog: Catalog): string[] {
+  const {scenario, cost} = planned;
+  const unpriced = (cost?.notIncluded ?? listUnmodeledCosts(scenario, catalog)).filter(({month}) => month === null);
+  const fees = catalog.prices && estimateWorkloadControlPlaneFees(scenario, catalog.prices);
+  const vmManager = unpriced.find(({id}) => vmManagerCostIds.includes(id));
+  const amounts = [
+    {id: "fees", usd: fees?.monthly ?? 0, params: {clusters: fees?.clusters}},
+    {id: "licenses", usd: cost?.workloadLicenses?.month.plan ?? 0, params: {}},
+    {id: "vm-managers", usd: vmManager ? priceVmManagers(planned, catalog) : 0, params: {item: vmManager?.item}}
+  ].filter(({usd}) => usd >= 1);
+
+  const parts = unpriced.flatMap(({id, item}) => (largeUnpricedIds.includes(id) ? lowerFirst(item) : []));
+  return [
+    ...sort(amounts, ({usd}) => -usd).map(({id, usd, params}) =>
+      formatMessage(catalog, `memo-excluded/${id}`, {...params, amount: formatUsd(Math.round(usd))})
+    ),
+    ...(parts.length ? [formatMessage(catalog, "memo-excluded/unpriced", {parts})] : [])
+  ];
+}
+
+/** Returns the amortized USD per month that the VM managers would add, or 0 if the price book cannot price them. */
+function priceVmManagers({scenario, cost}: Plan, catalog: Catalog): number {
+  if (!cost || !canPriceVmManagers(scenario)) return 0;
+  return (plan({...scenario, includeVmManagers: true}, catalog).cost?.month.plan ?? 0) - cost.month.plan;
+}
