@@ -2,16 +2,21 @@
 
 import * as Plot from "@observablehq/plot";
 import {html} from "htl";
+import type {P10P90Interval} from "../lib/analyses/risk/summary.js";
 import {formatList, formatPercent} from "../lib/common/text/format.js";
 import {getLimitSubjectDisplayName} from "../lib/inputs/catalog/vocabulary.js";
 import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "./chart.js";
+import {dimElementWhenStale} from "./dom.js";
 
 /** Formats a capacity limit's chart label, adding in parentheses the component that the limit applies to, if any. */
 export const formatLimitChartLabel = ({label, of}: Pick<EvaluatedCapacityLimit, "label" | "of">): string =>
   of ? `${label} (${getLimitSubjectDisplayName(of)})` : label;
 
-type LimitBar = Pick<EvaluatedCapacityLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
+interface LimitBar extends Pick<EvaluatedCapacityLimit, "label" | "of" | "status" | "utilisation"> {
+  /** The simulated range of `utilisation`. It is absent for a measurement, and until the first simulation finishes. */
+  readonly range?: P10P90Interval | undefined;
+}
 
 /** The highest utilization on the axis (120%). Without this cap, one wide uncertainty range would shrink every bar. */
 const AXIS_MAX = 1.2;
@@ -19,15 +24,23 @@ const AXIS_MAX = 1.2;
 const NARROW_WIDTH_PX = 600;
 
 /**
- * Charts each capacity limit's utilization as a bar, with a line for its uncertainty range. A dashed line labeled
+ * Charts each capacity limit's utilization as a bar, with a line from its P10 to its P90. A dashed line labeled
  * `thresholdLabel` marks `threshold`, the utilization (0 to 1) at which the user should act.
+ *
+ * @param areRangesCurrent whether the ranges were simulated for these bars. Outdated ranges are dimmed.
  */
 export function renderLimitUtilizationChart(
   title: string,
   limits: readonly LimitBar[],
   threshold = 1,
-  thresholdLabel = ""
+  thresholdLabel = "",
+  areRangesCurrent = true
 ): HTMLElement {
+  const ranges = limits.flatMap((limit) => (limit.range ? {...limit, ...limit.range} : []));
+  const dimRanges: Plot.RenderFunction = (index, scales, values, dimensions, context, next) => {
+    const lines = next?.(index, scales, values, dimensions, context);
+    return lines ? dimElementWhenStale(lines, areRangesCurrent) : null;
+  };
   const formatBarLabel = (limit: LimitBar) => `${formatLimitChartLabel(limit)}, ${formatPercent(limit.utilisation)}`;
   const ruleLabel = {frameAnchor: "top", dy: -14, fill: "var(--warm)"} as const;
   const options = (width: number): Plot.PlotOptions => ({
@@ -42,16 +55,17 @@ export function renderLimitUtilizationChart(
         y: formatBarLabel,
         fill: ({status}) => (status === "over" ? "var(--warm)" : "var(--accent)")
       }),
-      Plot.ruleY(limits, {y: formatBarLabel, x1: "low", x2: "high"}),
+      Plot.ruleY(ranges, {y: formatBarLabel, x1: "p10", x2: "p90", className: "ranges", render: dimRanges}),
       Plot.ruleX([threshold, 1], {stroke: "var(--warm)", strokeDasharray: "4 4"}),
       Plot.text([threshold], {...ruleLabel, x: Plot.identity, text: () => thresholdLabel, textAnchor: "end"}),
       Plot.text([1], {...ruleLabel, x: Plot.identity, text: () => "Limit", textAnchor: "start"})
     ]
   });
 
-  const clippedRanges = limits
-    .filter(({high}) => high > AXIS_MAX)
-    .map((limit) => `${formatLimitChartLabel(limit)} (up to ${formatPercent(limit.high)})`);
+  const clippedRanges = ranges
+    .filter(({p90}) => p90 > AXIS_MAX)
+    .map((limit) => `${formatLimitChartLabel(limit)} (P90: ${formatPercent(limit.p90)})`);
   const figure = renderChart(title, options, `Highest utilization first: ${limits.map(formatBarLabel).join("; ")}.`);
-  return html`<div>${figure}${clippedRanges.length ? html`<p class="aside">Ranges that extend past the chart: ${formatList(clippedRanges)}.</p>` : ""}</div>`;
+  const note = html`<p class="aside">Ranges that extend past the chart: ${formatList(clippedRanges)}.</p>`;
+  return html`<div>${figure}${clippedRanges.length ? dimElementWhenStale(note, areRangesCurrent) : ""}</div>`;
 }

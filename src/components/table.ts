@@ -152,5 +152,5 @@ const isEmpty = (cell: Cell): boolean => cell === undefined || cell === "" || ce
 
 function isNumber(cell: Cell): boolean {
   if (typeof cell === "string") return /^[+−]?(?:\p{Sc}|\S+\u00a0)?[\d.,]+%?$/u.test(cell);
-  return typeof cell === "number" || (cell instanceof HTMLElement && cell.matches(".number"));
+  return typeof cell === "number" || (cell instanceof HTMLElement && cell.matches(".number, .numeric"));
 }

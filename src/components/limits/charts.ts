@@ -3,9 +3,10 @@
 import * as Plot from "@observablehq/plot";
 import {max, range, sort} from "d3-array";
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
-import {formatForecastDate, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
+import type {LoadRanges} from "../../lib/analyses/risk/load-ranges.js";
 import {formatNumber, formatPercent} from "../../lib/common/text/format.js";
 import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import {formatForecastDate, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {getNearLimitUtilizationThreshold} from "../../lib/model/base/limits.js";
 import {scaleScenarioToClusterCount} from "../../lib/model/placement/placement.js";
 import {plan} from "../../lib/model/plan/plan.js";
@@ -25,14 +26,18 @@ interface UtilizationPoint {
   readonly utilization: number | undefined;
 }
 
-export function renderCurrentUtilizationChart({plan: {limits, scenario}, catalog}: PlanRenderContext): HTMLElement {
+export function renderCurrentUtilizationChart(
+  {plan: {limits, scenario}, catalog, input}: PlanRenderContext,
+  ranges?: BackgroundCalculationResult<LoadRanges>
+): HTMLElement {
   const threshold = getNearLimitUtilizationThreshold(scenario, catalog);
-  const title = "Utilization today, with uncertainty range (%)";
+  const title = "Utilization today, with the P10 to P90 range (%)";
   return renderLimitUtilizationChart(
     title,
-    limits.slice(0, MAX_BARS),
+    limits.slice(0, MAX_BARS).map((limit) => ({...limit, range: ranges?.value.limits[limit.id]})),
     threshold,
-    scenario.headroomPercent ? "Usable" : "Near limit"
+    scenario.headroomPercent ? "Usable" : "Near limit",
+    ranges?.input === input
   );
 }
 

@@ -1,5 +1,6 @@
 // Renders the estimated load on the largest management cluster and on each of its controllers.
 
+import type {LoadRanges} from "../../lib/analyses/risk/load-ranges.js";
 import {formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import {
   type CapiControllerManagerId,
@@ -8,18 +9,28 @@ import {
 } from "../../lib/inputs/catalog/vocabulary.js";
 import {findLargestManagementClusterDemand} from "../../lib/model/plan/plan.js";
 import {el} from "../dom.js";
-import type {PlanRenderContext} from "../state/live-plan.js";
+import {renderRangeEnd} from "../range-cells.js";
+import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function renderManagementClusterLoadTable({plan}: PlanRenderContext): HTMLElement {
+export function renderManagementClusterLoadTable(
+  {plan, input}: PlanRenderContext,
+  ranges?: BackgroundCalculationResult<LoadRanges>
+): HTMLElement {
   const cluster = findLargestManagementClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = predictedLoadMetricKeys.map((key) => {
     const {label, group, unit} = predictedLoadMetricDefinitions[key];
-    const cell = (level: "low" | "likely" | "high") =>
-      renderExplainableNumber(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
-    return {Metric: label, Category: group, Low: cell("low"), Likely: cell("likely"), High: cell("high"), Unit: unit};
+    const range = ranges?.value.metrics[key];
+    return {
+      Metric: label,
+      Category: group,
+      P10: renderRangeEnd(range, "p10", ranges?.input === input),
+      Likely: renderExplainableNumber(cluster[key]?.likely, `demand.managementClusters.${cluster.id}.${key}.likely`),
+      P90: renderRangeEnd(range, "p90", ranges?.input === input),
+      Unit: unit
+    };
   });
   return renderTable("Load on the largest management cluster", rows, {initialRows: 8});
 }

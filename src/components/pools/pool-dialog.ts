@@ -5,6 +5,7 @@ import type {BomTierId} from "../../lib/inputs/tiers/registry.js";
 import {createButton, el} from "../dom.js";
 import {getScenarioStore} from "../page-scenario.js";
 import {loadPricesAndComputePlan} from "../state/live-plan.js";
+import {requestPoolP90} from "../workers/range-queries.js";
 import {requestPoolOutlook} from "../workers/worker-queries.js";
 import type {PoolTableState} from "./pool-table.js";
 import {createPoolTable} from "./pool-table.js";
@@ -24,15 +25,20 @@ export async function openPoolDialog(tier: BomTierId): Promise<void> {
   dialog?.remove();
   dialog = el("dialog", {class: "pool-dialog", "aria-labelledby": "pool-dialog-title"}, head, table.element);
   let outlook: PoolTableState["outlook"];
+  let simulation: PoolTableState["simulation"];
 
   async function update(): Promise<void> {
     const input = store.value;
     const live = await loadPricesAndComputePlan(store.catalog, input);
     if (input !== store.value) return;
-    table.show({live, outlook});
+    table.show({live, outlook, simulation});
     requestPoolOutlook(input).then((value) => {
       outlook = {...live, value};
-      if (input === store.value) table.show({live, outlook});
+      if (input === store.value) table.show({live, outlook, simulation});
+    });
+    requestPoolP90(input).then((value) => {
+      simulation = {...live, value};
+      if (input === store.value) table.show({live, outlook, simulation});
     });
   }
 

@@ -5,6 +5,7 @@ import type {PoolRow} from "../../lib/analyses/hardware/pool-rows.js";
 import {formatPoolCapacity, getPoolKey} from "../../lib/analyses/hardware/pool-rows.js";
 import type {NodeSizeOption} from "../../lib/analyses/hardware/size-options.js";
 import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
+import type {PoolP90} from "../../lib/analyses/queries/ranges.js";
 import {formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {formatNumber, formatPercent, formatToAboutThreeDigits} from "../../lib/common/text/format.js";
 import type {PoolSettings} from "../../lib/inputs/scenario/pool-choices.js";
@@ -28,6 +29,7 @@ export interface PoolRowState {
   /** The amortized cost of automatic hardware, or `undefined` if the automatic design has no such pool. */
   readonly automaticUsd: number | undefined;
   readonly outlook: BackgroundCalculationResult<PoolOutlook> | undefined;
+  readonly simulation: BackgroundCalculationResult<PoolP90> | undefined;
 }
 
 /** The name under which the pools' plan is registered for explanations. */
@@ -76,8 +78,8 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
 
     controls.show({row, options, currency, label, isExisting, apply});
     controls.element.inert = view.isExisting && !isExisting;
-    patchChildren(cpu, renderUtilization(row, "vcpu"));
-    patchChildren(memory, renderUtilization(row, "memoryGiB"));
+    patchChildren(cpu, renderUtilization(row, "vcpu", state));
+    patchChildren(memory, renderUtilization(row, "memoryGiB", state));
     patchChildren(fullAt, [
       dimElementWhenStale(el("span", "", describeCapacity(rows, outlook?.value)), outlook?.input === input)
     ]);
@@ -94,25 +96,25 @@ export function createPoolRow(): UpdatablePageSection<PoolRowState> {
   return {element, show};
 }
 
-function renderUtilization({id, usage}: PoolRow, key: CpuOrMemoryKey): HTMLElement[] {
-  const {used, usedHigh, nodeSize, usable} = usage[key];
+function renderUtilization(row: PoolRow, key: CpuOrMemoryKey, {view, simulation}: PoolRowState): HTMLElement[] {
+  const {used, nodeSize, usable} = row.usage[key];
+  const p90 = simulation?.value.p90[getPoolKey(row)]?.[key] ?? 0;
+  const isUncertain = p90 > used && formatToAboutThreeDigits(p90) !== formatToAboutThreeDigits(used);
+  const dimWhenStale = (element: HTMLElement) => dimElementWhenStale(element, simulation?.input === view.live.input);
   const toPercent = (amount: number) => `${Math.min(100, (100 * amount) / nodeSize).toFixed(1)}%`;
   const bar = el(
     "span",
     {class: `pool-bar${used > (usable ?? nodeSize) + 1e-6 ? " over" : ""}`, "aria-hidden": "true"},
     el("i", {class: "likely", style: `width: ${toPercent(used)}`}),
-    el("i", {class: "high", style: `width: ${toPercent(usedHigh)}`}),
+    isUncertain && dimWhenStale(el("i", {class: "p90", style: `width: ${toPercent(p90)}`})),
     usable !== undefined && el("i", {class: "tick", style: `left: ${toPercent(usable)}`})
   );
-  const explain = (amount: number, bound: string) =>
-    renderExplainableNumber(amount, `poolLoads.${id}.${key}.${bound}`, formatToAboutThreeDigits);
-  const isUncertain = formatToAboutThreeDigits(used) !== formatToAboutThreeDigits(usedHigh);
   const amounts = el(
     "span",
     "soft",
-    explain(used, "plan"),
+    renderExplainableNumber(used, `poolLoads.${row.id}.${key}.plan`, formatToAboutThreeDigits),
     key === "vcpu" ? " vCPU" : " GiB",
-    isUncertain && [", up to ", explain(usedHigh, "high")]
+    isUncertain && dimWhenStale(el("span", "", `, P90 ${formatToAboutThreeDigits(p90)}`))
   );
   return [bar, el("span", "pool-usage", `${formatPercent(used / nodeSize)}: `, amounts)];
 }

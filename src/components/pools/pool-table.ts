@@ -6,6 +6,7 @@ import type {PoolGroup, PoolRow} from "../../lib/analyses/hardware/pool-rows.js"
 import {getPoolKey, groupPoolRows, listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
 import {listNodeSizeOptions} from "../../lib/analyses/hardware/size-options.js";
 import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
+import type {PoolP90} from "../../lib/analyses/queries/ranges.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {upperFirst} from "../../lib/common/text/format.js";
@@ -27,6 +28,7 @@ import {getPoolView} from "./pool-view.js";
 export interface PoolTableState {
   readonly live: PlanRenderContext;
   readonly outlook: BackgroundCalculationResult<PoolOutlook> | undefined;
+  readonly simulation: BackgroundCalculationResult<PoolP90> | undefined;
 }
 
 /** @param showsPool Selects the pools to show. A table with a selection has no toolbar. */
@@ -47,7 +49,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
   const legend = el(
     "p",
     "footnote",
-    "Bars show each node with one node down. The thin line reaches the high estimate, and the pool is full at the tick."
+    "Bars show each node with one node down, and the pool is full at the tick. The thin line reaches the P90: 90% of simulations stay below it."
   );
   const element = el(
     "div",
@@ -61,7 +63,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
   let byRegion = false;
 
   function show(state: PoolTableState): void {
-    const {live, outlook} = state;
+    const {live, outlook, simulation} = state;
     const {catalog} = live;
     const view = getPoolView(live);
     registerDisplayedPlan(view.plan, catalog, POOL_PLAN_NAME);
@@ -82,7 +84,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
           const section = rowsByKey.get(key) ?? createPoolRow();
           rowsByKey.set(key, section);
           const automaticUsd = sum(rows, (row) => automatic.get(getPoolKey(row))?.usdPerMonth);
-          section.show({view, rows, groupName, options, automaticUsd, outlook});
+          section.show({view, rows, groupName, options, automaticUsd, outlook, simulation});
           return section.element;
         });
       titles[position] ??= el("tbody", "pool-group");
@@ -128,14 +130,15 @@ function describeGroup({environment, regions, clusters}: PoolGroup): string {
   return `${name}${clusters > 1 ? ` × ${clusters}` : ""}: ${place}`;
 }
 
-function renderActions({live: {plan, catalog, currency, input}, outlook}: PoolTableState): ElementChild {
+function renderActions({live: {plan, catalog, currency, input}, simulation}: PoolTableState): ElementChild {
   const {scenario} = plan;
-  const high = outlook?.value.highEstimate;
-  const highButton =
-    high &&
+  const offer = simulation?.value.offer;
+  const isCurrent = simulation?.input === input;
+  const sizeForP90 =
+    offer &&
     createButton(
-      `Size for the high estimate (${convertDollarAmountsInText(high.price, currency)})`,
-      () => outlook.input === input && changeScenario(high.changes, "Sized for the high estimate.")
+      `Size for the P90 (${convertDollarAmountsInText(offer.price, currency)})`,
+      () => isCurrent && changeScenario(offer.changes, "Sized for the P90.")
     );
   const reset = (text: string) =>
     createButton(text, () => changeScenario(resetHardware(scenario), "All hardware is automatic again."));
@@ -145,8 +148,7 @@ function renderActions({live: {plan, catalog, currency, input}, outlook}: PoolTa
         changeScenario(lockHardware(plan, catalog), "Hardware locked. Drag the sliders to see how far it takes you.")
       );
   return [
-    highButton &&
-      dimElementWhenStale(Object.assign(highButton, {id: "size-for-high-estimate"}), outlook.input === input),
+    sizeForP90 && dimElementWhenStale(Object.assign(sizeForP90, {id: "size-for-p90"}), isCurrent),
     !scenario.lockHardware && scenario.pools.length > 0 && reset("Reset all"),
     Object.assign(lock, {id: "lock-hardware"})
   ];

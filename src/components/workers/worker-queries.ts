@@ -50,7 +50,7 @@ export const requestGrowthForecastForExport = (input: ScenarioInput): Promise<Pl
 export const requestOverviewPageDetails = (input: ScenarioInput): Promise<PlannerQueryResults["overview"]> =>
   sendWebWorkerQuery(forecaster, "overview", input, {type: "overview", today: getTodayIsoDate()});
 
-/** Requests the fleet size at which each node pool is full, and the cost of sizing for the high estimate. */
+/** Requests the fleet size at which each node pool is full. */
 export const requestPoolOutlook = (input: ScenarioInput): Promise<PlannerQueryResults["pools"]> =>
   sendWebWorkerQuery(comparer, "pools", input, {type: "pools", today: getTodayIsoDate()});
 
@@ -157,7 +157,8 @@ export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQu
     readUncertaintyParameters()
   );
 
-function readUncertaintyParameters(): string {
+/** Returns the parameters of the page's URL that configure simulations. */
+export function readUncertaintyParameters(): string {
   const parameters = location.search.slice(1).split("&");
   return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
 }

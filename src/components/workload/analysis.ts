@@ -1,5 +1,6 @@
 // Sizes the selected workload cluster, and registers the explanations of its figures.
 
+import type {PartialWorkloadClusterSettings} from "../../lib/analyses/workload/fields.js";
 import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
 import {findProfileOrLargest, withProfileNodeCount} from "../../lib/analyses/workload/profiles.js";
 import {
@@ -17,6 +18,7 @@ import type {WorkloadClusterFormValue} from "./form.js";
 
 export interface WorkloadClusterSizingReport extends WorkloadClusterSizing {
   readonly input: ScenarioInput;
+  readonly settings: PartialWorkloadClusterSettings;
   readonly heading: string;
   readonly lead: string;
 }
@@ -39,5 +41,5 @@ export function buildWorkloadClusterSizingReport(
   const [heading = "", ...rest] = splitSentences(
     summarizeWorkloadCluster(cluster, listUntestedScaleWarnings(cluster, tables), catalog)
   );
-  return {...cluster, input, heading: heading.replace(/\.$/, ""), lead: rest.join(" ")};
+  return {...cluster, input, settings, heading: heading.replace(/\.$/, ""), lead: rest.join(" ")};
 }

@@ -1,25 +1,35 @@
 // Renders the chart and the tables of the Workload cluster page.
 
-import type {WorkloadClusterDataTables} from "../../lib/analyses/workload/figures.js";
 import {formatPercent} from "../../lib/common/text/format.js";
+import type {Catalog, ReferenceTables} from "../../lib/inputs/catalog/tables.js";
 import {dimElementWhenStale} from "../dom.js";
 import {renderLimitUtilizationChart} from "../limits.js";
 import {isCurrentScenario} from "../page-scenario.js";
+import {renderRangeEnd} from "../range-cells.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import type {WorkloadClusterSizingReport} from "./analysis.js";
+import type {WorkloadClusterRanges} from "./ranges.js";
 
 const FIRST_LIMITS = 8;
 
-export function renderWorkloadClusterUtilizationChart({limits}: WorkloadClusterSizingReport): HTMLElement {
-  const bars = limits.slice(0, FIRST_LIMITS).map(({label, status, used}) => ({
+export function renderWorkloadClusterUtilizationChart(
+  cluster: WorkloadClusterSizingReport,
+  ranges?: WorkloadClusterRanges
+): HTMLElement {
+  const bars = cluster.limits.slice(0, FIRST_LIMITS).map(({id, label, status, used}) => ({
     label,
     of: "",
     status,
     utilisation: used.likely,
-    low: used.low,
-    high: used.high
+    range: ranges?.limits[id]
   }));
-  return renderLimitUtilizationChart("Utilization, with uncertainty range (%)", bars);
+  return renderLimitUtilizationChart(
+    "Utilization, with the P10 to P90 range (%)",
+    bars,
+    1,
+    "",
+    ranges?.cluster === cluster
+  );
 }
 
 export function renderWorkloadClusterLimitTable({limits}: WorkloadClusterSizingReport): HTMLElement {
@@ -53,16 +63,20 @@ const categories = {
  * Renders a workload cluster's estimated load and requirements. Debounce its input: it is too slow to run on every
  * frame.
  */
-export function renderWorkloadClusterRequirementTable({figures, input}: WorkloadClusterSizingReport): HTMLElement {
+export function renderWorkloadClusterRequirementTable(
+  cluster: WorkloadClusterSizingReport,
+  ranges?: WorkloadClusterRanges
+): HTMLElement {
+  const {figures, input} = cluster;
   const rows = Object.entries(categories).flatMap(([prefix, category]) =>
     Object.entries(figures)
       .filter(([id]) => id.startsWith(`${prefix}.`))
-      .map(([id, {label, unit, low, likely, high}]) => ({
+      .map(([id, {label, unit, likely}]) => ({
         Metric: label,
         Category: category,
-        Low: low === high ? undefined : renderExplainableNumber(low, `workload.${id}.low`),
+        P10: renderRangeEnd(ranges?.metrics[id], "p10", ranges?.cluster === cluster),
         Likely: renderExplainableNumber(likely, `workload.${id}.likely`),
-        High: low === high ? undefined : renderExplainableNumber(high, `workload.${id}.high`),
+        P90: renderRangeEnd(ranges?.metrics[id], "p90", ranges?.cluster === cluster),
         Unit: unit
       }))
   );
@@ -72,7 +86,13 @@ export function renderWorkloadClusterRequirementTable({figures, input}: Workload
   );
 }
 
-export function renderWorkloadClusterRecommendations({catalog, reference}: WorkloadClusterDataTables): HTMLElement {
+export function renderWorkloadClusterRecommendations({
+  catalog,
+  reference
+}: {
+  readonly catalog: Catalog;
+  readonly reference: ReferenceTables;
+}): HTMLElement {
   const rows = reference.workloadPractices.map(({item, meaning, source}) => ({
     Recommendation: item,
     Details: meaning,

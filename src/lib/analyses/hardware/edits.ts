@@ -20,7 +20,7 @@ import {clusterPoolRoles} from "../../model/nodes/cluster-choices.js";
 import {isProvidedByManagedService, plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {PoolRow} from "./pool-rows.js";
-import {describeHardware, getPoolKey, listPoolRows} from "./pool-rows.js";
+import {getPoolKey, listPoolRows} from "./pool-rows.js";
 
 /** New settings for one pool. A setting that is present but `undefined` becomes automatic. */
 export type PoolEdit = readonly [row: PoolRow, settings: PoolSettings];
@@ -174,17 +174,3 @@ export const planAutomaticHardware = memoize(
   (planned: Plan, catalog: Catalog): Plan =>
     planned.scenario.pools.length ? plan({...planned.scenario, pools: [], lockHardware: false}, catalog) : planned
 );
-
-/** Returns the changes that enlarge each pool whose high estimate exceeds its nodes, or `undefined` if none does. */
-export function sizeForHighEstimate(planned: Plan, catalog: Catalog): ScenarioInput | undefined {
-  const automatic = planAutomaticHardware(planned, catalog);
-  const automaticRows = index(listPoolRows(automatic, catalog), getPoolKey);
-  const edits = listPoolRows(planned, catalog).flatMap((row): PoolEdit[] => {
-    const overflows = Object.values(row.usage).some(({usedHigh, nodeSize}) => usedHigh > nodeSize);
-    const line = overflows && automatic.bill.find(({id}) => id === automaticRows.get(getPoolKey(row))?.id);
-    if (!line) return [];
-    const {count, size} = describeHardware(line, automatic, "high");
-    return count === row.hardware.count && size === row.hardware.size ? [] : [[row, {count, size}]];
-  });
-  return edits.length ? {pools: editPools(planned, catalog, edits)} : undefined;
-}

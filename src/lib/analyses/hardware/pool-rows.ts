@@ -99,7 +99,7 @@ export const listPoolRows = memoize((planned: Plan, catalog: Catalog): PoolRow[]
       tier: getBomTierContainingRole(role).id,
       lineIds,
       isInGlobalTier: !clusterPoolRoles.includes(role),
-      hardware: describeHardware(required, planned, "plan"),
+      hardware: describeHardware(required, planned),
       diskGiB: Math.ceil(required.storageGB.plan / GB_PER_GIB),
       chosen: {count: Boolean(choice?.count), size: Boolean(choice?.size), disk: Boolean(choice?.diskGB)},
       usage,
@@ -110,15 +110,15 @@ export const listPoolRows = memoize((planned: Plan, catalog: Catalog): PoolRow[]
   });
 });
 
-/** Returns the settings that choose the hardware that a plan buys for a BOM line in one estimate. */
-export function describeHardware(required: PlanBomLine, planned: Plan, bound: "plan" | "high"): PoolRow["hardware"] {
+/** Returns the settings that choose the hardware that a plan buys for a BOM line. */
+function describeHardware(required: PlanBomLine, planned: Plan): PoolRow["hardware"] {
   const machines = findMachines(planned, required.id);
   const node = machines ?? required;
-  const instanceType = machines && !machines.hosts && (bound === "plan" ? machines.item : machines.itemAtHigh);
-  const storageGB = Math.ceil(required.storageGB[bound]);
+  const instanceType = machines && !machines.hosts && machines.item;
+  const storageGB = Math.ceil(required.storageGB.plan);
   return {
-    count: (machines?.count ?? getNodeOrInstanceCount(required))[bound],
-    size: instanceType || formatNodeShape({vcpu: node.vcpu[bound], memoryGiB: node.memoryGiB[bound]}),
+    count: (machines?.count ?? getNodeOrInstanceCount(required)).plan,
+    size: instanceType || formatNodeShape({vcpu: node.vcpu.plan, memoryGiB: node.memoryGiB.plan}),
     disk: storageGB ? `${storageGB}GB` : undefined
   };
 }

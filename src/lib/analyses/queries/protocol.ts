@@ -11,6 +11,7 @@ import type {ComponentOffer} from "../offers/components.js";
 import type {LayoutQuestionnaire} from "../offers/layout-advice.js";
 import type {DesignOptions} from "../offers/options.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
+import type {LoadRanges} from "../risk/load-ranges.js";
 import type {MonteCarloReport} from "../risk/risk.js";
 import type {OutcomeSensitivity, SimulationOutcomeId} from "../risk/sensitivity.js";
 import type {DesignAssessment} from "../search/assess.js";
@@ -23,6 +24,7 @@ import type {ClusterLayoutComparison} from "./layout-forecast.js";
 import type {OverviewPageGrowthForecast} from "./overview.js";
 import type {OverviewPageDetails} from "./overview-details.js";
 import type {PoolOutlook} from "./pool-outlook.js";
+import type {PoolP90, WorkloadClusterQuery} from "./ranges.js";
 
 /**
  * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web
@@ -41,6 +43,8 @@ export type PlannerQuery =
   | {readonly type: "fleets"; readonly fleets: readonly FleetSizeWithClusterProfiles[]; readonly isPriced: boolean}
   | {readonly type: "marginal"}
   | {readonly type: "pools"; readonly today: string}
+  | ({readonly type: "poolP90"} & DatedQuery)
+  | {readonly type: "ranges"; readonly workload?: WorkloadClusterQuery}
   | ({readonly type: "cost" | "limits" | "ineffectiveOverrides"} & DatedQuery)
   | {readonly type: "outcome"; readonly outcome: SimulationOutcomeId}
   | ({readonly type: "growth"} & DatedQuery)
@@ -92,6 +96,8 @@ export interface PlannerQueryResults {
   readonly budget: number | undefined;
   readonly cost: CostForecast | undefined;
   readonly pools: PoolOutlook;
+  readonly poolP90: PoolP90;
+  readonly ranges: LoadRanges;
   readonly marginal: CostOfAddingClusters | undefined;
   readonly ineffectiveOverrides: readonly string[];
   readonly limits: LimitUtilizationForecast;

@@ -62,6 +62,10 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     const catalog = await catalogFor(setting);
     if (query.type === "zones")
       return findManagementClusterCountBreakpoints(completeScenario(input, catalog), query.kind, query.range, catalog);
+    if (query.type === "poolP90")
+      return (await import("./ranges.js")).computePoolP90(input, catalog, query.today, uncertainty);
+    if (query.type === "ranges")
+      return (await import("./ranges.js")).computeLoadRanges(input, catalog, uncertainty, query.workload);
     if (query.type === "fleets") return planFleetSizesForScaleMap(input, query.fleets, catalog, query.isPriced);
     if (query.type === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeCostOfAddingClusters(input, catalog);

@@ -144,6 +144,12 @@ export function listUncertainModelParameters(
   });
 }
 
+/** Lists the parameters of the workload cluster model that have a range. */
+export function listWorkloadClusterParameters(catalog: Catalog): UncertainModelParameter[] {
+  const rows = [...catalog.constants, ...catalog.workloadConstants, ...catalog.rolloutConstants];
+  return selectParametersToSample(rows.map((row) => createParameter(row, "constant", {way: "value", row})));
+}
+
 /** Selects the parameters to sample: those with a range, and those that the user has set to a fixed value. */
 export function selectParametersToSample(
   parameters: readonly UncertainModelParameter[],

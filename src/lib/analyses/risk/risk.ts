@@ -173,16 +173,22 @@ function summarizeLimits({limits, scenario}: Plan, plans: PlanResultsPerSimulati
 export function simulateCostPercentiles(
   plan: Plan,
   catalog: Catalog,
-  {marks: requested, draws, seed}: SimulationSettings = defaultSimulationSettings
+  settings: SimulationSettings = defaultSimulationSettings
 ): P10P50P90 | undefined {
   if (!catalog.prices) return undefined;
-  const marks = keepValidDistributionOverrides(requested, listUncertainModelParameters(plan, catalog, {}));
-  const sample = sampleParameters(
-    selectParametersToSample(listUncertainModelParameters(plan, catalog, marks), marks),
-    draws,
-    seed
-  );
+  const sample = samplePlanParameters(plan, catalog, settings);
   // Unset fields are left out so that they follow the sampled ones, as machines follow clusters.
   const input = pickNonDefaultFields(plan.scenario, catalog);
   return summarizeSamples(simulateCosts(input, catalog, sample).month);
+}
+
+/** Samples the uncertain parameters of a plan. It ignores the user's ranges that do not apply to the plan. */
+export function samplePlanParameters(
+  plan: Plan,
+  catalog: Catalog,
+  {marks: requested, draws, seed}: SimulationSettings
+): SeededParameterSamples {
+  const marks = keepValidDistributionOverrides(requested, listUncertainModelParameters(plan, catalog, {}));
+  const parameters = selectParametersToSample(listUncertainModelParameters(plan, catalog, marks), marks);
+  return sampleParameters(parameters, draws, seed);
 }

@@ -120,6 +120,43 @@ export function simulateCosts(
   return costs;
 }
 
+/**
+ * Returns each of the named values that `read` calculates, with one entry per simulation. An entry is NaN if that
+ * simulation does not have the value.
+ */
+export function simulateValues(
+  input: ScenarioInput,
+  catalog: Catalog,
+  draws: ParameterValuesPerSimulation,
+  read: (scenario: Scenario) => Record<string, ModelValue>
+): Map<string, Float64Array> {
+  const columns = new Map<string, Float64Array>();
+  runSimulations(input, catalog, draws, read, (values, group, positions) => {
+    for (const [name, value] of Object.entries(values)) {
+      const column = columns.get(name) ?? new Float64Array(draws.count).fill(Number.NaN);
+      columns.set(name, column);
+      copyResults(column, value, group, positions);
+    }
+  });
+  return columns;
+}
+
+/** Evaluates the model in plain numbers, with the parameter values of simulation number `draw`. */
+export function replaySimulation<Result>(
+  input: ScenarioInput,
+  catalog: Catalog,
+  {parameters, getValues}: ParameterValuesPerSimulation,
+  draw: number,
+  evaluate: (scenario: Scenario) => Result
+): Result {
+  const one = {count: 1, parameters, getValues: (index: number) => getValues(index).subarray(draw, draw + 1)};
+  let result: Result | undefined;
+  runSimulations(input, catalog, one, evaluate, (run) => {
+    result = run as Result;
+  });
+  return result as Result;
+}
+
 type RecordResults<Results> = (
   run: DeepNarrowModelValues<Results, ScalarOrMonteCarloSamples>,
   group: Int32Array,

@@ -23,7 +23,7 @@ import {type WorkloadClusterFieldKey, type WorkloadClusterSettings, workloadClus
 
 export interface WorkloadClusterDataTables {
   readonly catalog: Catalog;
-  readonly reference: ReferenceTables;
+  readonly reference: Pick<ReferenceTables, "workloadFigures" | "workloadLimits">;
 }
 
 export interface LabeledWorkloadClusterEstimate extends LowLikelyHigh<ModelValue> {

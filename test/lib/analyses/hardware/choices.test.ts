@@ -4,12 +4,7 @@ import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {checkExistingNodeCapacity} from "../../../../src/lib/analyses/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {
-  editPools,
-  fixUndersizedPools,
-  lockHardware,
-  sizeForHighEstimate
-} from "../../../../src/lib/analyses/hardware/edits.js";
+import {editPools, fixUndersizedPools, lockHardware} from "../../../../src/lib/analyses/hardware/edits.js";
 import {
   describeExistingNodesOutlook,
   planOnExistingNodes
@@ -141,16 +136,6 @@ describe("the user's VM sizes", () => {
       /No available size is large enough .* needs a node with [\d.]+ vCPU and [\d.]+ GiB/
     );
   });
-});
-
-test("sizing for the high estimate leaves no node overloaded at that estimate", () => {
-  const overloaded = (planned: Plan) =>
-    listPoolRows(planned, onprem).filter(({usage}) =>
-      Object.values(usage).some(({usedHigh, nodeSize}) => usedHigh > nodeSize)
-    );
-  const planned = plan(fleet, onprem);
-  expect(overloaded(planned)).not.toEqual([]);
-  expect(overloaded(plan({...fleet, ...sizeForHighEstimate(planned, onprem)}, onprem))).toEqual([]);
 });
 
 test("existing nodes are drawn as they are, under a headline with their capacity and the next step", () => {

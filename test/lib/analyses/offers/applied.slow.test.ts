@@ -10,7 +10,7 @@ import {describeNkpClusterGuidance} from "../../../../src/lib/analyses/offers/nk
 import {findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
 import {listHostingChoices} from "../../../../src/lib/analyses/offers/providers.js";
 import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
-import {computePoolOutlook} from "../../../../src/lib/analyses/queries/pool-outlook.js";
+import {computePoolP90} from "../../../../src/lib/analyses/queries/ranges.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/search/report.js";
 import {memoize} from "../../../../src/lib/common/engine/memoize.js";
@@ -133,13 +133,13 @@ describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
       );
   });
 
-  test("failover and the high estimate cost what is shown", () => {
+  test("failover and sizing for the P90 cost what is shown", () => {
     const forecast = forecastGrowth(input, priced, today);
     const failover = offerFailover(forecast);
     expectPrice(failover?.text ?? "no offer", input, failover?.changes ?? {survive: "management-cluster"}, true);
 
-    const {highEstimate} = computePoolOutlook(forecast);
-    if (highEstimate) expectPrice(highEstimate.price, input, highEstimate.changes);
+    const {offer} = computePoolP90(input, priced, today);
+    if (offer) expectPrice(offer.price, input, offer.changes);
   });
 
   test("providers cost what their row shows", async () => {

@@ -1,0 +1,44 @@
+// Answers the queries for the simulated ranges that pages draw around a load.
+
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {plan} from "../../model/plan/plan.js";
+import {planOnExistingNodes} from "../hardware/existing-cluster.js";
+import {type Offer, priceOffer} from "../offers/offer.js";
+import {parseSimulationUrlQuery} from "../risk/link.js";
+import {type LoadRanges, simulateManagementClusterRanges, simulateWorkloadClusterRanges} from "../risk/load-ranges.js";
+import {type PoolSimulation, simulatePoolLoads, sizeForP90} from "../risk/pool-p90.js";
+import type {PartialWorkloadClusterSettings} from "../workload/fields.js";
+import type {WorkloadClusterDataTables} from "../workload/figures.js";
+
+/** The P90 of the load on the node pools on screen. */
+export interface PoolP90 extends Pick<PoolSimulation, "p90"> {
+  /** The changes that size the pools for their P90, with their price. It is `undefined` if none needs to grow. */
+  readonly offer: Offer | undefined;
+}
+
+/** A workload cluster to simulate instead of the management clusters, with the tables that only its page loads. */
+export interface WorkloadClusterQuery extends Pick<WorkloadClusterDataTables, "reference"> {
+  readonly settings: PartialWorkloadClusterSettings;
+}
+
+/** @param uncertainty a URL query string whose `u.*` parameters configure the simulation */
+export function computePoolP90(input: ScenarioInput, catalog: Catalog, today: string, uncertainty = ""): PoolP90 {
+  const planned = plan(input, catalog);
+  const existing = planOnExistingNodes(planned, catalog);
+  const simulation = simulatePoolLoads(existing ?? planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
+  const changes = existing || !planned.cost ? undefined : sizeForP90(planned, catalog, simulation);
+  return {p90: simulation.p90, offer: changes && priceOffer(input, changes, catalog, today)};
+}
+
+export function computeLoadRanges(
+  input: ScenarioInput,
+  catalog: Catalog,
+  uncertainty: string,
+  workload?: WorkloadClusterQuery
+): LoadRanges {
+  const planned = plan(input, catalog);
+  return workload
+    ? simulateWorkloadClusterRanges(planned, workload.settings, {catalog, reference: workload.reference})
+    : simulateManagementClusterRanges(planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
+}

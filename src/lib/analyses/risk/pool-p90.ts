@@ -1,0 +1,96 @@
+// Simulates the P90 of the load on each node pool, and sizes the pools for it.
+
+import {least, range} from "d3-array";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {pickNonDefaultFields} from "../../inputs/scenario/scenario.js";
+import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../../model/base/resources.js";
+import {listPoolLoads} from "../../model/fleet/pool-loads.js";
+import {buildTraceablePlan, type Plan} from "../../model/plan/plan.js";
+import {editPools, lockHardware, type PoolEdit} from "../hardware/edits.js";
+import {getPoolKey, listPoolRows, type PoolRow} from "../hardware/pool-rows.js";
+import {simulateOnPlannedHardware} from "./load-ranges.js";
+import {defaultSimulationSettings, type SimulationSettings} from "./parameters.js";
+import {samplePlanParameters} from "./risk.js";
+import {type ParameterValuesPerSimulation, replaySimulation} from "./simulate.js";
+import {summarizeSamples} from "./summary.js";
+
+/** The simulated load on a plan's node pools. */
+export interface PoolSimulation {
+  /** The P90 of the vCPU and memory (GiB) used on each node with one node down, by `getPoolKey()`. */
+  readonly p90: Readonly<Record<string, CpuAndMemory<number>>>;
+  readonly draws: ParameterValuesPerSimulation;
+  /** Returns a pool's load per node in every simulation. */
+  readonly getLoads: (row: PoolRow, resource: CpuOrMemoryKey) => Float64Array;
+}
+
+const resources = ["vcpu", "memoryGiB"] as const;
+
+export function simulatePoolLoads(
+  planned: Plan,
+  catalog: Catalog,
+  settings: SimulationSettings = defaultSimulationSettings
+): PoolSimulation {
+  const draws = samplePlanParameters(planned, catalog, settings);
+  const columns = simulateOnPlannedHardware(planned, catalog, draws, (resolved) =>
+    Object.fromEntries(
+      listPoolLoads(resolved).flatMap((load) => {
+        const key = getPoolKey({location: {pool: load.role, environment: load.environment, region: load.region}});
+        return resources.map((resource) => [`${key} ${resource}`, load[resource].plan]);
+      })
+    )
+  );
+
+  const getLoads: PoolSimulation["getLoads"] = (row, resource) =>
+    columns.get(`${getPoolKey(row)} ${resource}`) ?? new Float64Array();
+  const p90 = listPoolRows(planned, catalog).map((row) => [
+    getPoolKey(row),
+    mapCpuAndMemory((resource) => summarizeSamples(getLoads(row, resource))?.p90 ?? row.usage[resource].used)
+  ]);
+  return {p90: Object.fromEntries(p90), draws, getLoads};
+}
+
+/**
+ * Returns the changes that enlarge each pool whose P90 exceeds its nodes, or `undefined` if none does. A pool gets the
+ * hardware that the plan would give it in the simulation at its P90, including headroom.
+ */
+export function sizeForP90(planned: Plan, catalog: Catalog, simulation: PoolSimulation): ScenarioInput | undefined {
+  const edits = listPoolRows(planned, catalog).flatMap((row): PoolEdit[] => {
+    let enlarged = row;
+    for (const resource of resources) {
+      const p90 = simulation.p90[getPoolKey(row)]?.[resource] ?? 0;
+      if (p90 <= row.usage[resource].nodeSize) continue;
+
+      const loads = simulation.getLoads(row, resource);
+      const atOrAboveP90 = range(loads.length).filter((draw) => (loads[draw] as number) >= p90);
+      const draw = least(atOrAboveP90, (other) => loads[other]) ?? 0;
+      enlarged = enlargePool(enlarged, planned, catalog, simulation.draws, draw);
+    }
+
+    const {count, size} = enlarged.hardware;
+    return count === row.hardware.count && size === row.hardware.size ? [] : [[row, {count, size}]];
+  });
+  return edits.length ? {pools: editPools(planned, catalog, edits)} : undefined;
+}
+
+/** Returns a pool after it has grown to carry its load in one simulation. The lock keeps its pods where they are. */
+function enlargePool(
+  row: PoolRow,
+  planned: Plan,
+  catalog: Catalog,
+  draws: ParameterValuesPerSimulation,
+  draw: number
+): PoolRow {
+  const edits = listPoolRows(planned, catalog).map(
+    (other): PoolEdit => [other, getPoolKey(other) === getPoolKey(row) ? row.hardware : other.hardware]
+  );
+  const locked = {
+    ...pickNonDefaultFields(planned.scenario, catalog),
+    ...lockHardware(planned, catalog),
+    pools: editPools(planned, catalog, edits)
+  };
+  const rows = replaySimulation(locked, catalog, draws, draw, (scenario) =>
+    listPoolRows(buildTraceablePlan(scenario, catalog, {enlargesChosenPools: true}) as Plan, catalog)
+  );
+  return rows.find((other) => getPoolKey(other) === getPoolKey(row)) ?? row;
+}
