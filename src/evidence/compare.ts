@@ -58,7 +58,7 @@ export function compare(
           high,
           errorPercent: 100 * (likely / measured - 1),
           within: low === high ? null : low <= measured && measured <= high,
-          checks: fitted.length ? "fitted" : shown ? "shown" : "checked",
+          checks: fitted.length || overrides.isCalibration ? "fitted" : shown ? "shown" : "checked",
           source,
           section,
           note: renderMessage(labels.note, fillings)

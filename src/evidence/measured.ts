@@ -25,6 +25,8 @@ export interface Measured {
   /** Overrides the unit in text/figures.csv. */
   readonly unit?: string;
   readonly shown?: boolean;
+  /** Whether a formula was fitted to the measurement, even if no row of constants.csv says so. */
+  readonly isCalibration?: boolean;
   readonly fillings?: MessageParams;
 }
 

@@ -127,7 +127,7 @@ export function acm(catalog: Catalog, {acmHub}: Reference): Measured[] {
         createExactLowLikelyHigh(observabilityMemoryGB(timeSeries, catalog.acmObservability))
       ],
       series: ({timeSeries, clusters}) => [timeSeries, createExactLowLikelyHigh(clusters * perCluster)]
-    })
+    }).map((row) => ({...row, isCalibration: true}))
   ];
 }
 

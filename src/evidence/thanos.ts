@@ -56,7 +56,7 @@ export function thanosBenchmarks(catalog: Catalog, reference: Reference): Measur
       rows: [`thanosLoad/${id}`],
       source,
       section,
-      shown: row.use === "fit"
+      isCalibration: row.use === "fit"
     };
   });
 }

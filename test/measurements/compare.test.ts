@@ -139,7 +139,12 @@ describe("the model, compared with benchmarks,", () => {
         expect(known.get(measured)?.fitted).toContain(id);
       }
     }
-    for (const {checks, fitted} of rows) expect(checks === "fitted").toBe(fitted.length > 0);
+    // Red Hat fitted its formula to the ACM hub's observability figures, and the Thanos table marks its own fits.
+    const thanosFits = reference.thanosLoad.flatMap(({id, use}) => (use === "fit" ? `thanos-${id}` : []));
+    for (const {id, checks, fitted} of rows) {
+      const isFitted = fitted.length > 0 || thanosFits.includes(id) || /^acm-hub-\d+-(series|observability)/.test(id);
+      expect(checks === "fitted", id).toBe(isFitted);
+    }
   });
 
   /** The rows of every table in measurements/, as table and ID. */
