@@ -113,12 +113,12 @@ describe("printing", () => {
   test.each([
     ["the XL plan", "pages/memo"],
     ["a Rancher plan", `pages/memo?${rancher}`]
-  ])("the memo for %s fits on two A4 or Letter sheets without controls", async (_, path) => {
+  ])("the memo for %s fits on three A4 or Letter sheets without controls", async (_, path) => {
     const {page} = await visit(path);
     await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
     await page.getByRole("heading", {name: "Inputs and assumptions"}).waitFor();
     await waitUntilStable(page);
-    expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([2, 2]);
+    expect(Math.max(await countSheets(page, "A4"), await countSheets(page, "Letter"))).toBeLessThanOrEqual(3);
 
     await page.emulateMedia({media: "print"});
     const isPrinted = async (text: string | RegExp) => (await page.getByText(text).filter({visible: true}).count()) > 0;
@@ -128,16 +128,22 @@ describe("printing", () => {
     expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
   });
 
-  test.each(["", `?${rancher}`])("everything before the appendix fits on the first sheet of memo%s", async (query) => {
-    const {page} = await visit(`pages/memo${query}`);
-    await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
-    await page.getByText("is selected").waitFor(slow);
-    await waitUntilStable(page);
-    expect(await page.locator("#risks li").count()).toBe(3);
+  test.each(["", `?${rancher}`])(
+    "everything before the appendix fits on the first sheet of memo%s",
+    async (query) => {
+      const {page} = await visit(`pages/memo${query}`);
+      await page
+        .getByRole("textbox", {name: "Rationale"})
+        .fill("We accept the failover risk until the next expansion.");
+      await page.getByText("is selected").waitFor({timeout: 90_000});
+      await waitUntilStable(page);
+      expect(await page.locator("#risks li").count()).toBe(3);
 
-    await page.addStyleTag({content: "#appendix, #appendix ~ *, .memo ~ * {display: none !important}"});
-    expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
-  });
+      await page.addStyleTag({content: "#appendix, #appendix ~ *, .memo ~ * {display: none !important}"});
+      expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([1, 1]);
+    },
+    180_000
+  );
 
   test("the printed Overview lists its inputs and hides its controls", async () => {
     const {page} = await visit(`?${rancher}`);

@@ -58,7 +58,7 @@ function optionsTable(state: DecisionMemoState): HTMLElement {
   const bodies = buildDecisionMemoTable(options, currency, catalog).map(({name, rows}) =>
     el(
       "tbody",
-      state.designOptions && rows.every(({isDetail}) => isDetail) ? "screen-only" : "",
+      rows.every(({isDetail}) => isDetail) ? "screen-only" : "",
       el("tr", "section", el("th", {scope: "rowgroup", colspan: String(options.length + 1)}, name)),
       rows.map((row) => optionRow(row, state))
     )
@@ -108,7 +108,7 @@ function optionRow(row: DecisionMemoTableRow, state: DecisionMemoState): HTMLEle
   const cells = memo.options.map(({letter}, index) =>
     el("td", {class: index === memo.selected && "chosen", "data-plan": letter}, cellContent(row, index, state))
   );
-  return el("tr", state.designOptions && row.isDetail ? "screen-only" : "", el("th", {scope: "row"}, row.name), cells);
+  return el("tr", row.isDetail ? "screen-only" : "", el("th", {scope: "row"}, row.name), cells);
 }
 
 /** Renders a value with its difference from the baseline or, among the ready-made options, from the selected one. */

@@ -1,10 +1,10 @@
 // Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import type {Currency} from "../../common/text/currency.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatPercent, upperFirst} from "../../common/text/format.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {getPurchasedServerCount} from "../../model/plan/plan.js";
 import {type Bom, buildBom} from "../bom/bom.js";
 import {getTotalDiskGiBExplanationPath} from "../bom/explain.js";
@@ -28,7 +28,7 @@ export interface DecisionMemoTableRow {
   readonly isMoney?: boolean;
   /** The dotted path to the value in each option's plan, such as `cost.month.plan`, used to show its formula. */
   readonly path?: string | undefined;
-  /** Whether a printout of the ready-made options omits the row, so that the memo fits on two sheets. */
+  /** Whether a printout omits the row, so that the excluded costs and the risks fit on the first sheet. */
   readonly isDetail?: boolean;
 }
 

@@ -20,6 +20,8 @@ interface Assumption {
   readonly text: string;
   /** The amortized USD per month that depends on the assumption. */
   readonly usdAtStake: number;
+  /** Whether measurements support the assumption. */
+  readonly isBenchmarked?: boolean;
 }
 
 /** The codes of the warnings that put the design or its price in question, most serious first. */
@@ -39,15 +41,20 @@ const decisiveWarningCodes: readonly string[] = [
 
 const metricsTiers: readonly BomTierId[] = ["observability", "thanos", "object-storage"];
 
-/** Lists the risks of a plan: those that question the whole design, and then the assumptions by the cost at stake. */
+/**
+ * Lists the risks of a plan: those that question the whole design, then the unverified assumptions by the cost at stake,
+ * and last those that benchmarks support.
+ */
 export function rankDecisionRisks(planned: Plan, forecast: GrowthForecast): string[] {
   const assumptions = [assessGrowth(forecast), ...assessEstimates(planned, forecast)].filter(
     ({usdAtStake}) => usdAtStake >= 1
   );
-  return [
-    ...listDesignRisks(planned, forecast),
-    ...sort(assumptions, ({usdAtStake}) => -usdAtStake).map(({text}) => text)
-  ];
+  const ranked = sort(
+    assumptions,
+    ({isBenchmarked = false}) => Number(isBenchmarked),
+    ({usdAtStake}) => -usdAtStake
+  );
+  return [...listDesignRisks(planned, forecast), ...ranked.map(({text}) => text)];
 }
 
 function listDesignRisks(planned: Plan, {months, catalog}: GrowthForecast): string[] {
@@ -94,17 +101,16 @@ function assessEstimates(planned: Plan, {catalog}: GrowthForecast): Assumption[]
     ? hardware.filter(({role}) => role && metricsTiers.includes(getBomTierContainingRole(role).id))
     : [];
 
+  const isFromGuide = getSizingMethodTraits(scenario).usesScaleTiers;
+  const isExtrapolated = listWarnings(planned).some(
+    ({code}) => code === "extrapolated" || code === "platform-extrapolated"
+  );
+  const sized = hardware.filter((line) => !metrics.includes(line));
+
   return [
     toRisk("prices", listEstimatedCostLines(cost.lines)),
     toRisk("metrics", metrics),
-    toRisk(
-      "sizing",
-      hardware.filter((line) => !metrics.includes(line)),
-      {
-        isFromGuide: getSizingMethodTraits(scenario).usesScaleTiers,
-        isExtrapolated: listWarnings(planned).some(({code}) => code === "extrapolated")
-      }
-    )
+    {...toRisk("sizing", sized, {isFromGuide, isExtrapolated}), isBenchmarked: !isFromGuide && !isExtrapolated}
   ];
 }
 

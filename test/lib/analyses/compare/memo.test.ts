@@ -190,6 +190,10 @@ describe("the memo's first page", () => {
     expect(risks.join()).not.toMatch(/series/);
   });
 
+  test("ranks sizing that benchmarks cover after smaller, unverified assumptions", () => {
+    expect(buildMemo([eks]).risks.at(-1)).toMatch(/^The load is estimated from benchmarks/);
+  });
+
   test("puts a risk to the whole design before any amount, and does not repeat it", () => {
     const {risks, openIssues} = buildMemo([{clusters: 5, provider: "vsphere", managementTopology: "single-node"}]);
     expect(risks[0]).toMatch(/single-node/);
