@@ -5,15 +5,7 @@ import {renderMessage} from "../lib/common/text/message-template.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {capiBenchmarks} from "./cluster-api.js";
 import {type Measured, requireDefined} from "./measured.js";
-import {
-  acm,
-  etcdBenchmark,
-  etcdLoadTests,
-  fieldReports,
-  metal3,
-  prometheusHosts,
-  prometheusLoadTests
-} from "./systems.js";
+import {acm, etcdLoadTests, fieldReports, metal3, prometheusHosts, prometheusLoadTests} from "./systems.js";
 import type {Reference} from "./tables.js";
 import {thanosBenchmarks} from "./thanos.js";
 
@@ -25,7 +17,6 @@ const systems = [
   thanosBenchmarks,
   acm,
   prometheusHosts,
-  etcdBenchmark,
   fieldReports
 ];
 
@@ -67,7 +58,7 @@ export function compare(
           high,
           errorPercent: 100 * (likely / measured - 1),
           within: low === high ? null : low <= measured && measured <= high,
-          checks: fitted.length ? "fitted" : shown ? "shown" : "checked",
+          checks: fitted.length || overrides.isCalibration ? "fitted" : shown ? "shown" : "checked",
           source,
           section,
           note: renderMessage(labels.note, fillings)

@@ -28,7 +28,7 @@ export interface DecisionMemoTableRow {
   readonly isMoney?: boolean;
   /** The dotted path to the value in each option's plan, such as `cost.month.plan`, used to show its formula. */
   readonly path?: string | undefined;
-  /** Whether a printout of the ready-made options omits the row, so that the memo fits on two sheets. */
+  /** Whether a printout omits the row, so that the excluded costs and the risks fit on the first sheet. */
   readonly isDetail?: boolean;
 }
 

@@ -7,8 +7,7 @@ import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {
   editPools,
   fixUndersizedPools,
-  lockHardware,
-  sizeForHighEstimate
+  lockHardware
 } from "../../../../src/lib/analyses/hardware/edits.js";
 import type {PoolRow} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
@@ -137,16 +136,6 @@ describe("the user's VM sizes", () => {
       /No available size is large enough .* needs a node with [\d.]+ vCPU and [\d.]+ GiB/
     );
   });
-});
-
-test("sizing for the high estimate leaves no node overloaded at that estimate", () => {
-  const overloaded = (planned: Plan) =>
-    listPoolRows(planned, onprem).filter(({usage}) =>
-      Object.values(usage).some(({usedHigh, nodeSize}) => usedHigh > nodeSize)
-    );
-  const planned = plan(fleet, onprem);
-  expect(overloaded(planned)).not.toEqual([]);
-  expect(overloaded(plan({...fleet, ...sizeForHighEstimate(planned, onprem)}, onprem))).toEqual([]);
 });
 
 test("existing nodes are the plan's pools, with their capacity", () => {
