@@ -9,9 +9,10 @@ import {
   type ScaleMapPlanSummary,
   withoutFleetSize
 } from "../lib/analyses/sweep/fleet-summary.js";
-import {createManagementClusterCountClassifier, getScaleMapCellStyleKey} from "../lib/analyses/sweep/map-areas.js";
+import {createManagementClusterCountClassifier} from "../lib/analyses/sweep/map-areas.js";
 import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../lib/analyses/sweep/map-axes.js";
-import {fillScaleMapGrid, getFleetSizeKey} from "../lib/analyses/sweep/map-grid.js";
+import {getFleetSizeKey} from "../lib/analyses/sweep/map-grid.js";
+import {traceScaleMap} from "../lib/analyses/sweep/map-patches.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {initialExampleScenario} from "../lib/inputs/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
@@ -28,7 +29,7 @@ export function precomputeExampleScaleMap(catalog: Catalog): PrecomputedScaleMap
 
   function refine(axes: ScaleMapAxes, isFullMap: boolean): void {
     const classifyArea = createManagementClusterCountClassifier(scenario.regions.length, isFullMap);
-    const {missing} = fillScaleMapGrid(axes, lookUp, (summary) => getScaleMapCellStyleKey(summary, classifyArea));
+    const {missing} = traceScaleMap(axes, lookUp, classifyArea, "count");
     for (const summary of planFleetSizesForScaleMap(settings, missing, catalog, false))
       summaries.set(getFleetSizeKey(summary), summary);
     if (missing.length) refine(axes, isFullMap);

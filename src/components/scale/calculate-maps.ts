@@ -10,30 +10,25 @@ import {
   createCostBandClassifier,
   createManagementClusterCountClassifier,
   createMostUtilizedLimitClassifier,
-  getScaleMapCellStyleKey,
   type ScaleMapClassifier,
   type ScaleMapColorMode,
   type ScaleMapLegendCategory
 } from "../../lib/analyses/sweep/map-areas.js";
 import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../lib/analyses/sweep/map-axes.js";
-import {
-  fillScaleMapGrid,
-  getFleetSizeKey,
-  listCoarseGridFleetSizes,
-  type ScaleMapCellPosition
-} from "../../lib/analyses/sweep/map-grid.js";
+import {getFleetSizeKey} from "../../lib/analyses/sweep/map-grid.js";
+import {listCoarseGridFleetSizes, type ScaleMapPatch, traceScaleMap} from "../../lib/analyses/sweep/map-patches.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {getPlanSummaryCache} from "./fleet-planner.js";
 
-export interface ScaleMapCell extends ScaleMapCellPosition {
+export interface ColoredPatch extends Pick<ScaleMapPatch, "clusters" | "machines"> {
   readonly area: ScaleMapLegendCategory;
   readonly isOverLimit: boolean;
 }
 
 export interface ScaleMapGrid {
   readonly axes: ScaleMapAxes;
-  readonly cells: readonly ScaleMapCell[];
+  readonly patches: readonly ColoredPatch[];
 }
 
 export interface CalculatedScaleMaps {
@@ -44,12 +39,12 @@ export interface CalculatedScaleMaps {
   readonly isComplete: boolean;
 }
 
-/** Returns placeholders for the full and zoomed-in scale maps, with axes but no map cells. */
+/** Returns placeholders for the full and zoomed-in scale maps, with axes but no areas. */
 export function createEmptyScaleMaps({plan}: PlanRenderContext, baseline: ScaleMapFleetSize): CalculatedScaleMaps {
   const path = projectMonthlyFleets(plan.scenario, getTodayIsoDate());
   return {
-    whole: {axes: computeFullMapAxes(path), cells: []},
-    closeUp: {axes: computeZoomedMapAxes(path, baseline), cells: []},
+    whole: {axes: computeFullMapAxes(path), patches: []},
+    closeUp: {axes: computeZoomedMapAxes(path, baseline), patches: []},
     fleets: [],
     isComplete: false
   };
@@ -129,17 +124,13 @@ function fillAreas(
   classifyArea: ScaleMapClassifier,
   mode: ScaleMapColorMode
 ): ScaleMapGrid & {readonly missing: readonly ScaleMapFleetSize[]} {
-  const classify = (summary: ScaleMapPlanSummary) => getScaleMapCellStyleKey(summary, classifyArea);
-
-  // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and
-  // change back
-  // within a block, so every cell is planned.
-  const {cells, missing} = fillScaleMapGrid(axes, lookUp, mode === "limit" ? getFleetSizeKey : classify);
+  const {patches, missing} = traceScaleMap(axes, lookUp, classifyArea, mode);
   return {
     axes,
     missing,
-    cells: cells.map(({sample, ...cell}) => ({
-      ...cell,
+    patches: patches.map(({clusters, machines, sample}) => ({
+      clusters,
+      machines,
       area: classifyArea(sample),
       isOverLimit: Boolean(sample.problem)
     }))

@@ -2,7 +2,7 @@
 
 import {group, sort} from "d3-array";
 import {el} from "../dom.js";
-import type {ScaleMapCell} from "./calculate-maps.js";
+import type {ColoredPatch} from "./calculate-maps.js";
 
 /**
  * Maps each legend entry of the scale map (the cluster count by machine count chart) to its CSS color, in legend order.
@@ -11,9 +11,9 @@ export type ScaleMapPalette = ReadonlyMap<string, string>;
 
 const CATEGORY_COLORS = 8;
 
-export function createScaleMapPalette(cells: readonly ScaleMapCell[]): ScaleMapPalette {
+export function createScaleMapPalette(patches: readonly ColoredPatch[]): ScaleMapPalette {
   const entries = sort(
-    group(cells, ({area}) => area.legend),
+    group(patches, ({area}) => area.legend),
     ([, [first]]) => first?.area.level ?? 0
   );
   return new Map(

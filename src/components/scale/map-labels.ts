@@ -1,10 +1,11 @@
 // Places the names of the scale tiers and the labels of the areas on a map, clear of each other and of the growth path.
 
-import {groups, mean, sort} from "d3-array";
+import {cross, groups, mean, range, sort} from "d3-array";
 import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
-import {findMapCell} from "../../lib/analyses/sweep/map-grid.js";
+import type {ScaleMapCellPosition} from "../../lib/analyses/sweep/map-grid.js";
+import {findPatch} from "../../lib/analyses/sweep/map-patches.js";
 import type {ScalingGuideTierRow} from "../../lib/inputs/catalog/schemas.js";
-import type {ScaleMapCell} from "./calculate-maps.js";
+import type {ColoredPatch} from "./calculate-maps.js";
 import {
   boxContainsPoint,
   convertPixelToFleetSize,
@@ -39,18 +40,18 @@ const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 *
  */
 export function placeScaleMapLabels(
   frame: ScaleMapGeometry,
-  cells: readonly ScaleMapCell[],
+  patches: readonly ColoredPatch[],
   tiers: readonly ScalingGuideTierRow[],
   covered: readonly PixelBox[]
 ): ScaleMapLabel[] {
   const labels: ScaleMapLabel[] = [];
   const occupied = [...listTierBoundaryBoxes(frame, tiers), ...covered];
-  const byPosition = new Map(cells.map((cell) => [`${cell.column}/${cell.row}`, cell]));
 
-  function findCellAt(point: PixelPoint): ScaleMapCell | undefined {
+  function findPatchAt(point: PixelPoint): ColoredPatch | undefined {
     const fleet = convertPixelToFleetSize(frame, point);
-    const position = fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
-    return position && byPosition.get(`${position.column}/${position.row}`);
+    return boxContainsPoint(frame.bounds, point) && fleet.machines >= fleet.clusters
+      ? findPatch(patches, fleet)
+      : undefined;
   }
 
   /**
@@ -59,22 +60,24 @@ export function placeScaleMapLabels(
   function place(text: string, candidates: readonly PixelPoint[], target: PixelPoint, areaLabel?: string): boolean {
     const fits = (center: PixelPoint) => {
       const box = createCenteredBox(center, estimateLabelWidth(text), LABEL_HEIGHT);
-      const isInside = listOutlinePoints(box).every((point) => {
-        const cell = boxContainsPoint(frame.bounds, point) ? findCellAt(point) : undefined;
-        return cell && (areaLabel === undefined || (cell.area.label === areaLabel && !cell.isOverLimit));
+      if (occupied.some((other) => doBoxesOverlap(box, other))) return false;
+      return listOutlinePoints(box).every((point) => {
+        const patch = findPatchAt(point);
+        return patch && (areaLabel === undefined || (patch.area.label === areaLabel && !patch.isOverLimit));
       });
-      return isInside && !occupied.some((other) => doBoxesOverlap(box, other));
     };
     const center = sort(candidates, ({x, y}) => Math.hypot(x - target.x, y - target.y)).find(fits);
     if (!center) return false;
 
-    const isOnDark = findCellAt(center)?.area.level === DARKEST_LEVEL;
+    const isOnDark = findPatchAt(center)?.area.level === DARKEST_LEVEL;
     labels.push({...convertPixelToFleetSize(frame, center), text, isTier: areaLabel === undefined, isOnDark});
     occupied.push(createCenteredBox(center, estimateLabelWidth(text), LABEL_HEIGHT));
     return true;
   }
 
   // A tier's name goes as close to its upper right corner as it can. On a phone, only its initial may fit.
+  const {clusters, machines} = frame.axes;
+  const cells = cross(range(1, clusters.length), range(1, machines.length), (column, row) => ({column, row}));
   const anchors = cells.flatMap((cell) => listLabelAnchors(frame, cell));
   for (const [index, tier] of tiers.entries()) {
     const corner = getTierCorner(frame, tier);
@@ -87,10 +90,13 @@ export function placeScaleMapLabels(
   }
 
   const {left, right} = frame.bounds;
-  for (const [label, areaCells] of groups(cells, ({area}) => area.label)) {
-    const candidates = areaCells.flatMap((cell) => listLabelAnchors(frame, cell));
+  const areas = anchors.flatMap((point) => {
+    const area = findPatchAt(point)?.area;
+    return area ? {...point, area} : [];
+  });
+  for (const [label, candidates] of groups(areas, ({area}) => area.label)) {
     const target = {x: left + PREFERRED_POSITION[frame.kind] * (right - left), y: mean(candidates, ({y}) => y) ?? 0};
-    const shortLabel = areaCells[0]?.area.shortLabel;
+    const shortLabel = candidates[0]?.area.shortLabel;
     if (!place(label, candidates, target, label) && shortLabel) place(shortLabel, candidates, target, label);
   }
   return labels;
@@ -118,7 +124,7 @@ function listTierBoundaryBoxes(frame: ScaleMapGeometry, tiers: readonly ScalingG
 }
 
 /** Returns the pixel positions in a map cell at which a label can be centered. */
-function listLabelAnchors(frame: ScaleMapGeometry, cell: ScaleMapCell): PixelPoint[] {
+function listLabelAnchors(frame: ScaleMapGeometry, cell: ScaleMapCellPosition): PixelPoint[] {
   const {left, top, right, bottom} = getCellPixelBox(frame, cell);
   return [top, (top + bottom) / 2].map((y) => ({x: (left + right) / 2, y}));
 }

@@ -1,17 +1,18 @@
-// Describes the Plot of one map: its colored cells, the scale tiers, labels and axes.
+// Describes the Plot of one map: its colored areas, the scale tiers, labels and axes.
 
 import * as Plot from "@observablehq/plot";
-import {sort} from "d3-array";
+import {group, sort} from "d3-array";
 import {svg} from "htl";
+import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
 import {formatNumber} from "../../lib/common/text/format.js";
 import type {ScalingGuideTierRow} from "../../lib/inputs/catalog/schemas.js";
-import type {ScaleMapCell} from "./calculate-maps.js";
+import type {ColoredPatch} from "./calculate-maps.js";
 import type {ScaleMapPalette} from "./legend.js";
 import {convertFleetSizeToPixel, type PixelBox, type ScaleMapGeometry} from "./map-frame.js";
 import {placeScaleMapLabels} from "./map-labels.js";
 
 export interface ScaleMapPlotContent {
-  readonly cells: readonly ScaleMapCell[];
+  readonly patches: readonly ColoredPatch[];
   readonly palette: ScaleMapPalette;
   readonly tiers: readonly ScalingGuideTierRow[];
   /** The rectangles that labels must avoid, because the overlay (the fleet marker and its growth line) covers them. */
@@ -29,22 +30,18 @@ export function buildMapPlotOptions(
   content: ScaleMapPlotContent,
   overlay: SVGElement
 ): Plot.PlotOptions {
-  const {kind, axes, width, height, bounds} = frame;
-  const {cells, palette, tiers, covered} = content;
-  const labels = placeScaleMapLabels(frame, cells, tiers, covered);
+  const {kind, width, height, bounds} = frame;
+  const {patches, palette, tiers, covered} = content;
+  const labels = placeScaleMapLabels(frame, patches, tiers, covered);
   const areaLabels = labels.filter(({isTier}) => !isTier);
   const tierLabels = labels.filter(({isTier}) => isTier);
-  const overLimit = cells.filter(({isOverLimit}) => isOverLimit);
+  const overLimit = patches.filter(({isOverLimit}) => isOverLimit);
 
-  const edges = {
-    x1: ({column}: ScaleMapCell) => axes.clusters[column - 1],
-    x2: ({column}: ScaleMapCell) => axes.clusters[column],
-    y1: ({row}: ScaleMapCell) => axes.machines[row - 1],
-    y2: ({row}: ScaleMapCell) => axes.machines[row]
-  };
-  const run = {
-    ...edges,
-    x1: ({firstColumn}: CellRun) => axes.clusters[firstColumn - 1],
+  const rectangle = {
+    x1: ({clusters}: ColoredPatch) => clusters[0],
+    x2: ({clusters}: ColoredPatch) => clusters[1],
+    y1: ({machines}: ColoredPatch) => machines[0],
+    y2: ({machines}: ColoredPatch) => machines[1],
     className,
     shapeRendering: "crispEdges"
   };
@@ -72,10 +69,10 @@ export function buildMapPlotOptions(
       Plot.axisX({label: `Workload clusters${scaleNote}`, ticks: clusterTicks(frame), text: formatNumber}),
       Plot.axisY({label: `Machines${scaleNote}`, ticks: machineTicks(frame), text: formatThousands}),
       () => hatchPattern(hatchId),
-      Plot.rect(joinCellsIntoRuns(cells), {...run, fill: ({area}: ScaleMapCell) => palette.get(area.legend)}),
-      Plot.rect(joinCellsIntoRuns(overLimit), {...run, fill: `url(#${hatchId})`}),
-      Plot.ruleY(findDividerCells(cells, 0, 1), {...divider, x1: edges.x1, x2: edges.x2, y: edges.y2}),
-      Plot.ruleX(findDividerCells(cells, 1, 0), {...divider, y1: edges.y1, y2: edges.y2, x: edges.x2}),
+      Plot.rect(joinPatches(patches), {...rectangle, fill: ({area}: ColoredPatch) => palette.get(area.legend)}),
+      Plot.rect(joinPatches(overLimit), {...rectangle, fill: `url(#${hatchId})`}),
+      Plot.ruleY(findDividers(patches, "machines", "clusters"), {...divider, x1: "from", x2: "to", y: "at"}),
+      Plot.ruleX(findDividers(patches, "clusters", "machines"), {...divider, y1: "from", y2: "to", x: "at"}),
       tiers.map((tier) => Plot.line(tierBoundary(tier, frame), {strokeWidth: 1, strokeDasharray: "4 3", clip: true})),
       () => invalidCorner(frame),
       Plot.frame({anchor: "left", stroke: "var(--edge)"}),
@@ -87,21 +84,23 @@ export function buildMapPlotOptions(
   };
 }
 
-/** A horizontal strip of map cells that share a color, from `firstColumn` through `column`. */
-interface CellRun extends ScaleMapCell {
-  readonly firstColumn: number;
-}
-
-/** Merges adjacent map cells of the same color in each row, so that the browser has far fewer rectangles to paint. */
-function joinCellsIntoRuns(cells: readonly ScaleMapCell[]): CellRun[] {
-  const runs: CellRun[] = [];
-  for (const cell of sort(cells, (a, b) => a.row - b.row || a.column - b.column)) {
-    const last = runs.at(-1);
-    if (last?.row === cell.row && last.column === cell.column - 1 && last.area.legend === cell.area.legend)
-      runs[runs.length - 1] = {...last, column: cell.column};
-    else runs.push({...cell, firstColumn: cell.column});
+/** Merges patches of the same color that lie side by side, so that the browser has far fewer rectangles to paint. */
+function joinPatches(patches: readonly ColoredPatch[]): ColoredPatch[] {
+  const joined: ColoredPatch[] = [];
+  const ordered = sort(
+    patches,
+    ({machines}) => machines[0],
+    ({machines}) => machines[1],
+    ({clusters}) => clusters[0]
+  );
+  for (const patch of ordered) {
+    const last = joined.at(-1);
+    const isNeighbor = last?.clusters[1] === patch.clusters[0] && last.machines.join() === patch.machines.join();
+    if (isNeighbor && last.area.legend === patch.area.legend)
+      joined[joined.length - 1] = {...last, clusters: [last.clusters[0], patch.clusters[1]]};
+    else joined.push(patch);
   }
-  return runs;
+  return joined;
 }
 
 function formatThousands(value: number): string {
@@ -127,15 +126,21 @@ function machineTicks({kind, axes, height}: ScaleMapGeometry): number[] | number
   return filterStopsByDigits(axes.machines, ["1", "25", "5"]);
 }
 
-/**
- * Finds the map cells that need a border because the adjacent cell has the same color but a different label. Pass the
- * offsets (1, 0) to check the next column, or (0, 1) to check the next row.
- */
-function findDividerCells(cells: readonly ScaleMapCell[], columns: number, rows: number): ScaleMapCell[] {
-  const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
-  return cells.filter(({column, row, area}) => {
-    const neighbor = areas.get(`${column + columns}/${row + rows}`);
-    return neighbor?.legend === area.legend && neighbor.label !== area.label;
+/** Finds the borders between patches that have the same color but different labels, which run `along` one axis. */
+function findDividers(
+  patches: readonly ColoredPatch[],
+  across: keyof ScaleMapFleetSize,
+  along: keyof ScaleMapFleetSize
+): {at: number; from: number; to: number}[] {
+  const byStart = group(patches, (patch) => patch[across][0]);
+  return patches.flatMap((patch) => {
+    const at = patch[across][1];
+    return (byStart.get(at) ?? []).flatMap((next) => {
+      if (next.area.legend !== patch.area.legend || next.area.label === patch.area.label) return [];
+      const from = Math.max(patch[along][0], next[along][0]);
+      const to = Math.min(patch[along][1], next[along][1]);
+      return from < to ? {at, from, to} : [];
+    });
   });
 }
 

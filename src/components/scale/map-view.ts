@@ -42,7 +42,7 @@ export interface ScaleMapRenderData extends ScaleMapGrid, Pick<ScaleMapPlotConte
 export interface InteractiveScaleMap {
   readonly element: HTMLElement;
   readonly draw: (drawing: ScaleMapRenderData) => void;
-  /** Redraws the fleet marker and its growth line without redrawing the map cells. */
+  /** Redraws the fleet marker and its growth line without redrawing the areas. */
   readonly showOverlay: (overlay: GrowthPathOverlayData) => void;
 }
 

@@ -1,10 +1,9 @@
 // Coordinates the two maps, their legend and the readout. The elements last as long as the page, so a slider drag only
-// moves the fleet across them. The cells are recalculated once the scenario has stopped changing.
+// moves the fleet across them. The areas are recalculated once the scenario has stopped changing.
 
 import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
 import type {PrecomputedScaleMap, ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
 import type {ScaleMapColorMode} from "../../lib/analyses/sweep/map-areas.js";
-import {formatCount} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {formatPlansByFleetSizeCsv} from "../../lib/outputs/scale-map.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
@@ -79,7 +78,7 @@ export class ScaleMapController {
     if (!hasChanged) return;
 
     this.readout.replaceChildren(renderFleetSummaryPanel(live, this.#pointed));
-    // Empty maps reserve the space while the workers calculate the cells.
+    // Empty maps reserve the space while the workers calculate the areas.
     if (!this.#drawn && !canDrawScaleMapFromCache(live, state.precomputed))
       this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
     if (this.#drawn?.planner !== getPlanSummaryCache(live) || this.#drawn.mode !== this.#mode) {
@@ -103,8 +102,7 @@ export class ScaleMapController {
       for await (const maps of calculateScaleMaps(live, baseline.plan.scenario, this.#mode, precomputed, signal)) {
         if (signal.aborted) return;
         this.#draw(this.#state, maps, getPlanSummaryCache(live));
-        if (maps.isComplete)
-          this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "sampled fleet sizes")}`);
+        if (maps.isComplete) this.#showProgress("complete", "");
         else this.#showProgress("waiting", "Refining…");
       }
     } catch (error) {
@@ -114,11 +112,11 @@ export class ScaleMapController {
 
   #draw(state: ScalePageState, maps: CalculatedScaleMaps, planner: PlanSummaryCacheByFleetSize | undefined): void {
     this.#drawn = {maps, mode: this.#mode, planner};
-    const cells = [...maps.whole.cells, ...maps.closeUp.cells];
-    const palette = createScaleMapPalette(cells);
+    const patches = [...maps.whole.patches, ...maps.closeUp.patches];
+    const palette = createScaleMapPalette(patches);
     const {tiers} = state.live.catalog;
     const name = figureNames[this.#mode];
-    const hasOverLimit = cells.some(({isOverLimit}) => isOverLimit);
+    const hasOverLimit = patches.some(({isOverLimit}) => isOverLimit);
 
     this.#showOverlays(state);
     this.whole.draw({...maps.whole, palette, tiers, title: `${name} by fleet size`});

@@ -1,8 +1,6 @@
-import {cross, range} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {
   planFleetSizesForScaleMap,
-  type ScaleMapFleetSize,
   type ScaleMapPlanSummary,
   withoutFleetSize
 } from "../../../../src/lib/analyses/sweep/fleet-summary.js";
@@ -12,17 +10,10 @@ import {
 } from "../../../../src/lib/analyses/sweep/map-areas.js";
 import {
   computeFullMapAxes,
-  computeZoomedMapAxes,
-  type ScaleMapAxes
+  computeZoomedMapAxes
 } from "../../../../src/lib/analyses/sweep/map-axes.js";
 import {
-  fillScaleMapGrid,
-  findMapCell,
-  getFleetSizeAtGridPoint,
-  getFleetSizeKey,
-  isValidMapCell,
-  listCoarseGridFleetSizes
-} from "../../../../src/lib/analyses/sweep/map-grid.js";
+findMapCell, getFleetSizeAtGridPoint} from "../../../../src/lib/analyses/sweep/map-grid.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";
@@ -32,18 +23,6 @@ const xl = {clusters: 1_800, machines: 45_000};
 const axes = computeFullMapAxes([xl]);
 
 const stubSummary = (figures: Partial<ScaleMapPlanSummary>) => figures as ScaleMapPlanSummary;
-const byCount = ({managementClusters}: ScaleMapPlanSummary) => String(managementClusters);
-
-/** Refines a grid until nothing is missing, and returns its cells and the number of plans that it took. */
-function refineFully(grid: ScaleMapAxes, countClusters: (fleet: ScaleMapFleetSize) => number) {
-  const known = new Map<string, ScaleMapPlanSummary>();
-  for (;;) {
-    const {cells, missing} = fillScaleMapGrid(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount);
-    if (!missing.length) return {cells, plans: known.size};
-    for (const fleet of missing)
-      known.set(getFleetSizeKey(fleet), stubSummary({...fleet, managementClusters: countClusters(fleet)}));
-  }
-}
 
 describe("the cluster and machine axes of the scale map", () => {
   test("have a grid line at each scale tier boundary of the NKP scaling guide", () => {
@@ -88,49 +67,6 @@ describe("scale map cell lookup", () => {
   test("finds nothing outside the map or with fewer machines than clusters", () => {
     expect(findMapCell(axes, {clusters: 2, machines: 300})).toBeUndefined();
     expect(findMapCell(axes, {clusters: 5_000, machines: 300})).toBeUndefined();
-  });
-});
-
-describe("adaptive refinement of the scale map", () => {
-  const positions = cross(range(axes.clusters.length), range(axes.machines.length), (column, row) => ({column, row}));
-  const allCells = positions.filter((position) => isValidMapCell(axes, position));
-
-  test("returns no map cells before any plan is computed, and requests plans only for valid fleet sizes", () => {
-    const {cells, missing} = fillScaleMapGrid(axes, () => undefined, byCount);
-    expect(cells).toEqual([]);
-    expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
-  });
-
-  test("fills every map cell once the coarse grid has been planned", () => {
-    const coarse = new Map(listCoarseGridFleetSizes(axes).map((fleet) => [getFleetSizeKey(fleet), fleet]));
-    const lookUp = (fleet: ScaleMapFleetSize) =>
-      coarse.has(getFleetSizeKey(fleet)) ? stubSummary({managementClusters: fleet.machines}) : undefined;
-    expect(fillScaleMapGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
-  });
-
-  test("requests no further plans if the coarse grid has the same result everywhere", () => {
-    expect(refineFully(axes, () => 1).plans).toBe(listCoarseGridFleetSizes(axes).length);
-  });
-
-  test("gets every map cell right while planning fewer than half of them", () => {
-    const countClusters = ({clusters, machines}: ScaleMapFleetSize) =>
-      Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
-    const {cells, plans} = refineFully(axes, countClusters);
-    expect(cells).toHaveLength(allCells.length);
-    expect(
-      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetSizeAtGridPoint(axes, cell)))
-    ).toEqual([]);
-    expect(plans).toBeLessThan(cells.length / 2);
-  });
-
-  test("gives the same result as planning every map cell when zoomed in on the XL preset", () => {
-    const grid = computeZoomedMapAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
-    const countClusters = (fleet: ScaleMapFleetSize) =>
-      plan({...initialExampleScenario, ...fleet}, catalog).management.clusters;
-    const {cells} = refineFully(grid, countClusters);
-    expect(
-      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetSizeAtGridPoint(grid, cell)))
-    ).toEqual([]);
   });
 });
 
