@@ -41,7 +41,7 @@ const BLOCK_CELLS = 4;
  * change back within a block. A cell is at most about 50 pixels wide, so 1/64 of it is less than a pixel.
  */
 const resolutions: Readonly<Record<ScaleMapColorMode, Resolution>> = {
-  count: {uniform: BLOCK_CELLS, straight: 1 / 64, sloping: 1 / 8},
+  count: {uniform: BLOCK_CELLS, straight: 1 / 64, sloping: 1 / 4},
   cost: {uniform: BLOCK_CELLS, straight: 1 / 8, sloping: 1 / 2},
   limit: {uniform: 1, straight: 1 / 8, sloping: 1 / 2}
 };
@@ -86,10 +86,17 @@ export function traceScaleMap(
     const halvesRows = needsHalving(rows, machines, lowerLeft !== upperLeft || lowerRight !== upperRight);
 
     const sample = known.at(-1) as ScaleMapPlanSummary;
-    if (!halvesColumns && !halvesRows) patches.push({clusters, machines, sample});
-    else
-      for (const [x, y] of cross(halvesColumns ? halve(columns) : [columns], halvesRows ? halve(rows) : [rows]))
-        traceBlock(x, y, sample);
+    if (!halvesColumns && !halvesRows) {
+      patches.push({clusters, machines, sample});
+      return;
+    }
+
+    // Most limits are round numbers, so a boundary that crosses a whole block is first sought next to the grid line.
+    const divide = (cells: Span, across: Span) =>
+      getLength(cells) === 1 && getLength(across) > 1 ? pairs([cells[0], cells[0] + straight, cells[1]]) : halve(cells);
+    const xs = halvesColumns ? divide(columns, rows) : [columns];
+    const ys = halvesRows ? divide(rows, columns) : [rows];
+    for (const [x, y] of cross(xs, ys)) traceBlock(x, y, sample);
   }
 
   for (const [columns, rows] of cross(listCoarseSpans(axes.clusters), listCoarseSpans(axes.machines)))
@@ -109,7 +116,9 @@ export function findPatch<Patch extends Pick<ScaleMapPatch, "clusters" | "machin
   fleet: ScaleMapFleetSize
 ): Patch | undefined {
   const contains = ([from, to]: Span, count: number) => from < count && count <= to;
-  return patches.find(({clusters, machines}) => contains(clusters, fleet.clusters) && contains(machines, fleet.machines));
+  return patches.find(
+    ({clusters, machines}) => contains(clusters, fleet.clusters) && contains(machines, fleet.machines)
+  );
 }
 
 const getLength = ([from, to]: Span): number => to - from;
@@ -134,7 +143,7 @@ function listCoarseSpans(stops: readonly number[]): Span[] {
   return pairs([...range(0, last, BLOCK_CELLS), last]);
 }
 
-/** Divides a span in two, at a grid line if it contains one, because most limits are round numbers too. */
+/** Divides a span in two, at a grid line if it contains one. */
 function halve([from, to]: Span): Span[] {
   const middle = (from + to) / 2;
   return pairs([from, to - from > 1 ? Math.floor(middle) : middle, to]);

@@ -8,12 +8,8 @@ import {
   createCostBandClassifier,
   createManagementClusterCountClassifier
 } from "../../../../src/lib/analyses/sweep/map-areas.js";
-import {
-  computeFullMapAxes,
-  computeZoomedMapAxes
-} from "../../../../src/lib/analyses/sweep/map-axes.js";
-import {
-findMapCell, getFleetSizeAtGridPoint} from "../../../../src/lib/analyses/sweep/map-grid.js";
+import {computeFullMapAxes, computeZoomedMapAxes} from "../../../../src/lib/analyses/sweep/map-axes.js";
+import {findMapCell, getFleetSizeAtGridPoint} from "../../../../src/lib/analyses/sweep/map-grid.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {pricedCatalog} from "../../../support/library.js";

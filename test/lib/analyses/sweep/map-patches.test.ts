@@ -1,0 +1,104 @@
+import {cross, range, sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {
+  planFleetSizesForScaleMap,
+  type ScaleMapFleetSize,
+  type ScaleMapPlanSummary,
+  withoutFleetSize
+} from "../../../../src/lib/analyses/sweep/fleet-summary.js";
+import {createManagementClusterCountClassifier} from "../../../../src/lib/analyses/sweep/map-areas.js";
+import {
+  computeFullMapAxes,
+  computeZoomedMapAxes,
+  type ScaleMapAxes
+} from "../../../../src/lib/analyses/sweep/map-axes.js";
+import {getFleetSizeKey} from "../../../../src/lib/analyses/sweep/map-grid.js";
+import {findPatch, listCoarseGridFleetSizes, traceScaleMap} from "../../../../src/lib/analyses/sweep/map-patches.js";
+import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
+import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
+import {plan} from "../../../../src/lib/model/plan/plan.js";
+import {pricedCatalog} from "../../../support/library.js";
+
+const catalog = await pricedCatalog("onprem");
+const xl = {clusters: 1_800, machines: 45_000};
+const axes = computeFullMapAxes([xl]);
+const byCount = createManagementClusterCountClassifier(1, false);
+
+/** Refines a map until nothing is missing, and returns the count that it draws for a fleet. */
+function trace(grid: ScaleMapAxes, summarize: (fleet: ScaleMapFleetSize) => ScaleMapPlanSummary) {
+  const known = new Map<string, ScaleMapPlanSummary>();
+  for (;;) {
+    const {patches, missing} = traceScaleMap(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount, "count");
+    const drawnAt = (fleet: ScaleMapFleetSize) => findPatch(patches, fleet)?.sample.managementClusters;
+    if (!missing.length) return {patches, drawnAt, plans: known.size};
+    for (const fleet of missing) known.set(getFleetSizeKey(fleet), summarize(fleet));
+  }
+}
+
+const traceRule = (grid: ScaleMapAxes, count: (fleet: ScaleMapFleetSize) => number) =>
+  trace(grid, (fleet) => ({...fleet, managementClusters: count(fleet)}) as ScaleMapPlanSummary);
+
+describe("traceScaleMap", () => {
+  test("draws nothing before any plan is computed, and requests only valid fleet sizes", () => {
+    const {patches, missing} = traceScaleMap(axes, () => undefined, byCount, "count");
+    expect(patches).toEqual([]);
+    expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
+  });
+
+  test("requests no further plans if the coarse grid has the same result everywhere", () => {
+    expect(traceRule(axes, () => 1).plans).toBe(listCoarseGridFleetSizes(axes).length);
+  });
+
+  test("covers the map once", () => {
+    const grid = computeZoomedMapAxes([xl], xl);
+    const {patches} = traceRule(grid, ({clusters, machines}) => Math.ceil((10 * clusters + machines) / 7_000));
+    const length = (stops: readonly number[]) => (stops.at(-1) ?? 0) - (stops[0] ?? 0);
+    expect(sum(patches, ({clusters, machines}) => length(clusters) * length(machines))).toBe(
+      length(grid.clusters) * length(grid.machines)
+    );
+  });
+
+  test("locates boundaries between the grid lines within 1%", () => {
+    const {drawnAt} = traceRule(axes, ({clusters, machines}) => (clusters > 1_830 || machines > 47_100 ? 6 : 3));
+    expect([1_812, 1_848].map((clusters) => drawnAt({clusters, machines: 20_000}))).toEqual([3, 6]);
+    expect([46_630, 47_570].map((machines) => drawnAt({clusters: 500, machines}))).toEqual([3, 6]);
+    expect(drawnAt(xl)).toBe(3);
+  });
+
+  test("needs few plans for a boundary on a grid line", () => {
+    const {drawnAt, plans} = traceRule(axes, ({machines}) => (machines > 60_000 ? 6 : 3));
+    expect([60_000, 60_001].map((machines) => drawnAt({clusters: 500, machines}))).toEqual([3, 6]);
+    expect(plans).toBeLessThan(1.5 * listCoarseGridFleetSizes(axes).length);
+  });
+});
+
+describe("the bands of the scale map", () => {
+  const grid = computeZoomedMapAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
+
+  test.each<[string, ScenarioInput]>([
+    ["the example", {}],
+    ["a cap of 610 clusters", {scaleOutAt: 610}]
+  ])("agree with plan() on both sides of every boundary, for %s", (_, changes) => {
+    const settings = withoutFleetSize({...initialExampleScenario, ...changes});
+    const count = (fleet: ScaleMapFleetSize) => plan({...settings, ...fleet}, catalog).management.clusters;
+    const {drawnAt} = trace(
+      grid,
+      (fleet) => planFleetSizesForScaleMap(settings, [fleet], catalog, false)[0] as ScaleMapPlanSummary
+    );
+
+    // The fleets follow lines across the map in steps of 0.5% or less, and are checked next to each change of color.
+    const lines = [
+      ...[35_000, 45_000, 77_750].map((machines) => range(1_500, 3_500, 7).map((clusters) => ({clusters, machines}))),
+      ...[1_800, 3_110].map((clusters) => range(32_000, 88_000, 150).map((machines) => ({clusters, machines})))
+    ];
+    const nearBoundaries = lines.flatMap((fleets) => {
+      const counts = fleets.map(drawnAt);
+      const changesAt = range(1, fleets.length).filter((index) => counts[index] !== counts[index - 1]);
+      return cross(changesAt, [-2, 1], (index, step) => fleets[index + step] ?? []).flat();
+    });
+
+    expect(nearBoundaries.length).toBeGreaterThan(3);
+    expect([xl, ...nearBoundaries].map(drawnAt)).toEqual([xl, ...nearBoundaries].map(count));
+    expect(drawnAt(xl)).toBe(3);
+  });
+});
