@@ -30,6 +30,7 @@ import {formatPlanReport} from "../lib/outputs/plan-text.js";
 import {formatMonteCarloResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../lib/outputs/risk.js";
 import {formatMonteCarloReport} from "../lib/outputs/risk-text.js";
 import {formatNetworkCsv, formatStorageCsv, listPlansToExport} from "../lib/outputs/storage-network.js";
+import {describeDiskAcceptanceTest} from "../operations/health-check/disk-acceptance.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeTriggeredFailOnConditions, formatFailOnResultMarkdown} from "./exit-codes.js";
@@ -124,7 +125,10 @@ function formatPlanOutput(
   }
   if (format === "storage" || format === "network") {
     const plans = listPlansToExport(planned, forecastGrowth(input, catalog, today));
-    return (format === "storage" ? formatStorageCsv : formatNetworkCsv)(plans, catalog);
+    if (format === "network") return formatNetworkCsv(plans, catalog);
+
+    const {fioOptions} = files.loadHealthCheckTables();
+    return formatStorageCsv(plans, catalog, {describeTest: (dated) => describeDiskAcceptanceTest(dated, fioOptions)});
   }
   const forecast = forecastGrowthWithP90Budget(input, catalog, today);
   if (format === "order")

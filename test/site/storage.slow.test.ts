@@ -1,4 +1,4 @@
-import {csvParse} from "d3";
+import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {fioFile, fioJob} from "../operations/health-check/fio-results.js";
 import {headroom} from "../support/headroom.js";
@@ -11,7 +11,7 @@ const FLAGS =
 /** Drops the Date column, because the browser and the CLI can disagree about today's date. */
 const parseWithoutDates = (csv: string) => csvParse(csv.slice(1), ({Date: _, ...row}) => row);
 
-describe("the Storage and network page", () => {
+describe("the IOPS and network page", () => {
   test("exports the same tables as the CLI", async () => {
     const {page, problems} = await visit(`pages/targets${QUERY}`);
     for (const table of ["storage", "network"]) {
@@ -25,8 +25,11 @@ describe("the Storage and network page", () => {
   test("shows and explains the end of the forecast", async () => {
     const {page, problems} = await visit(`pages/targets${QUERY}`);
     const rows = parseWithoutDates(await downloadText(page, "Export CSV: storage"));
-    const end = rows.find((row) => row.Period === "End of forecast" && row["Storage class"] === "General SSD");
-    const capacity = `${Number(end?.["Disk capacity (GiB)"]).toLocaleString("en-US")} GiB`;
+    const general = rows.filter(
+      (row) => row.Period === "End of forecast" && row.Region === "us-west" && row["Storage class"] === "General SSD"
+    );
+    const volumes = general.filter((row) => row["Volume type"] === general[0]?.["Volume type"]);
+    const capacity = `${sum(volumes, (row) => Number(row["Disk capacity (GiB)"])).toLocaleString("en-US")} GiB`;
 
     await page.getByRole("button", {name: "End of forecast"}).click();
     await page.getByRole("heading", {level: 1, name: /in January 2031$/}).waitFor();
@@ -48,16 +51,17 @@ describe("the Storage and network page", () => {
 
   test("judges a typed latency or a fio result, and rejects invalid ones", async () => {
     const {page, problems} = await visit("pages/targets?clusters=300&s.latency=15");
-    const section = page.locator("#slower-disk");
+    const section = page.locator("#your-disk");
     const field = section.getByRole("textbox");
     const upload = (text: string) =>
       section
         .locator("input[type=file]")
         .setInputFiles({name: "fio.json", mimeType: "application/json", buffer: Buffer.from(text)});
-    await section.getByText("A 15 ms disk fails the 10 ms requirement.").waitFor();
+    await section.getByText("Your 15 ms disk fails the 10 ms requirement.").waitFor();
+    expect(await downloadText(page, "Export CSV: storage")).toContain("Your 15 ms disk fails the 10 ms requirement.");
 
     await field.fill("300");
-    await section.getByText("A 300 ms disk is too slow for this fleet.").waitFor();
+    await section.getByText("Your 300 ms disk is too slow for this fleet.").waitFor();
     await upload("{}");
     await section.getByText(/fio\.json: not a fio result/).waitFor();
     expect(await field.inputValue()).toBe("300");

@@ -1,7 +1,9 @@
 // Renders the requirements of each disk next to the guide's targets and the cloud's limits, and the etcd settings.
 
 import {
+  findRecoveryThroughputTarget,
   findScalingGuideDiskTargets,
+  isComparedWithScalingGuide,
   listDiskRequirements,
   type ScalingGuideDiskTargets
 } from "../../lib/analyses/bom/disk-targets.js";
@@ -12,7 +14,6 @@ import {formatNumber} from "../../lib/common/text/format.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import {recommendedControlPlaneSettingLabels, type ScalingGuideTierId} from "../../lib/inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../lib/model/base/bill.js";
-import {resolvePlatformId} from "../../lib/model/demand/platform.js";
 import {
   findNumericPerformanceTarget,
   getPlanPathOfPerformanceTarget,
@@ -47,10 +48,10 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
   const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
   const disks = listDiskRequirements(plan);
-  const showsGuide = plan.scenario.basis !== "demand" || resolvePlatformId(plan.scenario).startsWith("nkp");
+  const showsGuide = isComparedWithScalingGuide(plan);
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
-    Disks: count,
+    Volumes: count,
     "Size (GiB)": renderExplainableNumber(sizeGiB, getPerDiskGiBExplanationPath(line.id)),
     Type: line.storageClass || "Any",
     "Min. write IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
@@ -62,27 +63,21 @@ export function renderDiskRequirementsTable({plan, catalog}: PlanRenderContext):
 
   const fallback =
     guide.scaleTier !== plan.tier.id &&
-    ` The guide has no targets for your fleet's tier (${scaleTier}), so the table shows the ${guideTier} targets.`;
+    `The guide has no targets for your fleet's tier (${scaleTier}), so the table shows the ${guideTier} targets.`;
   const hasEtcd = disks.some(({line}) => line.hostsEtcd);
   return el(
     "div",
     "",
-    renderTable("Requirements per disk", rows, {hideCaption: true, initialRows: rows.length}),
-    el(
-      "p",
-      "footnote",
-      "A dash means that the disk has no performance target or published limit.",
-      showsGuide && hasEtcd && [" The NKP scaling guide's etcd targets are for comparison.", fallback]
-    )
+    renderTable("Requirements per volume", rows, {hideCaption: true, initialRows: rows.length}),
+    showsGuide && hasEtcd && fallback && el("p", "footnote", fallback)
   );
 }
 
-/** An etcd disk must also receive a snapshot in time, which usually requires more throughput than its load does. */
-function renderMinimumThroughput({id, hostsEtcd, writeMBps}: PlanBomLine, {targets}: Plan): HTMLElement | string {
-  const recovery = targets.find(({metric}) => hostsEtcd && metric === "recovery-throughput");
-  return recovery && Number(recovery.value) > (writeMBps ?? 0)
+function renderMinimumThroughput(line: PlanBomLine, plan: Plan): HTMLElement | string {
+  const recovery = findRecoveryThroughputTarget(line, plan);
+  return recovery
     ? renderExplainableNumber(Number(recovery.value), getPlanPathOfPerformanceTarget(recovery))
-    : renderExplainableNumber(writeMBps, `bill.${id}.writeMBps`);
+    : renderExplainableNumber(line.writeMBps, `bill.${line.id}.writeMBps`);
 }
 
 /** Returns the cells that name a cloud disk's volume type and limits. Its `Type` replaces the generic disk class. */

@@ -1,19 +1,16 @@
 // Shows what a slower disk does to etcd, with the plan's write rate and targets marked on the measurements.
 
 import * as Plot from "@observablehq/plot";
-import {max} from "d3-array";
+import {getEtcdNeeds} from "../../lib/analyses/bom/disk-verdict.js";
 import {
   buildSlowDiskCurve,
   type EtcdNeeds,
   interpolateSlowDisk,
-  judgeSlowDisk,
   type SlowDiskCurve,
-  type SlowDiskPoint,
-  type SlowDiskVerdict
+  type SlowDiskPoint
 } from "../../lib/analyses/bom/slow-disk.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
 import type {EtcdDiskLatencyRow} from "../../lib/inputs/catalog/etcd-disk-schema.js";
-import {findNumericPerformanceTarget} from "../../lib/model/demand/targets.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {renderChart} from "../chart.js";
 import {dimElementWhenStale, el} from "../dom.js";
@@ -27,21 +24,11 @@ export function renderSlowDiskResults(
   rows: readonly EtcdDiskLatencyRow[],
   latencyMs: number | null
 ): HTMLElement {
-  const needs: EtcdNeeds = {
-    fsyncP99Ms: findNumericPerformanceTarget(plan.targets, "fsync-p99") ?? 0,
-    apiP99Ms: findNumericPerformanceTarget(plan.targets, "api-mutating-p99") ?? 0,
-    writesPerSecond: max(plan.demand.managementClusters, (load) => load.peakWritesPerSecond.likely) ?? 0
-  };
+  const needs = getEtcdNeeds(plan);
   const curve = buildSlowDiskCurve(rows, needs.writesPerSecond);
   const shownMs = latencyMs ?? needs.fsyncP99Ms;
   const point = interpolateSlowDisk(curve, shownMs);
-  const verdict = judgeSlowDisk(point, needs);
-  const summary = el(
-    "p",
-    {role: "status"},
-    el("b", verdict === "meets-target" ? "" : "warning", describeVerdict(verdict, shownMs, needs)),
-    ` ${describeEffect(point, curve, needs)}`
-  );
+  const summary = el("p", "", el("b", "", `At ${formatNumber(shownMs)} ms: `), describeEffect(point, curve, needs));
 
   const tested = curve.testedWritesPerSecond;
   const latencyTitle = `etcd write latency ${tested ? `at ${formatNumber(tested)} writes/s` : "under full load"} (p99, ms)`;
@@ -56,14 +43,6 @@ export function renderSlowDiskResults(
   ] as const;
   const figures = charts.map((chart) => renderCurve(chart, curve, point, needs));
   return dimElementWhenStale(el("div", "", summary, el("div", "pair", figures), renderMethod(rows)));
-}
-
-function describeVerdict(verdict: SlowDiskVerdict, latencyMs: number, {fsyncP99Ms}: EtcdNeeds): string {
-  const disk = `A ${formatNumber(latencyMs)} ms disk`;
-  if (verdict === "overloaded") return `${disk} is too slow for this fleet.`;
-  if (verdict === "slow")
-    return `${disk} fails the ${formatNumber(fsyncP99Ms)} ms requirement. Use it only until you can get a faster one.`;
-  return `${disk} meets the target.`;
 }
 
 function describeEffect(point: SlowDiskPoint | undefined, {points}: SlowDiskCurve, needs: EtcdNeeds): string {

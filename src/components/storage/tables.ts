@@ -31,7 +31,7 @@ export function dimForecastWhenStale(element: HTMLElement, {month, isCurrent}: D
 export function renderStorageHeading(fleet: DisplayedFleet): HTMLElement {
   const regions = groups(getStorageRows(fleet.plan, fleet.catalog), ({region}) => region);
   const [region, rows] = greatest(regions, ([, local]) => sum(local, ({diskGiB}) => diskGiB)) ?? [];
-  if (!rows) return el("span", "", "Storage and network");
+  if (!rows) return el("span", "", "IOPS and network");
 
   const gib = sum(rows, ({diskGiB}) => diskGiB);
   const capacity = gib < GIB_PER_TIB ? `${formatNumber(gib)} GiB` : `${formatTenths(gib / GIB_PER_TIB)} TiB`;
@@ -48,7 +48,7 @@ export function renderStorageTable(fleet: DisplayedFleet): HTMLElement {
   const footnote = el(
     "p",
     "footnote",
-    "IOPS and MB/s are the expected peak of all disks together. The last two columns apply to each disk.",
+    "IOPS and MB/s are the expected peak of all disks together.",
     storage.some(({objectTB}) => objectTB) && " GET/s and PUT/s are monthly averages.",
     hasRegions && ` Global services count in ${fleet.plan.scenario.regions[0]?.name}.`
   );
@@ -71,9 +71,7 @@ function buildStorageCells(row: StorageRow): Record<string, HTMLElement | string
     "Write IOPS": isBucket ? cell("putsPerSecond", "PUT/s") : cell("writeIops"),
     "Block size": isBucket ? cell("blockKB", "MB", (kB) => formatRate(kB / 1_000)) : cell("blockKB", "kB"),
     "Read MB/s": cell("readMBps"),
-    "Write MB/s": cell("writeMBps"),
-    "Min. write IOPS per disk": cell("minIopsPerDisk"),
-    "p99 write latency": cell("maxLatencyMs", "", formatMaxMs)
+    "Write MB/s": cell("writeMBps")
   };
 }
 

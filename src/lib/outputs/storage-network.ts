@@ -1,9 +1,16 @@
 // Exports the storage and network tables, for today and for the end of the forecast, as CSV and as workbook sheets.
 
+import {
+  findRecoveryThroughputTarget,
+  findScalingGuideDiskTargets,
+  isComparedWithScalingGuide,
+  type ScalingGuideDiskTargets
+} from "../analyses/bom/disk-targets.js";
+import {type DiskVerdicts, judgeUserDisk, type UserDisk} from "../analyses/bom/disk-verdict.js";
 import {endpointItemNames, listEndpointRows} from "../analyses/bom/endpoints.js";
 import {listNetworkRows, type NetworkRow} from "../analyses/bom/network.js";
 import {type EtcdDiskTargets, getEtcdDiskTargets} from "../analyses/bom/prerequisites.js";
-import {listStorageRows, type StorageRow, storageClassNames} from "../analyses/bom/storage.js";
+import {listVolumeRows, storageClassNames, type VolumeRow} from "../analyses/bom/storage.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
@@ -27,20 +34,47 @@ export function listPlansToExport(plan: Plan, {growth, months}: GrowthForecast):
   return [{period: "Today", date: growth.today, plan}, ...end];
 }
 
-export function listDatedStorageRows(
-  plans: readonly DatedPlan[],
-  catalog: Catalog
-): Dated<StorageRow & EtcdDiskTargets>[] {
-  return plans.flatMap(({plan, ...date}) =>
-    listStorageRows(plan, catalog).map((row) => ({
-      ...date,
-      ...row,
-      ...(row.storageClass === "etcd" && getEtcdDiskTargets(plan.bill, plan))
-    }))
-  );
+/** The fio command that tests an etcd disk, and the results that pass. */
+export interface DiskTestText {
+  readonly command: string;
+  readonly criteria: string;
 }
 
-export const storageSheet: SpreadsheetTableDefinition<Dated<StorageRow & EtcdDiskTargets>> = {
+/** What the storage CSV adds to the rows of etcd's disks. */
+export interface EtcdDiskCheck {
+  readonly describeTest: (plan: Plan) => DiskTestText;
+  readonly userDisk?: UserDisk | undefined;
+}
+
+interface StorageSheetRow extends Dated<VolumeRow>, EtcdDiskTargets {
+  readonly minWriteMBps: number | null | undefined;
+  readonly guide?: ScalingGuideDiskTargets | undefined;
+  readonly verdicts?: DiskVerdicts | undefined;
+  readonly test?: DiskTestText | undefined;
+}
+
+export function listDatedStorageRows(
+  plans: readonly DatedPlan[],
+  catalog: Catalog,
+  check?: EtcdDiskCheck
+): StorageSheetRow[] {
+  return plans.flatMap(({plan, ...date}) => {
+    const etcd = {
+      guide: isComparedWithScalingGuide(plan) ? findScalingGuideDiskTargets(plan.tier.id, catalog) : undefined,
+      verdicts: check?.userDisk && judgeUserDisk(check.userDisk, plan, catalog),
+      test: check?.describeTest(plan)
+    };
+    return listVolumeRows(plan, catalog).map((row) => ({
+      ...date,
+      ...row,
+      minWriteMBps: row.line && (Number(findRecoveryThroughputTarget(row.line, plan)?.value) || row.line.writeMBps),
+      ...(row.storageClass === "etcd" && getEtcdDiskTargets(plan.bill, plan)),
+      ...(row.line?.hostsEtcd && etcd)
+    }));
+  });
+}
+
+export const storageSheet: SpreadsheetTableDefinition<StorageSheetRow> = {
   columns: {
     Period: (row) => row.period,
     Date: (row) => row.date,
@@ -60,7 +94,12 @@ export const storageSheet: SpreadsheetTableDefinition<Dated<StorageRow & EtcdDis
     "Min. write IOPS per disk": (row) => row.minIopsPerDisk,
     "Max. p99 write latency (ms)": (row) => row.maxLatencyMs,
     "Min. etcd sequential IOPS": (row) => row.sequentialIops,
-    "Min. etcd throughput (MB/s)": (row) => row.throughputMBps
+    "Min. etcd throughput (MB/s)": (row) => row.throughputMBps,
+    Volume: (row) => row.name,
+    "Size per disk (GiB)": ({disks, diskGiB}) => disks && diskGiB && diskGiB / disks,
+    "Min. write MB/s per disk": (row) => row.minWriteMBps,
+    "NKP guide min. IOPS": (row) => row.guide?.iops?.value,
+    "NKP guide max. p99 latency (ms)": (row) => row.guide?.latency?.value
   },
   numberFormats: {
     Disks: "whole",
@@ -77,8 +116,17 @@ export const storageSheet: SpreadsheetTableDefinition<Dated<StorageRow & EtcdDis
   }
 };
 
-export function formatStorageCsv(plans: readonly DatedPlan[], catalog: Catalog): string {
-  return formatSheetCsv(storageSheet, listDatedStorageRows(plans, catalog));
+const diskCheckColumns: SpreadsheetTableDefinition<StorageSheetRow>["columns"] = {
+  "Your disk vs. requirement": (row) => row.verdicts?.plan.text,
+  "Your disk vs. NKP guide": (row) => row.verdicts?.guide?.text,
+  "Acceptance test (never on a disk that etcd is using)": (row) => row.test?.command,
+  "Pass criteria": (row) => row.test?.criteria
+};
+
+/** Formats one row per volume and region as CSV. With `check`, the file also has the disk verdicts and the fio test. */
+export function formatStorageCsv(plans: readonly DatedPlan[], catalog: Catalog, check?: EtcdDiskCheck): string {
+  const columns = {...storageSheet.columns, ...(check && diskCheckColumns)};
+  return formatSheetCsv({...storageSheet, columns}, listDatedStorageRows(plans, catalog, check));
 }
 
 /** A link with its bandwidth, or a network resource with its quantity and monthly cost in USD. */

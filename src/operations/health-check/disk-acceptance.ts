@@ -3,6 +3,7 @@
 import {formatNumber} from "../../lib/common/text/format.js";
 import {findNumericPerformanceTarget} from "../../lib/model/demand/targets.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
+import type {DiskTestText} from "../../lib/outputs/storage-network.js";
 import {buildFioCommand} from "./fio.js";
 import type {HealthCheckDefinitions} from "./tables.js";
 
@@ -75,4 +76,13 @@ export function buildDiskAcceptanceTest(
     };
   });
   return {command: `${buildFioCommand(fioOptions).command}\n${THROUGHPUT_COMMAND}`, criteria};
+}
+
+/** Returns the same test on two lines of text, for the cells of a CSV file. */
+export function describeDiskAcceptanceTest(plan: Plan, fioOptions: HealthCheckDefinitions["fioOptions"]): DiskTestText {
+  const {command, criteria} = buildDiskAcceptanceTest(plan, fioOptions);
+  return {
+    command: command.replaceAll(" \\\n  ", " ").replaceAll("\n", " && "),
+    criteria: criteria.map(({name, job, field, threshold}) => `${name} (job ${job}, ${field} ${threshold})`).join("; ")
+  };
 }

@@ -8,6 +8,8 @@ import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {PlanBomLine} from "../../model/base/bill.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
 import {roundUpToOrderableDiskGiB} from "../../model/cost/disk-size.js";
+import {resolvePlatformId} from "../../model/demand/platform.js";
+import type {PerformanceTarget} from "../../model/demand/targets.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {type BomTierId, buildBom} from "./bom.js";
 import {getBomLineName} from "./groups.js";
@@ -57,6 +59,20 @@ export function listDiskRequirements(plan: Plan): DiskRequirement[] {
 export function getRequiredDiskGiB(plan: Plan, lineId: string): number {
   const vm = findMachines(plan, lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
+}
+
+/** Returns the snapshot throughput target of an etcd disk, if that is more than the disk's load requires. */
+export function findRecoveryThroughputTarget(
+  {hostsEtcd, writeMBps}: PlanBomLine,
+  {targets}: Plan
+): PerformanceTarget | undefined {
+  const recovery = targets.find(({metric}) => hostsEtcd && metric === "recovery-throughput");
+  return recovery && Number(recovery.value) > (writeMBps ?? 0) ? recovery : undefined;
+}
+
+/** Returns whether the NKP scaling guide's disk targets concern a plan: if it runs NKP or is sized by the guide. */
+export function isComparedWithScalingGuide({scenario}: Plan): boolean {
+  return scenario.basis !== "demand" || resolvePlatformId(scenario).startsWith("nkp");
 }
 
 /** The NKP scaling guide's IOPS and fsync latency targets for etcd disks. */

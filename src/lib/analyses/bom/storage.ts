@@ -6,14 +6,16 @@ import {type Formula, formula} from "../../common/engine/formula.js";
 import {evaluateAsNumbers, figure, type ModelValue, toLowPlanHigh} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
-import type {TraceableBomLine} from "../../model/base/bill.js";
+import type {PlanBomLine, TraceableBomLine} from "../../model/base/bill.js";
 import {getHostRegion} from "../../model/base/host-region.js";
 import {findMachines} from "../../model/cost/bom-costs.js";
 import {DISK_SIZE_INCREMENT_GIB} from "../../model/cost/disk-size.js";
 import {createPricingContext, getRegionPricing, type PricingContext} from "../../model/cost/pricing.js";
 import {estimateBucketRequests} from "../../model/cost/services.js";
 import type {Plan, TraceablePlan} from "../../model/plan/plan.js";
+import {buildBom} from "./bom.js";
 import {type DiskLoad, getBlockSizeKB, listDiskLoads} from "./disk-load.js";
+import {getBomLineName} from "./groups.js";
 
 export const storageClassNames = {
   etcd: "Low latency (etcd)",
@@ -56,8 +58,38 @@ export function listStorageRows(plan: Plan, catalog: Catalog): StorageRow[] {
   return evaluateAsNumbers(() => traceStorageRows(plan, catalog)) as StorageRow[];
 }
 
-/** Lists a plan's storage with the active evaluator. */
-export function traceStorageRows(plan: TraceablePlan, catalog: Catalog): StorageRow<ModelValue>[] {
+/** A region's identical disks of one component, or one of its buckets. */
+export interface VolumeRow extends StorageRow {
+  readonly name: string;
+  /** The first BOM line with these data disks. It is `undefined` for boot disks and buckets. */
+  readonly line: PlanBomLine | undefined;
+}
+
+/** Lists the same storage as `listStorageRows()`, divided so that each row's requirements apply to all of its disks. */
+export function listVolumeRows(plan: Plan, catalog: Catalog): VolumeRow[] {
+  const names = new Map(buildBom(plan).lines.map((line) => [line.id, getBomLineName(line)]));
+  const volumes = new Map<string, Pick<VolumeRow, "name" | "line">>();
+  const getVolumeKey = (disks: Disks) => {
+    const line = disks.isBoot ? undefined : plan.bill.find(({id}) => id === disks.lineId);
+    const name = line ? (names.get(line.id) ?? line.component) : "Boot disks";
+    const key = [getClassKey(disks), name, disks.sizeGiB, disks.iops, disks.latencyMs, line?.writeMBps].join();
+    if (!volumes.has(key)) volumes.set(key, {name, line});
+    return key;
+  };
+
+  const rows = evaluateAsNumbers(() => traceStorageRows(plan, catalog, getVolumeKey)) as StorageRow[];
+  return rows.map((row) => ({
+    ...row,
+    ...(volumes.get(row.id.slice(row.id.indexOf("-") + 1)) ?? {name: "Bucket", line: undefined})
+  }));
+}
+
+/** Lists a plan's storage with the active evaluator. Disks with the same key share a row in their region. */
+export function traceStorageRows(
+  plan: TraceablePlan,
+  catalog: Catalog,
+  getKey = getClassKey
+): StorageRow<ModelValue>[] {
   const pricing = createPricingContext(plan.scenario, catalog);
   if (!pricing) return [];
 
@@ -68,7 +100,7 @@ export function traceStorageRows(plan: TraceablePlan, catalog: Catalog): Storage
       ({storageClass}) => storageClass
     );
     const rows = [
-      ...groups(disks, getClassKey).map(([id, matching]) => ({...sumDisks(matching), id})),
+      ...groups(disks, getKey).map(([id, matching]) => ({...sumDisks(matching), id})),
       ...local.flatMap((required) => describeBucket(required, plan, getRegionPricing(region, pricing)) ?? [])
     ];
     return rows.map((row) => ({...row, id: `region${index + 1}-${row.id}`, region}));
@@ -77,9 +109,12 @@ export function traceStorageRows(plan: TraceablePlan, catalog: Catalog): Storage
 
 /** The data disks or the boot disks of one BOM line. */
 interface Disks {
+  readonly lineId: string;
+  readonly isBoot: boolean;
   readonly storageClass: StorageClass;
   readonly volumeType: string;
   readonly count: ModelValue;
+  readonly sizeGiB: ModelValue;
   readonly totalGiB: ModelValue;
   readonly loads: readonly DiskLoad[];
   readonly iops: ModelValue | null;
@@ -102,7 +137,7 @@ function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: Pricing
   const describe = (item: string, name: string, requiredGiB: ModelValue) => {
     const sizeGiB = figure("Disk size to order", "GiB", orderableSizeFormula, requiredGiB);
     const totalGiB = figure(`${line.id}: ${name}`, "GiB")`{disks}${count} × {size}${sizeGiB}`;
-    return {volumeType: pricing.book.id === "onprem" ? "" : item, count, totalGiB};
+    return {lineId: line.id, volumeType: pricing.book.id === "onprem" ? "" : item, count, sizeGiB, totalGiB};
   };
 
   const disks: Disks[] = [];
@@ -110,6 +145,7 @@ function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: Pricing
     const runsEtcd = line.hostsEtcd || getBomComponentRoleDefinition(line.role).runsEtcdPods;
     disks.push({
       ...describe(disk.item, "data disks", disk.sizeGiB.plan),
+      isBoot: false,
       storageClass: runsEtcd ? "etcd" : "general",
       loads: listDiskLoads(line, plan, pricing),
       iops: line.iops,
@@ -118,7 +154,7 @@ function listDisks(line: TraceableBomLine, plan: TraceablePlan, pricing: Pricing
   }
   if (systemDisk) {
     const size = describe(systemDisk.item, "boot disks", systemDisk.sizeGiB);
-    disks.push({...size, storageClass: "general", loads: [], iops: null, latencyMs: null});
+    disks.push({...size, isBoot: true, storageClass: "general", loads: [], iops: null, latencyMs: null});
   }
   return disks;
 }
