@@ -12,15 +12,15 @@ import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../lib/analys
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {getRunway} from "../lib/analyses/growth/runway.js";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
+import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
+import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {
   addMonths,
   countMonthsUntil,
   formatForecastDate,
   getFirstDayOfNextMonth
 } from "../lib/model/base/forecast-dates.js";
-import {formatToAboutThreeDigits, upperFirst} from "../lib/common/text/format.js";
-import {formatMessage} from "../lib/inputs/catalog/messages.js";
-import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import type {Plan} from "../lib/model/plan/plan.js";
@@ -278,7 +278,9 @@ function applyObservedGrowth(
     // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
     const {unit, used, capacity} = resource;
     const shown =
-      row.unit === "vCPU" ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity} : row;
+      row.unit === "vCPU"
+        ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity, maximum: capacity}
+        : row;
     return {
       ...shown,
       later: shown.used * resource.times,

@@ -1,9 +1,9 @@
 // Renders the table of all limits. Today's figures update immediately, and the two forecast columns come from a worker.
 
 import type {LimitCrossingDates, LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
-import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatPercent, formatToAboutThreeDigits, upperFirst} from "../../lib/common/text/format.js";
 import {capacityLimitSeverityLabels} from "../../lib/inputs/catalog/vocabulary.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import type {EvaluatedCapacityLimit} from "../../lib/model/base/limits.js";
 import {dimElementWhenStale, type ElementChild, el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
@@ -91,6 +91,6 @@ function describeColumns({plan: {limits, scenario}}: PlanRenderContext): string[
 
   const headroom =
     `The usable limit leaves ${formatPercent(scenario.headroomPercent / 100)} headroom, except in rows where it equals the limit. ` +
-    "This page shows utilization as a percentage of the full limit. The Overview uses the usable limit, so its percentages can be higher.";
+    "Utilization is a percentage of the full limit.";
   return [headroom, forecast];
 }

@@ -2,10 +2,10 @@
 
 import {formatResourceHeadroomRow} from "../../lib/analyses/growth/capacity-table.js";
 import type {OverviewPageDetails} from "../../lib/analyses/queries/overview-details.js";
-import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatPercent} from "../../lib/common/text/format.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import {renderInlineStackedBar} from "../meter.js";
+import {renderUtilizationBar} from "../meter.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 
@@ -13,22 +13,22 @@ import {renderTable} from "../table.js";
 export function renderResourceUtilizationTable({value}: BackgroundCalculationResult<OverviewPageDetails>): HTMLElement {
   const cells = value.utilization.map((row, index) => {
     const {now, enough} = formatResourceHeadroomRow(row);
-    const share = row.used / row.capacity || 0;
-    const date = share > 1 ? "Over capacity now" : row.runsOut && formatShortMonth(row.runsOut);
+    const share = row.used / row.maximum || 0;
+    const date = row.used > row.capacity ? "Over capacity now" : row.runsOut && formatShortMonth(row.runsOut);
     return {
       Resource: el("span", {title: row.note}, row.name, index === 0 && el("small", "", row.note)),
-      "Share of usable capacity": el(
+      Used: el(
         "span",
         "",
         el("b", "", Number.isFinite(share) ? formatPercent(share) : "Over"),
-        renderInlineStackedBar([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
+        renderUtilizationBar(row),
         el("small", "", now)
       ),
       "Runs out at": el("span", "", enough, date ? el("small", "", date) : undefined)
     };
   });
 
-  const element = renderTable("Dates assume that no hardware is added.", cells, {
+  const element = renderTable("A resource runs out at the tick. Dates assume no added hardware.", cells, {
     initialRows: 3
   });
   element.classList.replace("stacks", "utilization");

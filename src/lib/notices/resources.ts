@@ -40,6 +40,8 @@ export interface ResourceReading {
   readonly used: number;
   /** It is `undefined` if only a search can tell, as for the requests that a node pool carries. */
   readonly capacity: number | undefined;
+  /** The amount that counts as 100% utilization, if that is more than `capacity` because of headroom. */
+  readonly maximum?: number | undefined;
 }
 
 const units: Readonly<Record<string, string>> = {
@@ -91,7 +93,11 @@ function readPool(pool: PoolUtilization, plan: Plan, catalog: Catalog): Resource
     sum(plan.poolLoads, (load) =>
       load.role === role ? load.lineIds.length * sum(load.pods, (pod) => pod[resource]) : 0
     );
-  return {...reading, used: requests || sumPods(), capacity: undefined};
+  const used = requests || sumPods();
+
+  // The node pool table compares each node's load with its size, and this reading must give the same percentage.
+  const perNode = plan.poolLoads.find(({lineIds}) => lineIds.includes(pool.lineId))?.[resource].plan;
+  return {...reading, used, capacity: undefined, maximum: perNode ? (used * available) / perNode : undefined};
 }
 
 function readHosts(
@@ -145,7 +151,10 @@ function readLimit({id, kind}: ResourceUse, plan: Plan, catalog: Catalog): Resou
     several: plan.management.clusters > 1,
     isUntested: isNamed && catalog.largestRuns.some((run) => run.source === source && run.kind === "measured")
   };
-  return {wording: threshold ? "quota" : "limit", params, unit: shownUnit, used, capacity: threshold ?? usable};
+  const reading = {params, unit: shownUnit, used};
+  return threshold
+    ? {...reading, wording: "quota", capacity: threshold}
+    : {...reading, wording: "limit", capacity: usable, maximum: capacity};
 }
 
 /** Names what runs out beyond a ceiling, or returns `undefined` if nothing does. */

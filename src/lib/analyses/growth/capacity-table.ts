@@ -3,12 +3,12 @@
 
 import {greatest, sort} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatCount, formatQuantity} from "../../common/text/format.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import type {Ceiling} from "../../model/plan/capacity.js";
 import type {ResourceUse} from "../../model/plan/resource-uses.js";
@@ -31,7 +31,10 @@ export interface ResourceHeadroomRow {
   readonly note: string;
   readonly unit: string;
   readonly used: number;
+  /** The usage at which the resource runs out, which leaves its headroom. */
   readonly capacity: number;
+  /** The full limit or size, including headroom. Utilization is `used` divided by this amount. */
+  readonly maximum: number;
   /** The usage at the planning horizon, or `null` if there is no forecast. */
   readonly later: number | null;
   /**
@@ -132,7 +135,8 @@ function buildRow(
   };
   // A resource that the current fleet does not use yet is described at its ceiling.
   const current = readAt(months[0]?.fleet.clusters ?? 1) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: 0};
-  const {wording, params, unit, used, capacity} = current;
+  const {wording, params, unit, used, maximum} = current;
+  const capacity = current.capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used;
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters || shortages.some(({reason, month}) => reason === id && month === fleet.month);
 
@@ -142,7 +146,8 @@ function buildRow(
     note: formatMessage(catalog, `room-note/${wording}`, params),
     unit,
     used,
-    capacity: capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used,
+    capacity,
+    maximum: maximum ?? capacity,
     later: hasForecast ? (readAt(months.at(-1)?.fleet.clusters ?? 1)?.used ?? 0) : null,
     clusters: hasCeiling ? maxClusters : null,
     runsOut: hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null
@@ -151,7 +156,7 @@ function buildRow(
 
 /** The display text of each column in a table row that shows a resource's usage and when it runs out. */
 export interface FormattedResourceHeadroomRow {
-  /** The current usage and the capacity, such as "12 of 64 GiB". */
+  /** The current usage and the maximum, such as "12 of 64 GiB". */
   readonly now: string;
   /** The usage at the planning horizon. It is empty if there is no forecast. */
   readonly later: string;
@@ -166,6 +171,7 @@ export function formatResourceHeadroomRow({
   id,
   used,
   capacity,
+  maximum,
   later,
   unit,
   clusters,
@@ -179,7 +185,7 @@ export function formatResourceHeadroomRow({
     now:
       used > capacity
         ? `${formatWithUnit(used)} needed, ${formatWithUnit(capacity)} usable`
-        : `${formatUsageOrCapacityNumber(used)} of ${formatWithUnit(capacity)}`,
+        : `${formatUsageOrCapacityNumber(used)} of ${formatWithUnit(maximum)}`,
     later: later === null ? "" : formatWithUnit(later),
     enough:
       clusters === null ? `over ${formatCount(MAX_WORKLOAD_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
