@@ -1,27 +1,38 @@
 // Renders the Cost page's heading, and the lead paragraph that states what the figures exclude.
 
-import {convertDollarAmountsInText, formatUsdInCurrency, USD} from "../../lib/common/text/currency.js";
+import {sumBomLines} from "../../lib/analyses/bom/groups.js";
+import {
+  convertDollarAmountsInText,
+  formatCurrencyAmount,
+  formatUsdInCurrency,
+  USD
+} from "../../lib/common/text/currency.js";
 import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/common/text/format.js";
 import {getProviderPriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
 import {describeHybridHosting} from "../../lib/inputs/scenario/region-providers.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
-import {describePlanCost, hasAmortizedCost} from "../../lib/notices/headline.js";
+import {describePlanCost} from "../../lib/notices/headline.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
 import {describeWorkloadLicenses} from "../../lib/notices/workload-licenses.js";
-import {el} from "../dom.js";
+import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
+import {dimElementWhenStale, el} from "../dom.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
+import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from "./view.js";
 
-/**
- * Formats the Cost page's heading, such as "The management plane costs $7,673/month on-premises, including hardware".
- */
-export function formatCostPageHeading({plan: {cost, scenario}, currency}: PlanRenderContext): string {
+/** Renders the payments that the Overview also leads with, as in "The management plane costs $3,072/month on AWS". */
+export function renderCostPageHeading(view: CostPagePlansAndForecasts): HTMLElement | string {
+  const {live, forecast} = view;
+  const {cost, scenario} = live.plan;
   const isOnPremises = scenario.priceBook === "onprem";
   const hosting =
     describeHybridHosting(scenario) || (isOnPremises ? "on-premises" : `on ${priceBookLabels[scenario.priceBook]}`);
   if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan could not be priced ${hosting}`;
 
-  const included = hasAmortizedCost(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
-  return `The management plane costs ${formatUsdInCurrency(cost.month.plan, currency)}/month ${hosting}${included}`;
+  const {upfront, monthly} = sumBomLines(buildCurrentAndBaselineCostBoms(view).bom.lines);
+  const format = (amount: number) => formatCurrencyAmount(amount, live.currency);
+  const payments = `${upfront ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
+  const heading = el("span", "", `The management plane costs ${payments} ${hosting}`);
+  return mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(heading, forecast?.input === live.input) : heading;
 }
 
 export function renderCostLeadParagraph(live: PlanRenderContext): HTMLElement {

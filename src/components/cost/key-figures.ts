@@ -5,8 +5,8 @@ import type {BomCostColumnKey} from "../../lib/analyses/bom/bom.js";
 import {sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
@@ -46,17 +46,11 @@ export function renderCostKeyFigures(
     "dl",
     "key-figures",
     mayPrepurchaseHardwareForGrowth(live) ? dimElementWhenStale(upfront, isCurrent) : upfront,
-    keyFigure(
-      "Monthly (OpEx)",
-      amount("monthly", "cost.eachMonth.plan"),
-      describeMonthly(live),
-      renderLicenseNote(live.plan)
-    ),
+    keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
     keyFigure(
       "Amortized monthly",
       amount("amortized", "cost.month.plan"),
-      describeAmortized(live, total.amortized - total.monthly),
-      renderLicenseNote(live.plan)
+      describeAmortized(live, total.amortized - total.monthly)
     ),
     dimElementWhenStale(tcoFigure(view), isCurrent),
     dimElementWhenStale(budgetFigure(live, budget), budget?.input === live.input)
@@ -110,7 +104,7 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostPagePlansAn
   const before = hasBaseline && baselineForecast.value?.money;
   const change =
     before && renderMoneyDeltaFromBaseline(money.tco * currency.rate, before.tco * currency.rate, currency);
-  const value = el("a", {href: "#payments"}, formatUsdInCurrency(money.tco, currency));
+  const value = formatUsdInCurrency(money.tco, currency);
 
   const until = formatForecastDate(money.until);
   const growth = money.toClusters && `Assumes ${formatCount(money.toClusters, "clusters")} by ${until}`;

@@ -12,14 +12,13 @@ import {
 } from "../../lib/common/text/currency.js";
 import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/common/text/format.js";
 import {cloudCommitmentTermLabels, type PriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
-import {listFleetPriceBookIds} from "../../lib/inputs/scenario/region-providers.js";
+import {isHybridFleet, listFleetPriceBookIds} from "../../lib/inputs/scenario/region-providers.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {renderChart} from "../chart.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
 import {createApplyButton} from "../designs/apply-button.js";
 import {dimElementWhenStale, el} from "../dom.js";
-import {renderLicenseNote} from "../license-note.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
@@ -41,23 +40,29 @@ export function renderProviderCostComparison(result: ProviderComparison): HTMLEl
     ({design}) => design.tco
   );
   const leading = options.filter(({isLeading}) => isLeading);
-  const others = options.filter(({isLeading}) => !isLeading);
+  // Another cloud has one row, with its lowest TCO. The chart still shows its other terms.
+  const listed = leading.filter(
+    (option) => own.includes(option.book) || option === leading.find(({book}) => book === option.book)
+  );
+  const others = options.filter((option) => !listed.includes(option));
+  const otherClouds = options.flatMap(({book, isLeading}) => (book && !isLeading ? priceBookLabels[book] : []));
+  const hasOtherTerms = listed.length < leading.length;
 
   const label = formatTcoLabel(current.money.months);
   const headings = ["Management plane", "Upfront", "Monthly", "Amortized monthly", label, "vs. this plan", ""];
-  const renderTable = (name: string, listed: readonly ProviderCostForecast[]) =>
+  const renderTable = (name: string, rows: readonly ProviderCostForecast[]) =>
     renderMoneyTable(
       name,
       headings,
-      listed.map((option) => buildRow(option, current, result)),
+      rows.map((option) => buildRow(option, current, result)),
       [],
-      listed.length
+      rows.length
     );
 
   const more = el(
     "details",
     {id: "other-clouds"},
-    el("summary", "", formatList([...new Set(others.flatMap(({book}) => (book ? priceBookLabels[book] : [])))])),
+    el("summary", "", formatList([...(hasOtherTerms ? ["Other terms"] : []), ...new Set(otherClouds)])),
     renderTable("Cost on other clouds", others)
   );
   more.open = document.querySelector<HTMLDetailsElement>("#other-clouds")?.open ?? false;
@@ -65,8 +70,8 @@ export function renderProviderCostComparison(result: ProviderComparison): HTMLEl
   return el(
     "div",
     "",
-    el("p", "", el("b", "", compareCloudWithOnPremises(leading, current, result)), " ", renderLicenseNote(plan)),
-    renderTable("Cost by provider", leading),
+    el("p", "", el("b", "", compareCloudWithOnPremises(leading, current, result))),
+    renderTable("Cost by provider", listed),
     others.length > 0 && more,
     tcoChart(label, leading, currency),
     el("p", "footnote", describeAssumptions({...result, value: leading})),
@@ -81,7 +86,7 @@ const isUsable = ({design}: ProviderCostForecast): boolean => !design.fault;
 function buildRow(
   option: ProviderCostForecast,
   current: ProviderCostForecast,
-  {currency, input}: ProviderComparison
+  {plan, currency, input}: ProviderComparison
 ): MoneyTableRow {
   const {name, moves, changes, design, isCurrent} = option;
   const amounts = [design.upfront, design.monthly, design.amortizedMonthly, design.tco];
@@ -92,7 +97,11 @@ function buildRow(
   return {
     label: [
       name,
-      el("small", "", [describeTerms(option, current), moves].filter(Boolean).join(". ")),
+      el(
+        "small",
+        "",
+        [describeTerms(option, current), isHybridFleet(plan.scenario) && moves].filter(Boolean).join(". ")
+      ),
       problem && el("small", "warning", convertDollarAmountsInText(problem, currency))
     ],
     cells: [
@@ -118,6 +127,7 @@ function describeAssumptions({plan: {scenario}, currency, value}: ProviderCompar
     });
   const notes = [
     "All rows assume this plan's fleet and growth, and exclude the cost of migrating. On-premises costs include hardware, but not its networking.",
+    !isHybridFleet(scenario) && "Traffic is priced as if the whole fleet moved with the management plane.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
     value.some(({unpriced}) => unpriced) && "An amount that ends in + is a minimum, because some items are not priced."

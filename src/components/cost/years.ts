@@ -11,11 +11,10 @@ import {
   type YearlyCostsByTcoComponent
 } from "../../lib/analyses/growth/annual-cost.js";
 import {type Currency, formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatNumber} from "../../lib/common/text/format.js";
+import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {el} from "../dom.js";
-import {renderLicenseNote} from "../license-note.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {formatMoneyOrDash, type MoneyTableRow, renderMoneyTable} from "./amount-table.js";
 import {createTableCsvExportButton} from "./export-button.js";
@@ -70,7 +69,7 @@ export function renderCostByYearSection(result: BackgroundCalculationResult<NetA
       el("span", "actions", createTableCsvExportButton(result, "cost by year", headings, csvRows))
     ),
     renderMoneyTable("Cost by year", headings, componentRows.map(toRow), [...totals.map(toRow), fleet]),
-    el("p", "footnote", describeForecast(net, costs, currency), " ", renderLicenseNote(plan))
+    el("p", "footnote", describeForecast(net, costs, currency))
   );
 }
 
