@@ -17,7 +17,6 @@ import {
   groupBom,
   sumBomLines
 } from "../lib/analyses/bom/groups.js";
-import {listPrerequisites} from "../lib/analyses/bom/prerequisites.js";
 import type {OverviewPageGrowthForecast} from "../lib/analyses/queries/overview.js";
 import {type Currency, formatCurrencyAmount} from "../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../lib/common/text/format.js";
@@ -25,20 +24,12 @@ import {GLOBAL_REGION} from "../lib/inputs/scenario/parse.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
 import {describeServersToOrder} from "../lib/notices/headline.js";
 import {renderDeltaFromBaseline, renderMoneyDeltaFromBaseline} from "./delta.js";
-import {
-  createButton,
-  createSegmentedControl,
-  dimElementWhenStale,
-  type ElementChild,
-  el,
-  type UpdatablePageSection
-} from "./dom.js";
+import {createButton, dimElementWhenStale, type ElementChild, el, type UpdatablePageSection} from "./dom.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {patchChildren} from "./patch.js";
 import {renderOnPremisesHardwareInputs} from "./server-controls.js";
 import {type BackgroundCalculationResult, buildBomInCurrency, type PlanRenderContext} from "./state/live-plan.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
-import {renderVmManagerControls} from "./vm-managers.js";
 import {requestGrowthForecastForExport} from "./workers/worker-queries.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
@@ -79,12 +70,8 @@ export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineF
 }
 
 /** Creates a button that downloads the BOM as a CSV file. */
-export function createBomExportButton(
-  live: PlanRenderContext,
-  text = "Export BOM (CSV)",
-  className = "primary"
-): HTMLElement {
-  return createButton(text, () => downloadBomCsv(live), className);
+export function createBomExportButton(live: PlanRenderContext): HTMLElement {
+  return createButton("Export BOM (CSV)", () => downloadBomCsv(live), "primary");
 }
 
 /**
@@ -104,33 +91,17 @@ export async function downloadBomCsv(live: PlanRenderContext): Promise<void> {
   );
 }
 
-/** Maps each way of grouping the BOM to its button label. */
-export const bomGroupingLabels: Readonly<Record<BomGrouping, string>> = {
-  tier: "By tier",
-  region: "By region",
-  line: "All line items"
-};
-
-/** Creates the Overview's BOM section, with its heading, grouping control and export button. */
-export function createOverviewBomSection(
-  title: string,
-  exportText: string
-): UpdatablePageSection<CurrentAndBaselinePlans> {
+/** Creates the Overview's BOM section with one row per tier. */
+export function createOverviewBomSection(): UpdatablePageSection<CurrentAndBaselinePlans> {
   const element = el("div", "");
-  let grouping: BomGrouping = "tier";
 
   function show(view: CurrentAndBaselinePlans): void {
-    const select = (next: BomGrouping) => {
-      grouping = next;
-      show(view);
-    };
-    const groupBy = createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, select);
-    const controls = el("span", "actions", groupBy, createBomExportButton(view.live, exportText, ""));
+    const link = el("a", {href: "./pages/bill.html#prerequisites"}, "Unpriced prerequisites");
     patchChildren(element, [
-      el("div", "section-head", el("h2", "", title), controls),
+      el("div", "section-head", el("h2", "", "Bill of materials (BOM)")),
       renderOnPremisesHardwareInputs(view.live.plan.scenario),
-      renderBomTable(view, grouping),
-      renderBomFootnote(view.live)
+      renderBomTable(view, "tier"),
+      renderBomFootnote(view.live, link)
     ]);
 
     // The table may have outgrown the box that it was patched into.
@@ -335,7 +306,12 @@ function renderTargetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
     const line = lines.find((candidate) => candidate[key] === value);
     return el("td", "numeric optional", renderExplainableNumber(value, `bill.${line?.id}.${key}`, format));
   };
-  return [cell("iops", iops, formatNumber), cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)];
+  // A tier's highest target can apply to only some of its disks.
+  const prefix = lines.some((line) => line.iops !== iops) ? "up to " : "";
+  return [
+    cell("iops", iops, (value) => prefix + formatNumber(value)),
+    cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)
+  ];
 }
 
 function createEmptyCells(count: number): HTMLElement[] {
@@ -348,25 +324,15 @@ function renderReserveRow({reserve}: OverviewPageGrowthForecast, columns: number
   return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
 }
 
-/**
- * Renders the footnote below the BOM table: the servers to order, what is not priced, and any further `notes`.
- * @param includeServers whether the table shows today's hardware, which those servers run
- */
-export function renderBomFootnote(
-  {plan, catalog}: PlanRenderContext,
-  notes: readonly string[] = [],
-  includeServers = true
-): HTMLElement {
+/** Renders the footnote below the BOM table: the servers to order, and then the `notes`. */
+export function renderBomFootnote({plan, catalog}: PlanRenderContext, notes: ElementChild): HTMLElement {
   const {provisioned, cost} = plan;
   const servers = provisioned && cost && describeServersToOrder(provisioned, cost, catalog);
-  const prerequisites = listPrerequisites(plan).map(({name}) => name);
-  const footnote = el(
+  return el(
     "p",
     "footnote",
-    servers && includeServers && [el("b", "", servers), " "],
+    servers && [el("b", "", servers), " "],
     servers && "Server cost is allocated by vCPU, memory and disk. ",
-    `Not priced, per management cluster: ${prerequisites.join("; ")}. `,
-    notes.join(" ")
+    notes
   );
-  return el("div", "", footnote, renderVmManagerControls(plan));
 }

@@ -32,3 +32,13 @@ export function renderResultOrPlaceholder<Value>(
   if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
   return dimElementWhenStale(render(result), isCurrentScenario(result.input));
 }
+
+/** Expands the `<details>` element with this ID while the page is printed, because a printout omits collapsed ones. */
+export function expandSectionInPrint(id: string): void {
+  const details = document.getElementById(id) as HTMLDetailsElement;
+  addEventListener("beforeprint", () => {
+    if (details.open) return;
+    details.open = true;
+    addEventListener("afterprint", () => details.removeAttribute("open"), {once: true});
+  });
+}

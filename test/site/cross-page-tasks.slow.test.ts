@@ -22,6 +22,7 @@ describe("tasks across pages", () => {
     await goTo(page, "Cost");
     await expect.poll(() => mainText(page)).toContain(upfront);
     await goTo(page, "BOM");
+    await page.locator("#lines:not([open]) summary").click();
     await page.getByRole("button", {name: "By tier"}).click();
     await expect.poll(() => page.locator(".bom tfoot").first().textContent()).toContain(upfront);
     expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);

@@ -68,14 +68,14 @@ describe("the Scale map page", () => {
 
   test("explains the numbers in a scale tier's table row and links to a plan that matches them", async () => {
     const {page, problems} = await visit("pages/scale.html?clusters=90&provider=aws");
-    const figures = page.locator("[data-plan=large-guide] button");
+    const figures = page.locator("[data-plan=large-demand] button");
     const inTable = await figures.allTextContents();
 
     await figures.nth(2).click();
     expect(await page.locator("dialog.explain h2").textContent()).toContain(inTable[2]);
     await page.keyboard.press("Escape");
 
-    await page.getByRole("button", {name: "Open the guide's Large plan"}).click();
+    await page.getByRole("button", {name: "Open the calculated Large plan"}).click();
     await expect.poll(() => page.locator(".scale-tiers th.current b").textContent()).toBe("Large");
     await waitForPaint(page);
     expect(inTable).toEqual(expect.arrayContaining(await readoutFigures(page)));

@@ -1,18 +1,29 @@
 // Renders the BOM page's table and the controls that select its scope and grouping.
 
 import {explainPlanOrBomNumberAtPath} from "../../lib/analyses/bom/explain.js";
+import {type BomGrouping, groupBom} from "../../lib/analyses/bom/groups.js";
+import {listPrerequisites} from "../../lib/analyses/bom/prerequisites.js";
 import {describeVmManagers} from "../../lib/analyses/bom/vm-managers.js";
-import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
+import {listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
-import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";
-import {createSegmentedControl, el} from "../dom.js";
+import {type CurrentAndBaselinePlans, renderBomFootnote, renderBomTable} from "../bom-table.js";
+import {createSegmentedControl, dimElementWhenStale, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
+import {buildBomInCurrency} from "../state/live-plan.js";
+import {renderVmManagerControls} from "../vm-managers.js";
 import {dimIfGrowthBomIsStale} from "./headline.js";
 import {type DisplayedBom, updateBomDisplayOptions} from "./selection.js";
 
 const PLAN_NAME = "bom";
+
+const bomGroupingLabels: Readonly<Record<BomGrouping, string>> = {
+  tier: "By tier",
+  region: "By region",
+  line: "All line items"
+};
 
 export function createBomTimeframeToggle({scope, reserveLabel}: DisplayedBom): HTMLElement {
   if (!reserveLabel) return el("span", "");
@@ -26,15 +37,33 @@ export function createBomGroupingControl({grouping}: DisplayedBom): HTMLElement 
   );
 }
 
-export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
+export function renderBomLineItems(shown: DisplayedBom): HTMLElement {
   const {view, scope, grouping} = shown;
-  const {plan, catalog, currency} = view.live;
-  registerDisplayedPlan(plan, catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
+  registerDisplayedPlan(view.live.plan, view.live.catalog, PLAN_NAME, explainPlanOrBomNumberAtPath);
+
+  const note = "Monthly costs apply at this fleet size. The rest of this page describes today's fleet.";
+  const footnote = scope === "reserve" && el("p", "footnote", note);
+  return dimIfGrowthBomIsStale(el("div", {"data-plan": PLAN_NAME}, renderBomTable(view, grouping), footnote), shown);
+}
+
+/** Renders what the node pool table lacks: the BOM's other items, the hardware to reserve and the notes. */
+export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
+  const {live, forecast} = view;
+  const {plan, catalog, currency} = live;
+  const poolLineIds = new Set(listPoolRows(plan, catalog).flatMap(({lineIds}) => lineIds));
+  const bom = buildBomInCurrency(live, currency);
+  const others = groupBom({...bom, lines: bom.lines.filter(({id}) => !poolLineIds.has(id))}, "tier")
+    .filter(({amortized}) => amortized)
+    .map(({name, amortized}) => `${name}, ${formatCurrencyAmount(amortized, currency)}`);
+  const reserve = forecast?.value.reserve;
+  const reserveText =
+    reserve && el("p", "", el("b", "", `Reserve now (covers growth to ${reserve.until}): `), `${reserve.hardware}.`);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
   const isSeriesCountEstimated = listNotices(plan).some(({code}) => code === "series-not-measured");
+  const prerequisites = listPrerequisites(plan).map(({name}) => name);
   const notes = [
-    scope === "reserve" && "Monthly costs apply at this fleet size. The rest of this page describes today's fleet.",
+    `Not priced, per management cluster: ${prerequisites.join("; ")}.`,
     existingHosts &&
       convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog), currency),
     plan.cost && describeRegionsUsingDefaultPrices(plan.cost, catalog),
@@ -42,6 +71,12 @@ export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
     describeVmManagers(plan)
   ].flatMap((note) => note || []);
 
-  const footnote = renderBomFootnote(view.live, notes, scope === "today");
-  return dimIfGrowthBomIsStale(el("div", {"data-plan": PLAN_NAME}, renderBomTable(view, grouping), footnote), shown);
+  return el(
+    "div",
+    "rest-of-bom",
+    others.length > 0 && el("p", "", el("b", "", "Other items (amortized monthly): "), `${others.join("; ")}.`),
+    reserveText && dimElementWhenStale(reserveText, forecast.input === live.input),
+    renderBomFootnote(live, notes.join(" ")),
+    renderVmManagerControls(plan)
+  );
 }

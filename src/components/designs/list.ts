@@ -10,7 +10,10 @@ import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {type ElementChild, el} from "../dom.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
+import {collapseWithShowAllButton} from "../table.js";
 import {createApplyButton} from "./apply-button.js";
+
+const FIRST_DESIGNS = 4;
 
 export function renderDesignList(result: BackgroundCalculationResult<DesignReport>): HTMLElement {
   const {value, currency, input} = result;
@@ -39,6 +42,8 @@ export function renderDesignList(result: BackgroundCalculationResult<DesignRepor
     );
   };
 
+  const rows = value.designs.map(renderRow);
+  const lastNeeded = value.designs.findLastIndex(({isCurrent, isRecommended}) => isCurrent || isRecommended);
   const headings = [
     "Design",
     formatTcoLabel(value.months),
@@ -60,11 +65,8 @@ export function renderDesignList(result: BackgroundCalculationResult<DesignRepor
     "",
     el("div", "section-head", el("h2", "", "Designs")),
     renderRelaxations(result),
-    el(
-      "div",
-      "table ranking",
-      el("table", {"aria-label": "Designs"}, head, el("tbody", "", value.designs.map(renderRow)))
-    )
+    el("div", "table ranking", el("table", {"aria-label": "Designs"}, head, el("tbody", "", rows))),
+    collapseWithShowAllButton(rows, Math.max(FIRST_DESIGNS, lastNeeded + 1))
   );
 }
 

@@ -59,7 +59,7 @@ export function renderDesignOptions(result: BackgroundCalculationResult<DesignOp
       "tbody",
       "",
       renderRow("Design", renderDesign),
-      renderRow("Upfront", ({design}) => formatUsd(design.upfront)),
+      options.some(({design}) => design.upfront > 0) && renderRow("Upfront", ({design}) => formatUsd(design.upfront)),
       renderRow("Monthly", ({design}) => formatUsd(design.monthly)),
       renderRow(formatTcoLabel(months), renderTco, "tco"),
       renderRow("If a management cluster fails", ({clusterFailure}) => describeFailure(clusterFailure, clusters)),

@@ -14,7 +14,7 @@ import {createApplyButton} from "./apply-button.js";
 
 export function renderWaysToSave({value, currency, input}: BackgroundCalculationResult<DesignReport>): HTMLElement {
   const {savings, withinBudget, months, hasRequirements} = value;
-  if (!savings.length) return el("p", "", "No change that Headroom checked lowers the TCO.");
+  if (!savings.length) return el("div", "no-savings");
 
   const current = getCurrentDesign(value);
   const formatUsd = (usd: number) => formatUsdInCurrency(usd, currency);

@@ -21,7 +21,13 @@ export function renderFailureAnalysisSection({plan, catalog, currency}: PlanRend
     const figure = (value: number, path: string, format?: (value: number) => string) =>
       renderExplainableNumber(value || null, `failure.rows.${index}.${path}`, format);
     const sideEffects = row.stops.slice(1).join(" ");
-    const limits = row.exceeds.map((limit) => el("small", "warning", `Limit exceeded after failover: ${limit}.`));
+    const limits = row.exceeds.map((limit) =>
+      el(
+        "small",
+        "warning",
+        gap?.includes(limit) ? "Exceeds the limit named above." : `Limit exceeded after failover: ${limit}.`
+      )
+    );
     return {
       Failure: formatFailureName(row, name),
       "Clusters down": figure(row.down.clusters, "down.clusters"),

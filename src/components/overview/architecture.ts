@@ -156,6 +156,8 @@ function renderHeading({live: {plan}, bom}: Diagram, architecture: ArchitectureD
 }
 
 function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: Diagram): HTMLElement {
+  if (!global.length) return renderUnusedGlobalTier(diagram);
+
   const {before, live, blastRadius} = diagram;
   const listTierLines = (tier: BomTierId) => diagram.bom.lines.filter((line) => line.tier === tier);
 
@@ -192,16 +194,26 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
     card(tier.id, (lines) => (tier.storage === "object" ? storage(tier, lines) : vms(lines)))
   );
 
-  const regionNote = global.length > 0 && el("small", "", ` in ${globalRegion}`);
+  const regionNote = el("small", "", ` in ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && renderStatusTag("down");
   const globalBefore = before.lines.filter(({region}) => region === GLOBAL_REGION);
-  const totals = global.length > 0 && el("small", "", renderTotals(global, globalBefore));
+  const totals = el("small", "", renderTotals(global, globalBefore));
   return el(
     "div",
     `zone global${state ? " down" : ""}`,
     el("p", "", el("span", "", el("b", "", "Global tier"), regionNote), state || totals),
     el("div", "cards", cards)
   );
+}
+
+/** Renders only the switches of the global services, with their prices. */
+function renderUnusedGlobalTier(diagram: Diagram): HTMLElement {
+  const switches = globalBomTiers
+    .filter(({id}) => isOptional(id))
+    .map(({id}) =>
+      el("div", "off", el("p", "", getBomTierName(id), createTierSwitch(id, diagram)), renderPriceNote(id, diagram))
+    );
+  return el("div", {class: "pools global", role: "group", "aria-label": "Global tier"}, switches);
 }
 
 function renderRegion(region: ArchitectureDiagramRegion, diagram: Diagram): HTMLElement {

@@ -47,9 +47,10 @@ export function renderPlanWarningsAndNotes({
   const warnings = renderNotices("warning");
 
   const choosePlatform = createButton("Choose a platform", () => openFieldEditor("platform"), "text-link");
+  const failures = el("a", {href: "./pages/layouts.html#failures"}, "Failure scenarios");
   const items = [
     ...warnings,
-    renderEntry(resilience),
+    renderEntry(splitSentences(resilience)[0] ?? "", "info", undefined, failures),
     ...(platform ? [renderEntry(platform, "info", "platform-assumed", choosePlatform)] : []),
     ...renderNotices("info")
   ];

@@ -9,10 +9,10 @@ import {isCurrentScenario} from "../page-scenario.js";
 
 const MAX_SAVINGS = 3;
 
-/** Renders a button for each of the largest savings. The row is always present, so that the page does not jump. */
+/** Renders a button for each of the largest savings. Without any, an empty row keeps the page from jumping. */
 export function renderCostSavings(result: SearchResult): HTMLElement {
   const heading = el("a", {href: "./pages/layouts.html#savings"}, "Ways to save");
-  if (!result) return el("p", {class: "savings", "aria-busy": "true"}, heading, "…");
+  if (!result) return el("p", {class: "savings", "aria-busy": "true"});
 
   const {value, currency, input} = result;
   const offers = value.savings.slice(0, MAX_SAVINGS).map(({label, tradeOff, savingUsd, changes}, index) => {
@@ -21,8 +21,5 @@ export function renderCostSavings(result: SearchResult): HTMLElement {
     const unit = index === 0 && ` in ${formatTcoLabel(value.months)}`;
     return el("span", "", button, `: −${formatUsdInCurrency(savingUsd, currency)}`, unit);
   });
-  return dimElementWhenStale(
-    el("p", "savings", heading, offers.length ? offers : "None found"),
-    isCurrentScenario(input)
-  );
+  return dimElementWhenStale(el("p", "savings", offers.length > 0 && [heading, offers]), isCurrentScenario(input));
 }

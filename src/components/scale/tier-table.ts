@@ -112,7 +112,7 @@ function buildTierTable(rows: readonly ScaleTierCostRow[], catalog: Catalog, liv
     rows.some(({upfront}) => upfront > 0) && moneyRow("Upfront (CapEx)", "upfront", "cost.upfront.plan"),
     moneyRow("Monthly (OpEx)", "monthly", "cost.eachMonth.plan"),
     moneyRow("Amortized monthly", "amortized", "cost.month.plan"),
-    row("Open the plan", (column) => methodPair(column, (sizing) => openButton(sizing, column, currency)), "open-plan")
+    row("Open the plan", (column) => openButton(column, currency), "open-plan")
   ];
 
   const name = "The five scale tiers";
@@ -177,11 +177,10 @@ function vcpuWithBar(sizing: ScaleTierCostRow, column: TierColumn, catalog: Cata
   ];
 }
 
-function openButton({method}: ScaleTierCostRow, {preset}: TierColumn, {code, rate}: Currency): HTMLElement {
-  const name = method === "guide" ? `the guide's ${preset.label} plan` : `the calculated ${preset.label} plan`;
+function openButton({preset}: TierColumn, {code, rate}: Currency): HTMLElement {
+  const name = `the calculated ${preset.label} plan`;
   const input: ScenarioInput = {
     ...preset.input,
-    ...(method === "guide" && {basis: method}),
     ...(code !== "USD" && {currency: {[code]: rate}})
   };
   const element = createButton("Open", () => replaceScenarioAndResetBaseline(input, `Opened ${name}.`));

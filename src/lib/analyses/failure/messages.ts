@@ -157,7 +157,7 @@ function describeGlobalTierLoss(
   if (scope !== "region") return [];
   const first = scenario.regions[0]?.name;
   const hasMetrics = includesBomTier(bill, "thanos");
-  if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first, region})] : [];
+  if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first})] : [];
   const isMultiRegion = scenario.regions.length > 1;
   return [
     ...(isMultiRegion && includesBomTier(bill, "fleet") ? [formatMessage(catalog, "failure-fleet-controller")] : []),
