@@ -31,6 +31,11 @@ const steps = {
   staticImports: {purpose: "follow the static imports", pattern: /(?:from|import) ?"(\.[^"]+\.js)"/g},
   frameworkPaths: {purpose: "keep Framework's own modules out of the bundles", pattern: /_observablehq/},
   packagePaths: {purpose: "mark packages as free of side effects", pattern: /@[\d.]+\/.*\.js$/},
+  unusedPackages: {
+    purpose: "leave out the D3 packages that no chart uses",
+    pattern: /[\\/](d3-geo|d3-scale-chromatic)@[\d.]+[\\/]/
+  },
+  exportList: {purpose: "list a package's exports", pattern: /export ?\{([^}]+)\}/},
   packageNames: {purpose: "list the bundled packages", pattern: /^(?:node_modules|.*\/_node)\/((?:@[^/]+\/)?[^/@]+)/},
   preloads: {purpose: "replace the module preloads", pattern: /<link rel="modulepreload" href="([^"]+)">\n/g},
   catalogFile: {purpose: "preload the catalog", pattern: /"path":"([^"]+\/data\/catalog\.\w+\.json)"/},
@@ -57,10 +62,8 @@ export async function bundleSiteModules(out: string): Promise<string[]> {
     assertPatternMatches(step, pageTexts);
   for (const step of [steps.workers, steps.dynamicImports, steps.staticImports, steps.frameworkPaths])
     assertPatternMatches(step, moduleTexts);
-  assertPatternMatches(
-    steps.packagePaths,
-    modules.map((file) => file.replaceAll("\\", "/"))
-  );
+  const modulePaths = modules.map((file) => file.replaceAll("\\", "/"));
+  for (const step of [steps.packagePaths, steps.unusedPackages]) assertPatternMatches(step, modulePaths);
 
   // Find the entry points.
   for (const page of pages) joinImports(page, out);
@@ -77,7 +80,7 @@ export async function bundleSiteModules(out: string): Promise<string[]> {
     outdir: out,
     allowOverwrite: true,
     chunkNames: "_import/components/[name]-[hash]",
-    plugins: [externalFrameworkPlugin, sideEffectFreePlugin],
+    plugins: [externalFrameworkPlugin, sideEffectFreePlugin, unusedPackagesPlugin],
     bundle: true,
     splitting: true,
     format: "esm",
@@ -92,9 +95,9 @@ export async function bundleSiteModules(out: string): Promise<string[]> {
   return listBundledPackages(metafile);
 }
 
-/** Modules to bundle together: an entry point that imports `part` gets `whole` and everything that `whole` imports. */
+/** Modules to bundle together: an entry point that imports one of `parts` gets `whole` and everything that `whole` imports. */
 interface ChunkGroup {
-  readonly part: string;
+  readonly parts: readonly string[];
   readonly whole: readonly string[];
 }
 
@@ -108,6 +111,9 @@ const commonModelModules = [
   "lib/analyses/compare/comparison",
   "lib/inputs/scenario/file",
   "lib/model/plan/roll-up",
+  "lib/common/text/columns",
+  "lib/common/text/files",
+  "lib/model/cost/workload-fees",
   "lib/notices/summary",
   "lib/notices/tier-quote",
   "lib/notices/tiers",
@@ -127,22 +133,27 @@ const commonComponents = [
 ];
 
 const chunkGroups: readonly ChunkGroup[] = [
-  {part: "components/dom", whole: commonComponents},
-  {part: "lib/analyses/risk/distributions", whole: ["lib/analyses/risk/budget"]},
-  {part: "lib/analyses/search/assess", whole: ["lib/analyses/search/report"]},
-  {part: "lib/common/engine/value", whole: commonModelModules}
+  {parts: ["components/dom", "components/files", "components/state/storage"], whole: commonComponents},
+  {parts: ["lib/analyses/risk/distributions", "lib/analyses/risk/summary"], whole: ["lib/analyses/risk/budget"]},
+  {parts: ["lib/analyses/search/assess"], whole: ["lib/analyses/search/report"]},
+  {
+    parts: ["lib/common/engine/value", "lib/common/text/format", "lib/common/text/parse", "lib/common/text/files"],
+    whole: commonModelModules
+  }
 ];
 
 /**
  * Keeps a group of modules in one chunk. Otherwise esbuild splits them into many small chunks, which compress poorly
  * and take a request each.
  */
-function keepInOneChunk({part, whole}: ChunkGroup, entries: readonly string[], modules: readonly string[]): void {
-  const [partModule = "", ...wholeModules] = [part, ...whole].map((name) => {
+function keepInOneChunk({parts, whole}: ChunkGroup, entries: readonly string[], modules: readonly string[]): void {
+  const findModule = (name: string) => {
     const found = modules.find((file) => file.includes(join("_import", `${name}.`)));
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;
-  });
+  };
+  const partModules = parts.map(findModule);
+  const wholeModules = whole.map(findModule);
 
   const listImports = memoize((file: string) => findReferencedModules(file, steps.staticImports.pattern));
   const collectReachableModules = (...files: string[]) => {
@@ -152,10 +163,14 @@ function keepInOneChunk({part, whole}: ChunkGroup, entries: readonly string[], m
   };
 
   const groupModules = collectReachableModules(...wholeModules);
-  for (const entry of new Set(entries))
-    if (!groupModules.has(entry) && collectReachableModules(entry).has(partModule))
-      for (const wholeModule of wholeModules)
-        appendFileSync(entry, `\nimport "./${relative(dirname(entry), wholeModule).replaceAll("\\", "/")}";`);
+  const importedByGroup = new Set([...groupModules].flatMap((file) => listImports(file)));
+  for (const entry of new Set(entries)) {
+    // An entry point that the group imports would form a cycle.
+    const reachable = collectReachableModules(entry);
+    if (importedByGroup.has(entry) || !partModules.some((part) => reachable.has(part))) continue;
+    for (const wholeModule of wholeModules.filter((module) => module !== entry))
+      appendFileSync(entry, `\nimport "./${relative(dirname(entry), wholeModule).replaceAll("\\", "/")}";`);
+  }
 }
 
 /**
@@ -223,6 +238,28 @@ const sideEffectFreePlugin: Plugin = {
       path: resolve(resolveDir, path),
       sideEffects: false
     }))
+};
+
+/**
+ * Leaves out D3's map projections and color schemes. Plot refers to all of them, so esbuild would keep them, although
+ * the site draws no geographic maps and takes its colors from the style sheets. A chart that uses one gets an error.
+ */
+const unusedPackagesPlugin: Plugin = {
+  name: "unused-packages",
+  setup: ({onLoad}) =>
+    onLoad({filter: steps.unusedPackages.pattern}, ({path}) => {
+      const source = readFileSync(path, "utf8");
+      assertPatternMatches(steps.exportList, [source]);
+      const [, name] = steps.unusedPackages.pattern.exec(path) ?? [];
+      const [, list = ""] = steps.exportList.pattern.exec(source) ?? [];
+      const names = list.split(",").map((entry) => entry.trim().split(" ").at(-1));
+      // Plot creates one transform while it loads, but uses it only for projections.
+      const contents = `
+        function fail() { throw new Error("${name} is not part of the built site. See scripts/bundle.ts."); }
+        const transform = () => ({stream: fail});
+        export {${names.map((id) => `${id === "geoTransform" ? "transform" : "fail"} as ${id}`)}};`;
+      return {contents};
+    })
 };
 
 /**

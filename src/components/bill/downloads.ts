@@ -1,5 +1,6 @@
 // Renders the BOM page's export button and the menu of its other files. The code for those files is loaded on demand.
 
+import {forecastGrowth} from "../../lib/analyses/growth/forecast.js";
 import type {P10P50P90} from "../../lib/analyses/risk/summary.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
@@ -65,7 +66,6 @@ type OrderArguments = Parameters<typeof import("../../lib/outputs/order.js").bui
 
 /** Loads the item descriptions and computes the growth forecast, which are the arguments for building an order list. */
 async function loadPurchaseOrderExportArgs(plan: Plan, catalog: Catalog): Promise<OrderArguments> {
-  const {forecastGrowth} = await import("../../lib/analyses/growth/forecast.js");
   const texts = await loadPurchaseOrderDescriptions();
   return [plan, catalog, texts, forecastGrowth(plan.scenario, catalog, getTodayIsoDate())];
 }
