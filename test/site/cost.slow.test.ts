@@ -67,7 +67,7 @@ describe("the Cost page", () => {
     expect(sum(row.slice(3, -3))).toBe(promised);
 
     await page.getByRole("button", {name: "Select: 3-year commitment"}).click();
-    await expect.poll(() => readHeadline(page)).toContain("including prepayments");
+    await expect.poll(() => readHeadline(page)).toContain("upfront and");
     expect((await moneyFigures(page)).slice(0, 4)).toEqual([...row.slice(0, 3), promised]);
     expect(problems).toEqual([]);
   });

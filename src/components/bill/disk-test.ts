@@ -1,4 +1,4 @@
-// Renders the acceptance test for etcd disks on the Storage and network page.
+// Renders the acceptance test for etcd disks on the IOPS and network page.
 
 import {buildDiskAcceptanceTest} from "../../operations/health-check/disk-acceptance.js";
 import type {HealthCheckDefinitions} from "../../operations/health-check/tables.js";

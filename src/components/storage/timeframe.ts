@@ -1,4 +1,4 @@
-// Selects the fleet that the Storage and network page shows: today's, or the one at the end of the forecast.
+// Selects the fleet that the IOPS and network page shows: today's, or the one at the end of the forecast.
 
 import type {LimitUtilizationForecast} from "../../lib/analyses/growth/limits-forecast.js";
 import {memoize} from "../../lib/common/engine/memoize.js";

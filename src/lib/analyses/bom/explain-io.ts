@@ -38,7 +38,7 @@ export function explainStorageOrNetworkValue(plan: Plan, catalog: Catalog, path:
   return value;
 }
 
-/** Explains any number on the Storage and network page: a figure of its tables, of the BOM or of the plan. */
+/** Explains any number on the IOPS and network page: a figure of its tables, of the BOM or of the plan. */
 export function explainStoragePageValue(plan: Plan, catalog: Catalog, path: string): Explanation {
   return explainStorageOrNetworkValue(plan, catalog, path) ?? explainPlanOrBomNumberAtPath(plan, catalog, path);
 }
