@@ -278,7 +278,9 @@ function applyObservedGrowth(
     // A larger fleet could exhaust the control plane's CPU first, but this growth is in its memory.
     const {unit, used, capacity} = resource;
     const shown =
-      row.unit === "vCPU" ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity} : row;
+      row.unit === "vCPU"
+        ? {...row, name: "Control plane memory", note: "Per node", unit, used, capacity, maximum: capacity}
+        : row;
     return {
       ...shown,
       later: shown.used * resource.times,

@@ -3,7 +3,6 @@
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {plan} from "../../model/plan/plan.js";
-import {planOnExistingNodes} from "../hardware/existing-cluster.js";
 import {type Offer, priceOffer} from "../offers/offer.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
 import {type LoadRanges, simulateManagementClusterRanges, simulateWorkloadClusterRanges} from "../risk/load-ranges.js";
@@ -25,9 +24,8 @@ export interface WorkloadClusterQuery extends Pick<WorkloadClusterDataTables, "r
 /** @param uncertainty a URL query string whose `u.*` parameters configure the simulation */
 export function computePoolP90(input: ScenarioInput, catalog: Catalog, today: string, uncertainty = ""): PoolP90 {
   const planned = plan(input, catalog);
-  const existing = planOnExistingNodes(planned, catalog);
-  const simulation = simulatePoolLoads(existing ?? planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
-  const changes = existing || !planned.cost ? undefined : sizeForP90(planned, catalog, simulation);
+  const simulation = simulatePoolLoads(planned, catalog, parseSimulationUrlQuery(uncertainty).uncertainty);
+  const changes = hasOwnedPools(planned) || !planned.cost ? undefined : sizeForP90(planned, catalog, simulation);
   return {p90: simulation.p90, offer: changes && priceOffer(input, changes, catalog, today)};
 }
 
