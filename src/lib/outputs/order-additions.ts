@@ -2,9 +2,9 @@
 
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import type {OrderItem, OrderItemKind} from "../analyses/growth/orders/item.js";
+import {formatScheduleRegion} from "../analyses/growth/orders/item.js";
 import {getOrder} from "../analyses/growth/orders/schedule.js";
 import type {PurchaseOrderRow} from "./order-row.js";
-import {formatScheduleRegion} from "./schedule.js";
 
 /** The order list describes these in more detail than the ledger does, or they are not ordered at all. */
 const omittedKinds: readonly OrderItemKind[] = ["license", "management-cluster"];

@@ -17,6 +17,7 @@ import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows, listHardwareBoughtForGrowth, nameDepreciatedAssets} from "../analyses/growth/money.js";
 import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {formatScheduleRegion} from "../analyses/growth/orders/item.js";
 import {buildOrderSchedule, findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";

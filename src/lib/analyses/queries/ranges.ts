@@ -2,6 +2,7 @@
 
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {plan} from "../../model/plan/plan.js";
 import {type Offer, priceOffer} from "../offers/offer.js";
 import {parseSimulationUrlQuery} from "../risk/link.js";
