@@ -1,7 +1,6 @@
 // Answers the slow questions about node pools: the fleet size at which each is full or grows.
 
 import type {PoolCapacity} from "../../model/plan/capacity.js";
-import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {getRunway} from "../growth/runway.js";
