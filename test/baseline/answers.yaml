@@ -12,7 +12,7 @@
     date: 2026-11-22
     options:
       - letter: a
-        name: ""
+        name: Lowest cost and recommended
         money:
           atStart: 0
           ownAtStart: 0
@@ -43,62 +43,31 @@
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 60 clusters unmanaged, RTO 75 min; restore from backup
           region: 60 clusters down; restore from backup
-        lasts: at 801 clusters
+        lasts: at 1,001 clusters
         next: Next management cluster
-        obstacle: ""
-      - letter: b
-        name: ""
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 359.84
-          lastMonth: 359.84
-          amortizedMonthly: 757.74
-          ownEachMonth: 0
-          allMonths: 12954
-          later: 0
-          total: 12954
-          depreciation: 14324
-          tco: 27279
-          until: 2029-12-01
-          months: 36
-          toClusters: 104
-          servers: 0
-          isOnHosts: true
-          lacksNetwork: false
-          lacksLicences: true
-          forGrowth: 0
-        actions:
-          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
-        regionBlastRadius: 1
-        redundancyGap: ""
-        managedAfter:
-          - site
-          - management-cluster
-        losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 30 clusters unmanaged, RTO 33 min; manual failover
-          region: 60 clusters down; restore from backup
-        lasts: at 1,601 clusters
-        next: Capacity exceeded
         obstacle: ""
     selected: 0
     fleet: 60 workload clusters with 1,200 machines
     warnings:
-      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). Failover would take 2 management clusters with a reserve (+$13,640 in 3-year TCO)."
+      - "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min). Failover would take 2 management clusters with a reserve (+$180/month; +$13,640 in 3-year TCO)."
     missesRequirements: false
     failover:
-      text: Failover would take 2 management clusters with a reserve (+$13,640 in 3-year TCO).
+      text: Failover would take 2 management clusters with a reserve (+$180/month; +$13,640 in 3-year TCO).
       changes:
         survive: management-cluster
         failoverReserve: auto
     decision: Approve the selected design without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029).
+    excludedCosts:
+      - $50/month, amortized, for Prism Central VMs.
+      - "Not estimated: workload clusters, licenses, software support and staff."
+    risks:
+      - The load is estimated from benchmarks. Sizing determines $379/month, or 100% of the amortized cost. Confirm it with a scale test.
     openIssues:
       - Reserve surge capacity for 120 machines on your workload hosts. A controller upgrade on mc1 can roll all of its clusters at once.
       - CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.
       - Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.
       - 1 price differs from the price book.
-      - "Excluded costs: workload clusters; Prism Central VMs; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
+      - "All excluded costs: workload clusters; Prism Central VMs; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
         assumptions:
@@ -207,6 +176,12 @@
           - label: Hardware locked
             value: No
             isDefault: true
+          - label: Approved plan
+            value: None
+            isDefault: true
+          - label: What you have
+            value: None
+            isDefault: true
       - name: Metrics
         assumptions:
           - label: Scrape interval
@@ -250,12 +225,12 @@
             value: 12 months
             isDefault: true
           - label: Price overrides
-            value: onprem/server-usd:30000
+            value: onprem/server-usd 30,000
             isDefault: false
     prices:
       - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it can recover from the failure of a management cluster without rebuilding its management plane, given enough spare hardware."
+    recommendation: "Selected design: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -317,12 +292,15 @@
     - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
     - "look: AHV network IP addresses per management cluster, not specified, 3600"
   books:
-    - '{"book":"onprem","month":{"low":378.87,"plan":378.87,"high":378.87},"upfront":{"low":0,"plan":0,"high":0},"threads":56,"perThread":6.7655,"servers":"","unpriced":0}'
-    - '{"book":"aws","month":{"low":1593,"plan":1596.1,"high":1658.2},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":36.275,"servers":"","unpriced":0}'
-    - '{"book":"gcp","month":{"low":1230.8,"plan":1232.4,"high":1263.5},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":28.009,"servers":"","unpriced":0}'
-    - '{"book":"azure","month":{"low":1741.3,"plan":1741.3,"high":1741.3},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":39.575,"servers":"","unpriced":0}'
-    - '{"book":"hetzner","month":{"low":930.93,"plan":930.93,"high":930.93},"upfront":{"low":0,"plan":0,"high":0},"threads":76,"perThread":12.249,"servers":"","unpriced":0}'
-    - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"servers":"","unpriced":0}'
+    - '{"name":"On-premises","book":"onprem","moves":"","changes":{},"isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; traffic is priced as if the whole fleet did","changes":{"priceBook":"hetzner"},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
@@ -355,7 +333,135 @@
     date: 2026-11-22
     options:
       - letter: a
-        name: ""
+        name: Lowest cost
+        money:
+          atStart: 35860
+          ownAtStart: 0
+          eachMonth: 290.38
+          lastMonth: 529.33
+          amortizedMonthly: 1286.5
+          ownEachMonth: 0
+          allMonths: 14908
+          later: 44375
+          total: 95143
+          depreciation: 0
+          tco: 95143
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,684 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
+          - "By October 2027: Order 1 × m6a.2xlarge. Platform worker memory must grow in October 2027"
+          - "By March 2028: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory must grow in March 2028"
+          - "By August 2028: Order 1 × m6a.2xlarge. Platform worker memory must grow in August 2028"
+          - "By December 2028: Add 1 management cluster to serve us-east-1, and move 489 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. After the move, the next resize can free 24 vCPU and 192 GiB RAM. Until then, the management plane requires 168 vCPU and 768 GiB RAM"
+          - "By December 2028: Order 9 × m6a.2xlarge. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+        regionBlastRadius: 1
+        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
+        managedAfter:
+          - site
+        losses:
+          site: No outage, but a shortfall of 16 vCPU at full load
+          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
+          region: 350 clusters down; 350 clusters unmanaged, RTO 2.4 h; restore from backup
+        lasts: at 1,001 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: b
+        name: Recommended
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 2813.3
+          lastMonth: 5330.4
+          amortizedMonthly: 2813.3
+          ownEachMonth: 0
+          allMonths: 154000
+          later: 0
+          total: 154000
+          depreciation: 0
+          tco: 154000
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
+          - "By October 2027: Order 1 × m6a.2xlarge. Platform worker memory must grow in October 2027"
+          - "By March 2028: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory must grow in March 2028"
+          - "By August 2028: Order 1 × m6a.2xlarge. Platform worker memory must grow in August 2028"
+          - "By December 2028: Add 1 management cluster to serve eu-west-1, and move 489 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. After the move, the next resize can free 24 vCPU and 192 GiB RAM. Until then, the management plane requires 168 vCPU and 768 GiB RAM"
+          - "By December 2028: Order 9 × m6a.2xlarge. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+        regionBlastRadius: 1
+        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
+        managedAfter:
+          - site
+        losses:
+          site: No outage, but a shortfall of 16 vCPU at full load
+          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
+          region: 350 clusters down; 350 clusters unmanaged, RTO 2.4 h; restore from backup
+        lasts: at 1,001 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: c
+        name: Survives a region
+        money:
+          atStart: 0
+          ownAtStart: 0
+          eachMonth: 5863.3
+          lastMonth: 10572
+          amortizedMonthly: 5863.3
+          ownEachMonth: 0
+          allMonths: 315030
+          later: 0
+          total: 315030
+          depreciation: 0
+          tco: 315030
+          until: 2029-12-01
+          months: 36
+          toClusters: 1210
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Launch 20 × m6a.2xlarge. Today's 700 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,684 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
+          - "By October 2027: Order 2 × m6a.2xlarge. Platform worker memory must grow in October 2027"
+          - "By March 2028: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory must grow in March 2028"
+          - "By August 2028: Order 2 × m6a.2xlarge. Platform worker memory must grow in August 2028"
+          - "By December 2028: Add 2 management clusters to serve us-east-1 and eu-west-1, and move 489 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. After the move, the next resize can free 48 vCPU and 384 GiB RAM. Until then, the management plane requires 336 vCPU and 1,536 GiB RAM"
+          - "By December 2028: Order 18 × m6a.2xlarge. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+        regionBlastRadius: 0.5
+        redundancyGap: ""
+        managedAfter:
+          - site
+          - management-cluster
+          - region
+        losses:
+          site: No outage, but a shortfall of 16 vCPU at full load
+          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover
+          region: 350 clusters down; other clusters stay managed
+        lasts: at 1,001 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: d
+        name: This plan
         money:
           atStart: 0
           ownAtStart: 0
@@ -391,99 +497,26 @@
           site: No outage, but a shortfall of 8 vCPU at full load
           management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
           region: 350 clusters down; other clusters stay managed
-        lasts: at 1,601 clusters
+        lasts: at 2,001 clusters
         next: Next management cluster
         obstacle: ""
-      - letter: b
-        name: ""
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 2813.3
-          lastMonth: 5330.4
-          amortizedMonthly: 2813.3
-          ownEachMonth: 0
-          allMonths: 165770
-          later: 0
-          total: 165770
-          depreciation: 0
-          tco: 165770
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          forGrowth: 0
-        actions:
-          - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
-          - "By September 2027: Add 1 management cluster to serve eu-west-1. Machine objects approach the largest count tested in September 2027, at 800 workload clusters. Rebalance the workload clusters, so that the next resize can free 16 vCPU and 64 GiB RAM. Until then, the management plane requires 144 vCPU and 576 GiB RAM"
-          - "By September 2027: Order 8 × m6a.2xlarge. Machine objects approach the largest count tested in September 2027, at 800 workload clusters"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory must grow in February 2029"
-        regionBlastRadius: 1
-        redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 700 clusters unmanaged, RTO 2.4 h; restore from backup
-          region: 350 clusters down; 350 clusters unmanaged, RTO 2.4 h; restore from backup
-        lasts: at 801 clusters
-        next: Next management cluster
-        obstacle: ""
-      - letter: c
-        name: ""
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 3198.3
-          lastMonth: 5070.5
-          amortizedMonthly: 3198.3
-          ownEachMonth: 0
-          allMonths: 162460
-          later: 0
-          total: 162460
-          depreciation: 0
-          tco: 162460
-          until: 2029-12-01
-          months: 36
-          toClusters: 1210
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          forGrowth: 0
-        actions:
-          - "Now: Launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,684 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By April 2027: Order 8 × m6a.2xlarge to replace 6 × m6a.xlarge. Platform worker memory must grow in April 2027"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory must grow in February 2029"
-        regionBlastRadius: 1
-        redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
-        managedAfter:
-          - site
-          - management-cluster
-        losses:
-          site: No outage, but a shortfall of 16 vCPU at full load
-          management-cluster: 350 clusters unmanaged, RTO 64 min; manual failover requires more hardware
-          region: 350 clusters down; 350 clusters unmanaged, RTO 1.7 h; restore from backup
-        lasts: at 1,601 clusters
-        next: Capacity exceeded
-        obstacle: ""
-    selected: 0
+    selected: 3
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$92,193 in 3-year TCO).
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$2,503/month; +$111,078 in 3-year TCO).
     missesRequirements: false
     failover:
-      text: Failover would take 2 management clusters with a reserve (+$92,193 in 3-year TCO).
+      text: Failover would take 2 management clusters with a reserve (+$2,503/month; +$111,078 in 3-year TCO).
       changes:
         survive: management-cluster
         failoverReserve: auto
     decision: "Approve the selected design without failover capacity, and launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Growth requires another step by April 2027: order 8 × m6a.2xlarge to replace 6 × m6a.xlarge."
+    excludedCosts:
+      - "Not estimated: workload clusters, licenses, software support and staff."
+    risks:
+      - The fleet may not follow the forecast. The TCO assumes 1,210 clusters by December 2029, when the amortized cost is $1,970/month higher.
+      - Prices are estimates, not quotes. They account for $374/month, or 11% of the amortized cost. Get quotes before you order.
+      - The load is estimated from benchmarks. Sizing determines $3,304/month, or 98% of the amortized cost. Confirm it with a scale test.
     openIssues:
       - Provisioning concurrency is unknown for AWS. Creation and upgrade times assume 10 machines at a time.
       - Monitor Argo CD application controller and repo server memory as you add clusters. The BOM budgets 45.1 GiB for Argo CD per management cluster, but users have reported up to 271 GiB. Usage depends on how much it caches per workload cluster and on repository size, which are not modeled.
@@ -492,8 +525,7 @@
       - Upgrade CAPA v2.13 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPA v2.13 implements.
       - The Cluster API provider for AWS has not been benchmarked. The plan counts the provider's custom resources, but their sizes and the controller's polling rate have not been measured. Controller CPU and memory are extrapolated from benchmarks of another provider (Metal3).
       - Regional prices have different dates (2024-08-09; 2026-07-20). This may explain part of the cost difference between regions.
-      - 11% of the cost is based on estimated prices.
-      - "Excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
+      - "All excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
         assumptions:
@@ -596,6 +628,12 @@
           - label: Hardware locked
             value: No
             isDefault: true
+          - label: Approved plan
+            value: None
+            isDefault: true
+          - label: What you have
+            value: None
+            isDefault: true
       - name: Metrics
         assumptions:
           - label: Scrape interval
@@ -646,7 +684,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $170,856. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $5,083 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $8,396 lower, but that option must rebuild its management plane after the failure of a region. With option C, a region failure affects 100% of the fleet instead of 50%."
+    recommendation: "Option D is selected: 2 management clusters in 2 regions, with a 3-year TCO of $170,856. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $75,713 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option B's 3-year TCO is $16,860 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $144,178 higher. Unlike the selected option, it has failover capacity."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -699,12 +737,15 @@
     - "look: Security groups per network interface, 5 groups, undefined"
     - "look: Prefix delegation, not specified, undefined"
   books:
-    - '{"book":"onprem","month":{"low":1408.2,"plan":1760.3,"high":4224.7},"upfront":{"low":64000,"plan":80000,"high":192000},"threads":320,"perThread":5.5009,"servers":"10 new servers with 16 cores","unpriced":0}'
-    - '{"book":"aws","month":{"low":2775.3,"plan":3360.4,"high":11439},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":38.186,"servers":"","unpriced":0}'
-    - '{"book":"gcp","month":{"low":2203.2,"plan":2676.4,"high":9367.7},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":30.413,"servers":"","unpriced":0}'
-    - '{"book":"azure","month":{"low":2994.1,"plan":3623.1,"high":12057},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":41.172,"servers":"","unpriced":0}'
-    - '{"book":"hetzner","month":{"low":1598.1,"plan":1919.1,"high":6801.7},"upfront":{"low":0,"plan":0,"high":0},"threads":120,"perThread":15.992,"servers":"","unpriced":0}'
-    - '{"book":"oci","month":{"low":1256.8,"plan":1533.5,"high":5292.8},"upfront":{"low":0,"plan":0,"high":0},"threads":88,"perThread":17.426,"servers":"","unpriced":0}'
+    - '{"name":"On-premises","book":"onprem","moves":"The management plane moves on-premises; traffic is priced as if the whole fleet did","changes":{"priceBook":"onprem"},"isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"","changes":{},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"","changes":{"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}]},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-east4"},{"name":"eu-west-1","share":0.5,"priceRegion":"europe-west1"}],"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"eastus"},{"name":"eu-west-1","share":0.5,"priceRegion":"northeurope"}]},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"The management plane moves to Azure; traffic is priced as if the whole fleet did","changes":{"priceBook":"azure","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"eastus"},{"name":"eu-west-1","share":0.5,"priceRegion":"northeurope"}],"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; traffic is priced as if the whole fleet did","changes":{"priceBook":"hetzner","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"ash"},{"name":"eu-west-1","share":0.5,"priceRegion":"nbg1"}]},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci","regions":[{"name":"us-east-1","share":0.5,"priceRegion":"us-ashburn-1"},{"name":"eu-west-1","share":0.5,"priceRegion":"uk-london-1"}]},"commitment":"on-demand","isLeading":false}'
   next: 4
   workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
@@ -734,7 +775,55 @@
     date: 2026-11-22
     options:
       - letter: a
-        name: ""
+        name: Lowest cost
+        money:
+          atStart: 597900
+          ownAtStart: 0
+          eachMonth: 4571.1
+          lastMonth: 7764.8
+          amortizedMonthly: 21179
+          ownEachMonth: 0
+          allMonths: 216180
+          later: 422520
+          total: 1236600
+          depreciation: 0
+          tco: 1236600
+          until: 2029-12-01
+          months: 36
+          toClusters: 259
+          servers: 0
+          isOnHosts: false
+          lacksNetwork: false
+          lacksLicences: true
+          forGrowth: 0
+        actions:
+          - "Now: Launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Today's 150 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "By January 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2027"
+          - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2027"
+          - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2027"
+          - "By October 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2027"
+          - "By January 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2028"
+          - "By April 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2028"
+          - "By July 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2028"
+          - "By October 2028: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2028"
+          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2029"
+          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2029"
+          - "By July 2029: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2029"
+          - "By October 2029: Order 8 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU must grow in October 2029"
+        regionBlastRadius: 1
+        redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
+        managedAfter:
+          - site
+        losses:
+          site: No outage, but a shortfall of 368 vCPU at full load
+          management-cluster: 150 clusters down; restore from backup
+          region: 150 clusters down; restore from backup
+        lasts: at 353 clusters
+        next: Next management cluster
+        obstacle: ""
+      - letter: b
+        name: Recommended
         money:
           atStart: 0
           ownAtStart: 0
@@ -781,59 +870,18 @@
         lasts: at 353 clusters
         next: Next management cluster
         obstacle: ""
-      - letter: b
-        name: ""
-        money:
-          atStart: 0
-          ownAtStart: 0
-          eachMonth: 48785
-          lastMonth: 80812
-          amortizedMonthly: 48785
-          ownEachMonth: 0
-          allMonths: 2277700
-          later: 0
-          total: 2277700
-          depreciation: 0
-          tco: 2277700
-          until: 2029-12-01
-          months: 36
-          toClusters: 259
-          servers: 0
-          isOnHosts: false
-          lacksNetwork: false
-          lacksLicences: true
-          forGrowth: 0
-        actions:
-          - "Now: Launch 6 × Standard_D4s_v5, 6 × Standard_D8s_v5 and 74 × Standard_D16s_v5. Today's 150 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,494 vCPU and 522 public IP addresses (staying within 10 public IP addresses would require 53 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,494 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By February 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in February 2027"
-          - "By June 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in June 2027"
-          - "By September 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in September 2027"
-          - "By December 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in December 2027"
-          - "By March 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in March 2028"
-          - "By June 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in June 2028"
-          - "By September 2028: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in September 2028"
-          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2029"
-          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2029"
-          - "By July 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2029"
-          - "By October 2029: Order 6 × Standard_D8s_v5 and 4 × Standard_D16s_v5 to replace 6 × Standard_D4s_v5. Control plane CPU must grow in October 2029"
-        regionBlastRadius: 1
-        redundancyGap: No failover capacity. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
-        managedAfter:
-          - site
-        losses:
-          site: No outage, but a shortfall of 384 vCPU at full load
-          management-cluster: 75 clusters down; restore from backup
-          region: 150 clusters down; restore from backup
-        lasts: at 705 clusters
-        next: Capacity exceeded
-        obstacle: ""
-    selected: 0
+    selected: 1
     fleet: 150 workload clusters with 900 machines
     warnings:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
     missesRequirements: false
     decision: "Approve the selected design without failover capacity, and launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Growth requires another step by January 2027: order 3 × Standard_D16s_v5."
+    excludedCosts:
+      - "Not estimated: workload clusters, licenses, software support and staff."
+    risks:
+      - The fleet may not follow the forecast. The TCO assumes 259 clusters by December 2029, when the amortized cost is $32,908/month higher.
+      - Prices are estimates, not quotes. They account for $3,822/month, or 8.2% of the amortized cost. Get quotes before you order.
+      - The load is estimated from benchmarks. Sizing determines $46,619/month, or 100% of the amortized cost. Confirm it with a scale test.
     openIssues:
       - Hosted control planes require 72 dedicated nodes. The node count is driven by cores. API load from their operators is not modeled. In a public report on 440 hosted clusters, API servers with 64 GiB ran out of memory.
       - Upgrading all hosted control planes at once starts 2,925 surge pods. The planned nodes can absorb this surge for all 150 control planes on a management cluster.
@@ -848,8 +896,7 @@
       - The HyperShift operator reconciles 10 clusters at a time. Its reconciliation time is not included in the provisioning estimate.
       - Choose which cloud region's prices apply to region-1. Until you do, the plan uses prices from eastus2 (Virginia).
       - Measure p99 fsync latency before you rely on these disks. The provider does not publish write latency for the disks selected for mc1-control-plane, mc1-platform and mc1-hosted-control-planes.
-      - 8.2% of the cost is based on estimated prices.
-      - "Excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
+      - "All excluded costs: workload clusters; backups; workload cluster logs; application load balancers and IP addresses; licenses; installation, migration and training; software support; staff; object storage API charges for Thanos queries; data transfer to the internet and your own sites; cross-zone log and trace traffic; storage for container images and repositories."
     assumptions:
       - name: Fleet
         assumptions:
@@ -949,6 +996,12 @@
           - label: Hardware locked
             value: No
             isDefault: true
+          - label: Approved plan
+            value: None
+            isDefault: true
+          - label: What you have
+            value: None
+            isDefault: true
       - name: Metrics
         assumptions:
           - label: Scrape interval
@@ -999,7 +1052,7 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,213,178. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $64,544 higher."
+    recommendation: "Option B is selected: one management cluster, with a 3-year TCO of $2,213,178. It is sized for 150 workload clusters with 900 machines. Option A's 3-year TCO is $976,586 lower."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 368 vCPU at full load
@@ -1049,12 +1102,15 @@
     - The Limits page shows the next bottleneck.
   limits: []
   books:
-    - '{"book":"onprem","month":{"low":9063.3,"plan":9818.5,"high":20015},"upfront":{"low":352800,"plan":382200,"high":779100},"threads":3328,"perThread":2.9503,"servers":"26 new servers with 64 cores","unpriced":0}'
-    - '{"book":"aws","month":{"low":38097,"plan":41473,"high":82992},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":34.561,"servers":"","unpriced":0}'
-    - '{"book":"gcp","month":{"low":31012,"plan":33692,"high":66655},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":28.077,"servers":"","unpriced":0}'
-    - '{"book":"azure","month":{"low":42818,"plan":46619,"high":93325},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":38.849,"servers":"","unpriced":0}'
-    - '{"book":"hetzner","month":{"low":23668,"plan":25779,"high":51831},"upfront":{"low":0,"plan":0,"high":0},"threads":1224,"perThread":21.061,"servers":"","unpriced":0}'
-    - '{"book":"oci","month":{"low":18901,"plan":20695,"high":42759},"upfront":{"low":0,"plan":0,"high":0},"threads":1200,"perThread":17.246,"servers":"","unpriced":0}'
+    - '{"name":"On-premises","book":"onprem","moves":"The management plane moves on-premises; traffic is priced as if the whole fleet did","changes":{"priceBook":"onprem"},"isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"AWS","book":"aws","moves":"The management plane moves to AWS; traffic is priced as if the whole fleet did","changes":{"priceBook":"aws","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp"},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Google Cloud","book":"gcp","moves":"The management plane moves to Google Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"gcp","commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"","changes":{},"commitment":"on-demand","isLeading":true}'
+    - '{"name":"Azure","book":"azure","moves":"","changes":{"commitment":"3yr"},"commitment":"3yr","isLeading":true}'
+    - '{"name":"Hetzner","book":"hetzner","moves":"The management plane moves to Hetzner; traffic is priced as if the whole fleet did","changes":{"priceBook":"hetzner"},"commitment":"on-demand","isLeading":false}'
+    - '{"name":"Oracle Cloud","book":"oci","moves":"The management plane moves to Oracle Cloud; traffic is priced as if the whole fleet did","changes":{"priceBook":"oci"},"commitment":"on-demand","isLeading":false}'
   next: 2
   workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (excluding HA replicas), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
-measured: "325 of 328 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 146 were used to calibrate the model and 45 are only for reference."
+measured: "Typical error: 3.5% on our benchmarks, 19% on third-party measurements. The worst prediction is 3× too low on our benchmarks, and 38× too low on third-party measurements. The predicted range misses 2 of our 432 measurements that have one, and 8 of 68 from third parties."
