@@ -69,7 +69,7 @@ export interface PlanFile extends PlanV2 {
   readonly outlook?: HardwareAndCostForecast;
   /** The dated steps that growth requires, such as ordering servers. They are omitted if the fleet does not grow. */
   readonly actions?: readonly ActionPlanStep[];
-  /** The record that approves this plan and its first order, which `--approved` reads. It is omitted without a date. */
+  /** The record that approves this plan and its first order, which `--approved` reads. It requires a forecast. */
   readonly approval?: Approval;
 }
 
@@ -80,7 +80,9 @@ export interface PlanFile extends PlanV2 {
  * @param today The ISO date that the forecast starts from. If it is omitted, there is no forecast.
  */
 export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90, today?: string): PlanFile {
-  const forecast = today ? forecastGrowth(plan.scenario, catalog, today) : undefined;
+  // The file of a fleet without growth settings or an approval does not depend on the date.
+  const isDated = specifiesGrowth(plan.scenario) || plan.scenario.approved !== null;
+  const forecast = today && isDated ? forecastGrowth(plan.scenario, catalog, today) : undefined;
   const growth = forecast && specifiesGrowth(plan.scenario) ? selectExportedParts(forecast) : undefined;
   const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
   const range = interval && {costInterval: {p10: interval.p10, p50: interval.p50, p90: interval.p90}};
