@@ -4,13 +4,14 @@ import {describe, expect, test} from "vitest";
 import {comparePlansOnAllMetrics, comparePlanTotals} from "../src/lib/analyses/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/analyses/compare/memo.js";
 import {analyzeZoneClusterAndRegionOutages} from "../src/lib/analyses/failure/failure.js";
-import {forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
+import {forecastGrowth, forecastThroughMonth} from "../src/lib/analyses/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/analyses/layout/layouts.js";
 import {convertPlanToSweepRow} from "../src/lib/analyses/sweep/rows.js";
 import {formatCount, formatNumber, formatUsd} from "../src/lib/common/text/format.js";
 import type {PriceBookId} from "../src/lib/inputs/catalog/price-books.js";
 import type {ScenarioInput} from "../src/lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../src/lib/inputs/scenario/scenario.js";
+import {resolveForecastInputs} from "../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals, plan} from "../src/lib/model/plan/plan.js";
 import {describePlanCost, formatPlanHeadline} from "../src/lib/notices/headline.js";
 import {formatForecastReport} from "../src/lib/outputs/growth.js";
@@ -39,7 +40,7 @@ function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Re
   const compared = withFailures ? comparePlansOnAllMetrics(twice) : comparePlanTotals([planned, planned]);
   const inComparison = (figure: string, level = "total") =>
     compared.find((row) => row.figure === figure && row.level === level)?.values[1]?.plan ?? 0;
-  const [first] = forecastGrowth({...input, horizon: 1}, catalog, TODAY).months;
+  const [first] = forecastThroughMonth(1, resolveForecastInputs(planned.scenario, TODAY), catalog).months;
   const swept = convertPlanToSweepRow(planned);
   const groups = sumBomByTier(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>

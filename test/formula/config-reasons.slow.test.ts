@@ -5,7 +5,7 @@ import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";
 
 /** Settings whose reason has a multiplication sign but lacks the numbers to calculate the value. */
-const proseOnlySettings = ["--election-timeout"];
+const proseOnlySettings = ["--election-timeout", "CustomResourcesOverAdvice"];
 
 /** Reasons that give their calculation in prose, each with the formula that it describes. */
 const proseFormulas: readonly (readonly [RegExp, string])[] = [

@@ -12,7 +12,7 @@ import {type Bound, type Bounds, bounds, hostInput, mapBounds} from "./tables.js
 const sized: readonly string[] = ["server-usd", "cores", "memory-gib", "disk-tb"];
 
 /**
- * Returns the support rate. Quotes for the smaller servers include five years of support, unless the user overrides it.
+ * Returns the support rate. Every server but the default includes five years of support, unless the user overrides it.
  */
 function supportRate(plan: Plan): number {
   const size = plan.cost?.hosts[0]?.server;
@@ -23,6 +23,17 @@ function supportRate(plan: Plan): number {
 /** Returns a parameter of the plan's server size. */
 function serverInput(id: string, {scenario, cost}: Plan): number {
   const size = cost?.hosts[0]?.server;
+  const [cores, gib = 0, tb = 0] =
+    /^(\d+)x(\d+):([\d.]+)TB$/
+      .exec(size ?? "")
+      ?.slice(1)
+      .map(Number) ?? [];
+  if (cores && sized.includes(id)) {
+    const part = (name: string) => hostInput(`parts/${name}`, scenario);
+    const cpu = cores * part("usd-per-core") + (cores > 64 ? part("socket-usd") : 0);
+    const usd = part("chassis-usd") + cpu + gib * part("usd-per-gib") + tb * part("usd-per-tb");
+    return [usd, cores, gib, tb][sized.indexOf(id)] ?? Number.NaN;
+  }
   return hostInput(size && sized.includes(id) ? `${size}/${id}` : id, scenario);
 }
 
@@ -172,23 +183,30 @@ interface Size {
 /** A virtual machine. VMs in the same anti-affinity group need separate hosts. */
 interface Vm extends Size {
   readonly group: string | null;
+  /** The most VMs of the group on one host. */
+  readonly perHost?: number;
+  /** The fewest hosts, besides spares, that the VM's pool spans. */
+  readonly span?: number;
 }
 
 /** Returns the capacity of one host that is available to VMs. */
 function hostCapacity(plan: Plan): Size {
   const input = (id: string) => serverInput(id, plan);
+  const {provider, prices} = plan.scenario;
+  const hasController = provider === "nutanix" || Object.keys(prices).some((id) => id.startsWith("onprem/cvm-"));
+  const controller = (id: string) => (hasController ? input(`cvm-${id}`) : 0);
   return {
-    cores: input("cores") - input("cvm-cores") - input("host-reserve-cores"),
-    memoryGiB: input("memory-gib") - input("cvm-memory-gib") - input("host-reserve-memory-gib"),
+    cores: input("cores") - controller("cores") - input("host-reserve-cores"),
+    memoryGiB: input("memory-gib") - controller("memory-gib") - input("host-reserve-memory-gib"),
     storageGB: usableGB(input("disk-tb"), plan),
     iops: input("disk-iops")
   };
 }
 
-/** Returns whether the line fits on a host at every estimate. Disks are pooled, so they are never too small. */
+/** Returns whether the line fits on a new server, or on an existing host at every estimate. Disks are pooled. */
 function fitsOnHost(line: PlanBomLine, plan: Plan): boolean {
   const capacity = hostCapacity(plan);
-  return bounds.every((bound) => {
+  return (plan.scenario.hosts === "new" ? (["plan"] as const) : bounds).every((bound) => {
     const {cores, memoryGiB} = buildVm(line, plan, bound, capacity);
     return cores <= capacity.cores + EPSILON && memoryGiB <= capacity.memoryGiB + EPSILON;
   });
@@ -217,7 +235,7 @@ function buildVm(line: PlanBomLine, {scenario}: Plan, bound: Bound, capacity: Si
     memoryGiB: memoryGiB / parts,
     storageGB: (line.storageGB.high > 0 ? line.storageGB[bound] : SYSTEM_GB) / parts,
     iops: line.iops ?? 0,
-    // Nodes for hosted control planes have dedicated cores, but can share a host.
+    // Nodes for hosted control planes have dedicated cores, but no quorum.
     group: critical && line.role !== "hosted-control-planes" ? line.id : null
   };
 }
@@ -229,7 +247,17 @@ function listVms(plan: Plan, region: string, bound: Bound, capacity: Size): Vm[]
     .filter((line) => line.vcpu.plan > 0 && fitsOnHost(line, plan))
     .flatMap((line) => {
       const vm = buildVm(line, plan, bound, capacity);
-      return Array.from({length: unitCount(line, bound) * vm.parts}, () => vm);
+      const length = unitCount(line, bound) * vm.parts;
+      if (vm.group !== null || isDivisible(line)) return Array.from({length}, () => vm);
+
+      // Other pools have one rule for every eight nodes, and each rule can put one node on each spare.
+      const spares = hostInput("reserve-hosts", plan.scenario);
+      const perHost = Math.ceil(length / 8);
+      const span = Math.min(length, 8) - spares;
+      return Array.from(
+        {length},
+        (_, index): Vm => ({...vm, perHost, span, group: index < perHost * spares ? null : line.id})
+      );
     });
 }
 
@@ -251,7 +279,7 @@ export function computeHostLowerBounds(plan: Plan, region: string): Bounds<HostL
     const by = (resource: keyof Size, more = 0) =>
       wholeHosts((more + vms.reduce((sum, vm) => sum + vm[resource], 0)) / capacity[resource]);
     const groups = new Map<string, number>();
-    for (const {group} of vms) if (group !== null) groups.set(group, (groups.get(group) ?? 0) + 1);
+    for (const {group, span} of vms) if (group !== null) groups.set(group, span ?? (groups.get(group) ?? 0) + 1);
     return {
       needs: {
         cpu: by("cores"),
@@ -271,21 +299,21 @@ export function computeHostLowerBounds(plan: Plan, region: string): Bounds<HostL
 /** Packs VMs by cores and memory with first-fit decreasing. The disks of all hosts form one pool. */
 function firstFit(vms: readonly Vm[], capacity: Size): number {
   const share = ({cores, memoryGiB}: Vm) => Math.max(cores / capacity.cores, memoryGiB / capacity.memoryGiB);
-  const hosts: {cores: number; memoryGiB: number; groups: Set<string>}[] = [];
+  const hosts: {cores: number; memoryGiB: number; groups: string[]}[] = [];
   for (const vm of [...vms].sort((a, b) => share(b) - share(a))) {
     let host = hosts.find(
       ({cores, memoryGiB, groups}) =>
         cores >= vm.cores - EPSILON &&
         memoryGiB >= vm.memoryGiB - EPSILON &&
-        !(vm.group !== null && groups.has(vm.group))
+        !(vm.group !== null && groups.filter((group) => group === vm.group).length >= (vm.perHost ?? 1))
     );
     if (!host) {
-      host = {cores: capacity.cores, memoryGiB: capacity.memoryGiB, groups: new Set()};
+      host = {cores: capacity.cores, memoryGiB: capacity.memoryGiB, groups: []};
       hosts.push(host);
     }
     host.cores -= vm.cores;
     host.memoryGiB -= vm.memoryGiB;
-    if (vm.group !== null) host.groups.add(vm.group);
+    if (vm.group !== null) host.groups.push(vm.group);
   }
   return hosts.length;
 }

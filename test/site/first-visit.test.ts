@@ -57,7 +57,7 @@ describe("Plan your fleet", () => {
       await page.keyboard.type(text);
       await page.keyboard.press("Tab");
     }
-    await result(page).toMatch(/^3 VMs, 24 vCPU, \$\d+\/month amortized$/);
+    await result(page).toMatch(/^3 VMs, 24 vCPU, \$\d+\/month$/);
     const [cost = ""] = /\$\d+/.exec((await dialog(page).textContent()) ?? "") ?? [];
     expect(await select(page, "Managed with").locator(":checked").textContent()).toContain("Argo CD");
     await button(page, "Show my plan").press("Enter");
@@ -80,7 +80,7 @@ describe("Plan your fleet", () => {
   test("is accessible and fits a small laptop and a phone, in light and dark", async () => {
     const {page} = await visit("pages/workload", {folded: true});
     await openDialog(page);
-    await result(page).toContain("amortized");
+    await result(page).toContain("/month");
     await waitForCurrentResults(page);
 
     for (const viewport of [{width: 1280, height: 720}, phoneViewport]) {

@@ -3,12 +3,14 @@
 import {range} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
+import {explain} from "../../src/lib/analyses/explain/explain.js";
 import {approvePlan} from "../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
 import type {OrderItem} from "../../src/lib/analyses/growth/orders/item.js";
 import type {ScenarioInput} from "../../src/lib/inputs/scenario/fields.js";
 import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/inputs/scenario/link.js";
 import {addDays} from "../../src/lib/model/base/forecast-dates.js";
+import {plan} from "../../src/lib/model/plan/plan.js";
 import {getCatalog, realisticFleet, toScenario} from "./fleets.js";
 
 const TODAY = "2026-12-29";
@@ -61,6 +63,17 @@ const describeItems = (items: readonly OrderItem[]): string[] =>
       [neededBy, quantity, name, specification, region].join(" ")
     )
     .sort();
+
+test.each(scenarios.slice(0, 10))("a reopened plan explains the cost that it shows: %j", (input) => {
+  const catalog = getCatalog(input);
+  const grown = {
+    ...approve(input, forecast(input)),
+    clusters: 2 * Number(input.clusters),
+    machines: 2 * Number(input.machines)
+  };
+  const planned = plan(grown, catalog);
+  expect(explain(planned, catalog, "cost.month.plan").value).toBe(planned.cost?.month.plan);
+});
 
 describe.each(scenarios)("%j", (input) => {
   test("orders nothing new when it is reopened unchanged, and has the same TCO", () => {

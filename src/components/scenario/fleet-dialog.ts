@@ -85,9 +85,10 @@ function summarizePlan(live: PlanRenderContext): string {
   if (problem) return problem;
 
   const {lines} = buildBomInCurrency(live, live.currency);
-  const {vcpu, amortized} = sumBomLines(lines);
-  const cost = formatCurrencyAmount(amortized, live.currency);
-  return `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}/month amortized`;
+  const {vcpu, upfront, monthly} = sumBomLines(lines);
+  const format = (amount: number) => formatCurrencyAmount(amount, live.currency);
+  const cost = `${upfront ? `${format(upfront)} upfront and ` : ""}${format(monthly)}/month`;
+  return `${formatMachineCount(lines)}, ${formatNumber(vcpu)} vCPU, ${cost}`;
 }
 
 /** Moves the focus to the page's answer, because the button that opened the dialog is gone. */

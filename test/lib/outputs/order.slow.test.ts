@@ -137,7 +137,7 @@ describe("the purchase order export", () => {
   });
 
   test("orders servers three months before they are needed", () => {
-    const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
+    const order = buildOrderInputs({...metal, to: 5_000, by: "2028-12-01"});
     const rows = buildPurchaseOrderRows(...order);
     const {orderBy, neededBy} = order[3].orders.find(({kind}) => kind === "server") ?? {};
     expect(rows[0]).toMatchObject({orderBy, neededBy});
@@ -171,7 +171,7 @@ describe("the purchase order export", () => {
   });
 
   test("lists future purchases that add up to the forecast's future one-time costs", () => {
-    const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
+    const order = buildOrderInputs({...metal, to: 5_000, by: "2028-12-01"});
     const statedCosts = buildPurchaseOrderRows(...order).map(
       ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
     );

@@ -18,9 +18,9 @@ export function describeRequestedDecision(forecast: GrowthForecast, lacksFailove
   const steps = purchases.filter(({neededBy}) => neededBy <= growth.start).map(({what}) => lowerFirst(what));
   const {approved} = growth.scenario;
   const hasOwned = forecast.installed.length > 0;
-  const variant = !hasOwned ? "" : steps.length ? "/addition" : "/nothing";
+  const id = !hasOwned ? "memo-decision" : steps.length ? "memo-decision/addition" : "memo-decision/nothing";
   const approvedOn = approved && formatLongDate(approved.date);
-  const decision = formatMessage(catalog, `memo-decision${variant}`, {steps, lacksFailover, approvedOn});
+  const decision = formatMessage(catalog, id, {steps, lacksFailover, approvedOn});
 
   // A purchase that is due within a year affects the same budget.
   const inOneYear = addMonths(growth.today, MONTHS_PER_YEAR);

@@ -36,7 +36,11 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
       upfront
     })),
     design: {
-      clusters: clusters.map((entry) => ({...entry, priceBook: getRegionPriceBookId(entry.region, growth.scenario)})),
+      clusters: clusters.map(({pools, ...entry}) => ({
+        ...entry,
+        priceBook: getRegionPriceBookId(entry.region, growth.scenario),
+        pools
+      })),
       globalTier,
       hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
       prepaid: recordPrepayments(forecast)

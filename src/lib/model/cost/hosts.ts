@@ -92,7 +92,8 @@ export function priceNewServers(
   const host = computeHostCapacityAndWatts(pricing, size, hasDrives);
   // A server that is given is priced even if a VM is too large for it. The evaluation marks that.
   const isGiven = pricing.serverModel !== undefined || listChosenServerModels(pricing)?.includes(size) === true;
-  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isGiven);
+  const hasCapacity = branchOnModelValues((cores, memoryGiB) => cores > 0 && memoryGiB > 0, host.cores, host.memoryGiB);
+  const hosted = groupBomLinesByHostRegion(machines, host, pricing, isGiven && hasCapacity);
 
   const regions = hosted.flatMap((regionLines, index) =>
     regionLines.lines.length ? [{place: index + 1, ...countRegionHosts(regionLines, host, pricing)}] : []

@@ -99,7 +99,8 @@ export function chooseServerModel(machines: readonly TraceableBomLine[], pricing
   if (packing) return {size: serverModel ?? "", hasDrives: packing.hasDrives};
 
   const today = groupByRegion(machines, pricing);
-  const size = serverModel ?? evaluateAsNumbers(() => chooseForForecast(toNumbersFromOneSample(today), pricing));
+  const choose = (lines: LinesByRegion) => evaluateAsNumbers(() => chooseForForecast(lines, pricing));
+  const size = serverModel ?? choose(toNumbersFromOneSample(today));
   if (!today.some((lines) => lines.some(isObjectStorageBomLine))) return {size, hasDrives: false};
 
   const rules = getServerPlacementRules(pricing);

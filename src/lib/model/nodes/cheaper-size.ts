@@ -32,14 +32,14 @@ const likely = (value: Operand | undefined): ModelValue | undefined =>
  *
  * @param floor The fewest nodes and the smallest size that the pool may have.
  * @param offers The sizes that can be ordered, cheapest first.
- * @param canAddNodes Whether the pool may have more nodes than at its usual size.
+ * @param maxNodes The most nodes that the pool may have, unless it has more at its usual size.
  */
 export function findCheaperNodeSize(
   usual: NodeCountAndShape,
   floor: NodeCountAndShape,
   load: PoolLoad,
   offers: readonly NodeOffer[],
-  canAddNodes: boolean
+  maxNodes: number
 ): NodeOffer | undefined {
   if (offers.length < 2) return undefined;
 
@@ -80,7 +80,7 @@ export function findCheaperNodeSize(
         const nodes = countNodesForPlacement(load, offer, forTotal);
         return {offer, nodes, cost: nodes * offer.price};
       })
-      .filter(({nodes}) => canAddNodes || nodes <= usual.nodes);
+      .filter(({nodes}) => nodes <= Math.max(maxNodes, usual.nodes));
 
     const lowest = min(pools, ({cost}) => cost) ?? budget;
     if (lowest >= budget) return undefined;

@@ -129,11 +129,18 @@ export function sizeWorkerPool(
   if (isPrescribed || chosenSize || chosenCount !== undefined) return usual;
 
   const offers = catalog.offers.filter(({instanceType = ""}) => !constraint.unsoldTypes?.includes(instanceType));
-  // The nodes of a pool run on separate servers, so smaller nodes would require more new servers.
-  const buysServers = context.scenario.priceBook === "onprem" && context.scenario.hosts === "new";
-  const cheaper = findCheaperNodeSize(usual, {...minSize, nodes: minimum}, load, offers, !buysServers);
+  const cheaper = findCheaperNodeSize(usual, {...minSize, nodes: minimum}, load, offers, countFreeHosts(context));
   const field = catalog.sizes ? "vmSizes" : "instanceFamilies";
   return cheaper ? fill(citeSize(`${component}: node size with the lowest cost`, field, cheaper)) : usual;
+}
+
+/** The fewest servers that a region buys: three for the control plane, and a spare. */
+const MIN_SERVERS = 4;
+
+/** Returns how many nodes a pool can have at no extra cost for hosts. On new servers, each node needs its own. */
+function countFreeHosts({scenario}: ClusterContext): number {
+  if (scenario.priceBook !== "onprem" || scenario.hosts !== "new") return Number.POSITIVE_INFINITY;
+  return scenario.bareMetal ? 0 : MIN_SERVERS;
 }
 
 /** Adds the nodes that are lost because large pods do not fill nodes exactly. Simulations reuse one sample's result. */

@@ -251,7 +251,13 @@ describe("remaining capacity and scheduled purchases", () => {
   });
 
   test("starts the forecast after server delivery if no growth target is set", () => {
-    const input = {clusters: 1_800, machines: 45_000, provider: "metal3", centraliseMetrics: true} as const;
+    const input = {
+      clusters: 1_800,
+      machines: 45_000,
+      provider: "metal3",
+      centraliseMetrics: true,
+      serverSize: "32-cores"
+    } as const;
     const {growth, money, months} = forecastFleet(input);
     // Three months after December 25 is March 25.
     expect(growth.start).toBe("2027-04-01");
@@ -284,10 +290,11 @@ describe("remaining capacity and scheduled purchases", () => {
       machines: 45_000,
       provider: "metal3",
       centraliseMetrics: true,
+      serverSize: "32-cores",
       startsOnDelivery: false
     });
     const {rows} = forecastRemainingCapacity(forecast);
-    expect(rows[0]?.id).toBe("objects-per-type");
+    expect(rows[0]?.clusters).toBeGreaterThan(1_800 * 1.2); // The first order covers a year's growth.
     expect(forecast.money?.forGrowth).toBeGreaterThan(0);
     expect(rows.find(({id}) => id === "hosts/memoryGiB")).toMatchObject({
       name: "Server memory",

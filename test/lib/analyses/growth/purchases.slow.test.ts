@@ -27,6 +27,7 @@ describe("forecast payments", () => {
         clusters: 2_500,
         basis: "larger",
         hosts: "new",
+        serverSize: "128-cores",
         startsOnDelivery: false,
         // Buying object storage as a service leaves only servers in the order, with no hard drives.
         prices: {"onprem/object-usd-per-tb-month": 3.6},
