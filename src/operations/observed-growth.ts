@@ -2,11 +2,11 @@
 
 import {median, pairs, sum} from "d3-array";
 import type {LowLikelyHigh} from "../lib/common/engine/estimates.js";
-import {addMonths} from "../lib/model/base/forecast-dates.js";
 import {formatLongDate} from "../lib/common/text/dates.js";
 import {roundToThreeDigits} from "../lib/common/text/format.js";
 import {getRowById} from "../lib/inputs/catalog/lookup.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
+import {addMonths} from "../lib/model/base/forecast-dates.js";
 import {computeHealthCheckQueryReadings, findReadingValueByQueryId} from "./health-check/limits.js";
 import type {ManagementClusterSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckDefinitions} from "./health-check/tables.js";

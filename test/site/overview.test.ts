@@ -18,7 +18,9 @@ const focusedName = (page: Page) =>
 
 describe("the Overview page", () => {
   test("shows the same capacity and exhaustion date in the summary, chart, action plan and table", async () => {
-    const {page, problems} = await visit("?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256");
+    const {page, problems} = await visit(
+      "?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&components=nkp-autoscaler:0"
+    );
     await waitForCurrentResults(page);
     const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
     const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
@@ -78,14 +80,27 @@ describe("the Overview page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("updates the BOM when the user selects bare metal and 32-core servers", async () => {
+  test("lets the user select bare metal, and then edit the servers and their price", async () => {
     const {page, problems} = await visit("?clusters=15&platform=argo-cd&managementTopology=compact");
     await page.getByRole("button", {name: "Bare metal", exact: true}).click();
-    await page.getByRole("group", {name: "Cores per server"}).getByRole("button", {name: "32"}).click();
-    await expect
-      .poll(() => textOf(page, "#bill .footnote"), {timeout: 10_000})
-      .toContain("4 servers, each with 32 cores");
+    await expect.poll(() => textOf(page, "#bill .footnote"), {timeout: 10_000}).toContain("4 servers");
     expect(await textOf(page, ".key-figures")).toContain("3 nodes");
+
+    await page.getByRole("link", {name: "Edit servers"}).click();
+    const cores = page.getByLabel(/^Cores per server/);
+    await cores.focus();
+    await cores.selectOption("32");
+    await expect.poll(() => new URL(page.url()).searchParams.get("server")).toBe("32cores");
+
+    const type = async (label: RegExp, text: string) => {
+      await page.getByLabel(label).fill(text);
+      await page.keyboard.press("Enter");
+    };
+    await type(/^Price per server/, "12,500");
+    await expect.poll(() => textOf(page, "h1"), {timeout: 10_000}).toContain("4 servers for $50,000");
+    await type(/^Servers in/, "2");
+    await expect.poll(() => textOf(page, ".pool-alert"), {timeout: 10_000}).toContain("need 4 servers");
+    expect(await page.getByLabel(/^Servers in/).inputValue()).toBe("2");
     expect(problems).toEqual([]);
   });
 

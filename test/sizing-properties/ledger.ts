@@ -102,7 +102,9 @@ export function findUncoveredMonths(input: ScenarioInput): string[] {
     const canScaleOut =
       limits.length > 0 && planFleet(plan.scenario, catalog).management.clusters > plan.management.clusters;
     return [
-      ...pools.flatMap((pool) => (!month && pool.isChosen ? [] : `${pool.lineId} lacks ${pool.resource}`)),
+      ...pools.flatMap((pool) =>
+        plan === months[0]?.plan && pool.isChosen ? [] : `${pool.lineId} lacks ${pool.resource}`
+      ),
       ...hosts.map(({region, resource}) => `${region} lacks ${resource}`),
       ...(canScaleOut ? ["a management cluster is missing"] : []),
       ...Object.entries(differences).flatMap(([name, amount]) =>

@@ -7,8 +7,8 @@ import {
   type MonthlyManagementPlaneSize
 } from "../../lib/analyses/growth/growth-path.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
-import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatCount, formatScaleTierName} from "../../lib/common/text/format.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {
   describeClusterCountReason,
   describeInfeasibilityOrExceededLimit,

@@ -1,11 +1,11 @@
 // Checks whether the nodes of a running management cluster are large enough for its fleet, and recommends changes.
 
 import {sum} from "d3-array";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatPercent} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {type Scenario, scenarioFields} from "../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {
   type EvaluatedCapacityLimit,
   formatLimitUsage,

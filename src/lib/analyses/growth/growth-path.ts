@@ -1,10 +1,10 @@
 // Traces a fleet's growth month by month, and finds the months in which its design or its scale tier changes.
 
 import {range} from "d3-array";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatCount, formatScaleTierName} from "../../common/text/format.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {type MonthlyFleetSize, projectFleetAtMonth, resolveForecastInputs} from "../../model/fleet/projection.js";
 
 /** The fleet size and the management plane's sizing in one month of a growth forecast. */

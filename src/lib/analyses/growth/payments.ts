@@ -1,10 +1,10 @@
 // Groups a forecast's payments by fiscal year.
 
 import {group, sum} from "d3-array";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatMonthAndYear} from "../../common/text/dates.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {sumOneTimeCosts} from "../../model/cost/cost.js";
 import {getFiscalPeriod} from "./fiscal-year.js";
 import type {GrowthForecastMonth, MonthlyPayments} from "./forecast-month.js";

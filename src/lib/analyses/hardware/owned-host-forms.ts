@@ -115,13 +115,11 @@ export const existingHostsForm: SettingFormDefinition = {
   layout: "table",
   hint: () => "Sizes are per host. Enter CPU utilization only if it differs from that of RAM and disk.",
   columns: (context, rows, index) =>
-    hostsForm
-      .columns(context, rows, index)
-      .map((column) => ({
-        ...column,
-        label: shortLabels[column.name] ?? column.label,
-        width: column.options ? 2.4 : column.name === "memoryGiB" ? 1.25 : 1
-      }))
+    hostsForm.columns(context, rows, index).map((column) => ({
+      ...column,
+      label: shortLabels[column.name] ?? column.label,
+      width: column.options ? 2.4 : column.name === "memoryGiB" ? 1.25 : 1
+    }))
 };
 
 /** The form for the servers of a plan that buys its own. They are stored as hosts, like those of `--existing-hosts`. */

@@ -115,9 +115,12 @@ function describeHardware(required: PlanBomLine, planned: Plan): PoolRow["hardwa
   const machines = findMachines(planned, required.id);
   const node = machines ?? required;
   const instanceType = machines && !machines.hosts && machines.item;
-  const storageGB = Math.ceil(required.storageGB.plan);
+  // A node that is too large for one machine is split, and so is its disk.
+  const nodes = getNodeOrInstanceCount(required).plan;
+  const count = machines?.count.plan ?? nodes;
+  const storageGB = Math.ceil((required.storageGB.plan * nodes) / count);
   return {
-    count: (machines?.count ?? getNodeOrInstanceCount(required)).plan,
+    count,
     size: instanceType || formatNodeShape({vcpu: node.vcpu.plan, memoryGiB: node.memoryGiB.plan}),
     disk: storageGB ? `${storageGB}GB` : undefined
   };

@@ -2,11 +2,11 @@
 
 import {greatest} from "d3-array";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatCount, formatNumber, formatUsd} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {findSurvivalObstacle, survivedFailureLabels} from "./survival.js";

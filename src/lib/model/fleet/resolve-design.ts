@@ -56,7 +56,7 @@ export function resolveDesign(scenario: Scenario, catalog: Catalog, given: Desig
       deployed: keepsExistingNodes(scenario) ? findInstalledDesign(context) : undefined
     });
 
-  const keepsPlacement = !given.placement && keepsRecordedClusters(recorded, context, given);
+  const keepsPlacement = !given.placement && keepsRecordedClusters(recorded, scenario, catalog, given);
   return resolveUnder(context, {...given, deployed: recorded, ...(keepsPlacement && {placement: recorded.subfleets})});
 }
 
@@ -73,8 +73,13 @@ export function findRecordedDesign(scenario: Scenario, catalog: Catalog): Design
  * Returns whether recorded management clusters stay where they are, although a new plan would place them differently.
  * As in a forecast, they do until they exceed a limit. A layout or a count that the user chose replaces them.
  */
-function keepsRecordedClusters(recorded: Design, context: SizingContext, given: DesignConstraints): boolean {
-  const {layout, managementClusters, minManagementClusters} = context.scenario;
+function keepsRecordedClusters(
+  recorded: Design,
+  scenario: Scenario,
+  catalog: Catalog,
+  given: DesignConstraints
+): boolean {
+  const {layout, managementClusters, minManagementClusters} = scenario;
   const count = listClusters(recorded).length;
   const isReplaced =
     (layout !== "auto" && recorded.subfleets.some((subfleet) => subfleet.layout !== layout)) ||
@@ -83,6 +88,7 @@ function keepsRecordedClusters(recorded: Design, context: SizingContext, given: 
   if (isReplaced) return false;
 
   return evaluateAsNumbers(() => {
+    const context = createSizingContext(scenario, catalog);
     const {subfleets} = resolveUnder(context, {...given, deployed: recorded}).managed;
     const counterparts = subfleets.flatMap(({name, parts}) =>
       matchClusters(

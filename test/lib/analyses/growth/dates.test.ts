@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {addDays, addMonths, countDaysBetweenIsoDates} from "../../../../src/lib/model/base/forecast-dates.js";
 import {parseDate} from "../../../../src/lib/common/text/dates.js";
 import type {FleetSizeMilestone} from "../../../../src/lib/inputs/scenario/field-kinds.js";
 import {formatMilestones, parseMilestones, validateMilestones} from "../../../../src/lib/inputs/scenario/milestones.js";
 import {parseMilestonesTable} from "../../../../src/lib/inputs/scenario/milestones-table.js";
+import {addDays, addMonths, countDaysBetweenIsoDates} from "../../../../src/lib/model/base/forecast-dates.js";
 
 describe("date parsing and arithmetic", () => {
   test("parses days and months in ISO, US and German formats", () => {

@@ -294,7 +294,7 @@ describe("remaining capacity and scheduled purchases", () => {
       startsOnDelivery: false
     });
     const {rows} = forecastRemainingCapacity(forecast);
-    expect(rows[0]?.clusters).toBeGreaterThan(1_800 * 1.2); // The first order covers a year's growth.
+    expect(rows[0]?.clusters).toBeGreaterThanOrEqual(Number(forecast.months[11]?.fleet.clusters));
     expect(forecast.money?.forGrowth).toBeGreaterThan(0);
     expect(rows.find(({id}) => id === "hosts/memoryGiB")).toMatchObject({
       name: "Server memory",

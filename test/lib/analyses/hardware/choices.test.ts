@@ -4,11 +4,7 @@ import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {checkExistingNodeCapacity} from "../../../../src/lib/analyses/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {
-  editPools,
-  fixUndersizedPools,
-  lockHardware
-} from "../../../../src/lib/analyses/hardware/edits.js";
+import {editPools, fixUndersizedPools, lockHardware} from "../../../../src/lib/analyses/hardware/edits.js";
 import type {PoolRow} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {listPoolRows} from "../../../../src/lib/analyses/hardware/pool-rows.js";
 import {computePoolOutlook} from "../../../../src/lib/analyses/queries/pool-outlook.js";
