@@ -81,7 +81,7 @@ export const priceFields = {
     {type: "names", maxItems: 11, validate: validateServerCounts},
     []
   )`
-    Number of new servers in the first order, including spares, such as 5 for every region or dc1:6,dc2:4. By default, Headroom counts them.`,
+    Number of servers after the first order, including spares, such as 5 for every region or dc1:6,dc2:4. By default, Headroom counts them.`,
   serverSize: defineField(
     "Hosts and prices",
     "Server size",
