@@ -19,6 +19,16 @@ export function recomputeWhileSectionExpanded<Value>(
   });
 }
 
+/** Yields `undefined`, and then a module once one of the `<details>` elements with these IDs is open. */
+export async function* loadWhenExpanded<Module>(
+  ids: readonly string[],
+  load: () => Promise<Module>
+): AsyncGenerator<Module | undefined> {
+  yield undefined;
+  await Promise.race(ids.map((id) => whenOpen(document.getElementById(id) as HTMLDetailsElement)));
+  yield await load();
+}
+
 function whenOpen(details: HTMLDetailsElement): Promise<unknown> {
   if (details.open) return Promise.resolve();
   return new Promise((resolve) => details.addEventListener("toggle", resolve, {once: true}));

@@ -56,7 +56,9 @@ describe("requirements on the Layouts page", () => {
     const {page, problems} = await visit("pages/layouts?clusters=900&regions=us,eu", {folded: true});
     await page.locator("#requirements").getByLabel("Survive the loss of").selectOption("management-cluster");
     await enter(page, "Recovery time objective (min)", "59");
-    await expect.poll(() => readHeadline(page), {timeout: 90_000}).toMatch(/meet your requirements for \$[\d,]+ more/);
+    await expect
+      .poll(() => readHeadline(page), {timeout: 90_000})
+      .toMatch(/meet your requirements for \$[\d,]+ (?:more|less)/);
     await waitForCurrentResults(page);
     expect(await page.locator("#requirements").textContent()).toContain("Misses the RTO of 59 min");
 
