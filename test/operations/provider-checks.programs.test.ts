@@ -75,7 +75,13 @@ describe("provider limit checks", () => {
   });
 
   test("count all clusters in a region against its shared OpenStack quotas", () => {
-    const fleet = {clusters: 900, machines: 20_000, provider: "openstack", platform: "cluster-api"} as const;
+    const fleet = {
+      clusters: 900,
+      machines: 20_000,
+      provider: "openstack",
+      platform: "cluster-api",
+      minManagementClusters: 2
+    } as const;
     const demands = (input: ScenarioInput) =>
       ["instances", "ports", "routers", "floating-ips"].map(
         (id) => check({...fleet, ...input}, `openstack/${id}`)?.demand?.value
