@@ -16,6 +16,7 @@ import {escapeControlCharacters, getErrorMessage} from "./lib/common/text/parse.
 import type {ConfigFile} from "./operations/config/config-file.js";
 import {describeFileError} from "./system/file-failure.js";
 import {runSweepInParallel} from "./system/parallel-sweep.js";
+import {startProgress} from "./system/progress.js";
 import {readCsvOrSpreadsheetFile, readInputFile, STDIN_FILE_NAME} from "./system/read-file.js";
 import {listFileNames, readConfigFolder, readFileIfPresent} from "./system/read-folder.js";
 import {writeFilesToDirectory} from "./system/write-files.js";
@@ -56,6 +57,7 @@ async function main(args: readonly string[]): Promise<void> {
     serve: async (address) => (await import("./system/serve-site.js")).serveSite(address),
     runSweep: runSweepInParallel,
     today: new Date().toISOString().slice(0, 10),
+    startProgress: (label) => startProgress(label, process.stderr),
     log: (message) => process.stderr.write(`headroom: ${message}\n`)
   };
 

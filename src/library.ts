@@ -8,6 +8,7 @@ import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/a
 import type {Chance, Summary} from "./lib/analyses/risk/summary.js";
 import {buildDesignReport} from "./lib/analyses/search/report.js";
 import {MAX_SWEEP_SCENARIOS} from "./lib/analyses/sweep/grid.js";
+import {copyLazily} from "./lib/common/engine/lazy-copy.js";
 import {memoize} from "./lib/common/engine/memoize.js";
 import {parsePartialDate} from "./lib/common/text/dates.js";
 import {formatNumber} from "./lib/common/text/format.js";
@@ -71,8 +72,8 @@ export interface PlanRisk {
 
 /**
  * Sizes and prices the management plane of a fleet. The result includes the BOM, cost, limit utilization and the blast
- * radius of each failure. A call takes on the order of 100 ms, because it plans the fleet at many sizes to find the
- * capacity of each resource.
+ * radius of each failure. Each property is computed on first access, so reading the totals and the cost is much faster
+ * than reading `room` or `lasts`, which plan the fleet at many sizes.
  *
  * @param scenario The inputs that differ from the defaults.
  * @param options The date to forecast from, if the scenario sets growth.
@@ -85,8 +86,11 @@ export interface PlanRisk {
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
   const {input, priced} = prepareScenario(scenario);
   validateToday(input, options.today);
+  const file = buildPlanFile(planFleet(input, priced), priced, undefined, options.today);
+  // Price the plan now, so that an error comes from this call and not from a later read.
+  void file.cost;
   // Plans share cached objects, so return a copy that the caller can modify.
-  return structuredClone(buildPlanFile(planFleet(input, priced), priced, undefined, options.today));
+  return copyLazily(file);
 }
 
 /**

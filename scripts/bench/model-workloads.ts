@@ -17,7 +17,7 @@ interface Model extends Pick<typeof tables, "books" | "catalog"> {
 
 /** Asks for the CPU milliseconds of one call per fleet, or for the heap in MB after a number of plans. */
 export type ModelRequest =
-  | {readonly work: "plan" | "forecast" | "search" | "risk"; readonly round: number}
+  | {readonly work: "totals" | "plan" | "forecast" | "search" | "risk"; readonly round: number}
   | {readonly work: "heap"; readonly plans: number};
 
 type Fleet = ScenarioInput & {readonly clusters: number; readonly priceBook: "onprem" | "aws" | "azure"};
@@ -64,7 +64,11 @@ export function serveWorkloads(model: Model): void {
   const withPrices = (id: Fleet["priceBook"]) => ({...model.catalog, prices: model.books[id]});
   const catalogs = {onprem: withPrices("onprem"), aws: withPrices("aws"), azure: withPrices("azure")};
   const workloads = {
-    plan: (fleet: Fleet) => model.library.plan(fleet),
+    totals: (fleet: Fleet) => {
+      const {totals, cost} = model.library.plan(fleet);
+      return {totals, cost};
+    },
+    plan: (fleet: Fleet) => JSON.stringify(model.library.plan(fleet)),
     forecast: (fleet: Fleet) => model.forecastGrowth({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY).money,
     search: (fleet: Fleet) =>
       (model.searchDesigns ?? model.forecastGrowth)({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY),

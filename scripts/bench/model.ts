@@ -13,7 +13,8 @@ const HEAP_PLANS = 10_000;
 const QUICK_HEAP_PLANS = 100;
 
 const workloads = [
-  {work: "plan", label: "Public plan()", maxRatio: 0.33, rounds: 15},
+  {work: "totals", label: "Public plan(), totals and cost", maxRatio: 0.2, rounds: 15},
+  {work: "plan", label: "Public plan(), serialized", maxRatio: 0.33, rounds: 15},
   {work: "forecast", label: "36-month forecast", maxRatio: 0.5, rounds: 25},
   {work: "search", label: "Design search", maxRatio: 10, rounds: 7},
   {work: "risk", label: "risk() with 500 draws", maxRatio: undefined, rounds: 5}

@@ -1,6 +1,7 @@
 // Implements `headroom designs`, which ranks the designs that meet the requirements.
 
-import {buildDesignReport} from "../lib/analyses/search/report.js";
+import {buildDesignReportInSteps} from "../lib/analyses/search/report.js";
+import {runStepsAsync} from "../lib/analyses/search/steps.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {plan} from "../lib/model/plan/plan.js";
 import {buildDesignsJson, formatDesignReport, formatDesignsCsv} from "../lib/outputs/designs.js";
@@ -11,7 +12,10 @@ import {type CliInvocation, loadScenarioAndPricedCatalog} from "./inputs.js";
 export async function runDesignsCommand(call: CliInvocation): Promise<PartialCommandResult> {
   const {input, catalog} = await loadScenarioAndPricedCatalog(call);
   printIgnoredInputs(plan(input, catalog), call.files);
-  const report = buildDesignReport(input, catalog, call.today);
+
+  const showProgress = call.files.startProgress("Searching designs");
+  const steps = buildDesignReportInSteps(input, catalog, call.today);
+  const report = await runStepsAsync(steps, async (fraction) => showProgress(fraction)).finally(() => showProgress(1));
 
   const {format, input: given} = call.command;
   if (format === "json") return {output: formatJsonOutput(buildDesignsJson(report, given))};

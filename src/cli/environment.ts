@@ -50,6 +50,8 @@ export interface CliEnvironment {
   readonly today: string;
   /** Prints a warning or progress message to standard error. */
   readonly log: (message: string) => void;
+  /** Starts a progress line, and returns the function that updates it. A fraction of 1 clears the line. */
+  readonly startProgress: (label: string) => (fraction: number) => void;
   /** Reads a text file, or standard input if the name is "-". */
   readonly read: (file: string, maxBytes?: number) => string;
   /** Loads the data for `headroom config`: the known component flags and the file templates. */

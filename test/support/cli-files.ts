@@ -62,6 +62,7 @@ export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
     runSweep: streamSweepOutput,
     today: "2026-11-22",
     log: () => {},
+    startProgress: () => () => {},
     ...files
   };
 }

@@ -11,7 +11,7 @@ import {forecastGrowth} from "../analyses/growth/forecast.js";
 import type {HardwareAndCostForecast} from "../analyses/growth/hardware-outlook.js";
 import type {P10P50P90, P10P90Interval} from "../analyses/risk/summary.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";
-import {evaluateAsNumbers} from "../common/engine/value.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy} from "../common/engine/value.js";
 import {
   type ColumnDefinitions,
   defineConstantValueColumns,
@@ -74,7 +74,8 @@ export interface PlanFile extends PlanV2 {
 }
 
 /**
- * Converts a plan to its JSON format, which adds failure analysis, capacity and any growth forecast.
+ * Converts a plan to its JSON format, which adds failure analysis, capacity and any growth forecast. Each property is
+ * computed on first access.
  *
  * @param catalog The tables that the plan was calculated with, including its price book.
  * @param today The ISO date that the forecast starts from. If it is omitted, there is no forecast.
@@ -84,22 +85,23 @@ export function buildPlanFile(plan: Plan, catalog: Catalog, interval?: P10P50P90
   const isDated = specifiesGrowth(plan.scenario) || plan.scenario.approved !== null;
   const forecast = today && isDated ? forecastGrowth(plan.scenario, catalog, today) : undefined;
   const growth = forecast && specifiesGrowth(plan.scenario) ? selectExportedParts(forecast) : undefined;
-  const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
-  const range = interval && {costInterval: {p10: interval.p10, p50: interval.p50, p90: interval.p90}};
-
   const released = toPlanV2(plan, catalog);
+  const resolved = lazy(() => resolveAutoFields(plan.scenario, catalog));
 
-  return {
-    ...released,
-    ...resolveAutoFields(plan.scenario, catalog),
-    version: CURRENT_DEFAULTS_VERSION,
-    failure: analyzeZoneClusterAndRegionOutages(plan, catalog),
-    lasts: describeHowLongPlanLasts(plan, catalog),
-    ...range,
-    room: {...released.room, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))},
-    ...(growth && {outlook: growth.outlook, actions: growth.actions}),
-    ...(forecast && {approval: approvePlan(forecast).approved as Approval})
-  };
+  return defineLazyProperties(toPlanV2(plan, catalog), {
+    scenario: () => resolved().scenario,
+    auto: () => resolved().auto,
+    version: () => CURRENT_DEFAULTS_VERSION,
+    failure: () => analyzeZoneClusterAndRegionOutages(plan, catalog),
+    lasts: () => describeHowLongPlanLasts(plan, catalog),
+    ...(interval && {costInterval: () => ({p10: interval.p10, p50: interval.p50, p90: interval.p90})}),
+    room: () => {
+      const {enough, rows} = growth?.capacity ?? computeCurrentRemainingCapacity(plan.scenario, catalog);
+      return {...released.room, enough, rows, ...(growth && toReleasedCapacityForecast(growth.capacity))};
+    },
+    ...(growth && {outlook: () => growth.outlook, actions: () => growth.actions}),
+    ...(forecast && {approval: () => approvePlan(forecast).approved as Approval})
+  });
 }
 
 /** Replaces "auto" settings with their calculated numbers, and lists which settings were replaced. */
