@@ -115,7 +115,7 @@ export function formatPlanReport(
   const notes = listNotices(plan).filter((notice) => !warnings.includes(notice));
   const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
   const purchases = listPurchases(plan, catalog, forecast && getOrder(forecast, 0));
-  const hardware = [bomSection(plan, bom, catalog, forecast), formatPurchasesSection(purchases, bom.currency)];
+  const hardware = [bomSection(plan, bom, catalog, forecast, details), formatPurchasesSection(purchases, bom.currency)];
 
   return joinParagraphs(
     formatMissedRequirements(findRequirementMisses(forecast?.months ?? [{plan}], catalog), bom.currency),
@@ -155,7 +155,13 @@ function formatDetailsHint(noteCount: number): string {
   ].join("\n");
 }
 
-function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthForecastWithP90Budget | undefined): string {
+function bomSection(
+  plan: Plan,
+  bom: Bom,
+  catalog: Catalog,
+  forecast: GrowthForecastWithP90Budget | undefined,
+  details = false
+): string {
   const row = (name: string, sizes: readonly string[], totals: BomTotals) => [
     name,
     sizes.join("\n"),
@@ -189,7 +195,8 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: GrowthFore
     reserve && wrapText(reserve),
     wrapText(`${describePrerequisites(plan)} ${describeEtcdDiskTargets(plan)}`.trim()),
     wrapText(describeTiersOmittedByInstaller(bom.lines, plan.scenario)),
-    wrapText(describeNkpClusterGuidance(plan, catalog, forecast?.growth.today))
+    // Pricing the cap forecasts the fleet twice more, so only the detailed report does it.
+    wrapText(describeNkpClusterGuidance(plan, catalog, details ? forecast?.growth.today : undefined))
   );
 }
 

@@ -20,7 +20,7 @@ import {type ClusterEvaluation, evaluateCluster, evaluateCounts} from "./evaluat
 import type {HostUtilization} from "./host-usage.js";
 import {measureHosts} from "./host-usage.js";
 import {findPlacementViolations} from "./placement-rules.js";
-import {isPoolOverloaded, measureGlobalTier, measurePools} from "./pool-usage.js";
+import {isPoolOverloaded, measureGlobalTier, measurePools, type PoolUsage} from "./pool-usage.js";
 import type {PoolUtilization, Verdict, Violations} from "./violations.js";
 import {judge} from "./violations.js";
 
@@ -52,13 +52,20 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
       demand.context
     );
   const usableShares = lazy(() => findPeakUsableShares(clusters()));
-  const pools = lazy(() => [
-    ...clusters().flatMap(({id, evaluation}) =>
-      evaluation.pools().map((pool) => ({...pool, cluster: id, lineId: `${id}-${pool.role}`}))
-    ),
+  const otherPools = lazy(() => [
     ...measureCanary(design, demand),
     ...measureGlobalTier(design.globalTier, demand.globalTier())
   ]);
+  // Filtering comes first, because most callers want only the overloaded pools of up to hundreds of clusters.
+  const listPools = (isListed: (pool: PoolUsage) => boolean): PoolUtilization[] => [
+    ...clusters().flatMap(({id, evaluation}) =>
+      evaluation
+        .pools()
+        .filter(isListed)
+        .map((pool) => ({...pool, cluster: id, lineId: `${id}-${pool.role}`}))
+    ),
+    ...otherPools().filter(isListed)
+  ];
 
   const hosts = lazy(() => measureHosts(design));
 
@@ -73,10 +80,7 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
           : []),
         ...findLimitViolations(usableShares(), clusters())
       ],
-      pools: () =>
-        pools()
-          .filter(isPoolOverloaded)
-          .map((pool) => ({code: "pool", ...pool}) as const),
+      pools: () => listPools(isPoolOverloaded).map((pool) => ({code: "pool", ...pool}) as const),
       hosts: () => hosts().filter(({isExceeded}) => isExceeded)
     }
   );
@@ -86,7 +90,7 @@ export function evaluate(design: TraceableDesign, demand: Demand): TraceableEval
       limits: () => summarizeLimits("limitUsages"),
       untunableLimits: () => summarizeLimits("untunableUsages"),
       usableShares,
-      pools,
+      pools: () => listPools(() => true),
       hosts,
       verdict: () => judge(violations)
     }
