@@ -131,8 +131,9 @@ function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
   onBeforeUrlChange(() => location.search || write());
 
   addEventListener("pagehide", () => store.settle());
-  // A link to another page carries the change that was made just before the click.
-  document.addEventListener("click", () => store.settle(), {capture: true});
+  // A link to another page carries the change that was made just before the click. The window sees the click
+  // before the document, where site.ts copies the URL's query onto the link.
+  addEventListener("click", () => store.settle(), {capture: true});
   addEventListener("popstate", () => {
     const {input, baseline} = readScenarioFromUrl(store.catalog, fallback);
     const link = (scenario: ScenarioInput) => formatScenarioQuery(scenario, store.catalog);

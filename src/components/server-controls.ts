@@ -31,4 +31,4 @@ export function renderOnPremisesHardwareInputs({priceBook, hosts, bareMetal}: Sc
 }
 
 export const createServerLink = (): HTMLElement =>
-  el("a", {href: `${getSiteRootUrl()}pages/bill#servers`}, "Edit servers");
+  el("a", {href: `${getSiteRootUrl()}pages/bill.html#servers`}, "Edit servers");

@@ -96,8 +96,9 @@ describe("the Overview page", () => {
       await page.getByLabel(label).fill(text);
       await page.keyboard.press("Enter");
     };
-    await type(/^Price per server/, "12,500");
+    await type(/^Price per server/, "12500");
     await expect.poll(() => textOf(page, "h1"), {timeout: 10_000}).toContain("4 servers for $50,000");
+    expect(await page.getByLabel(/^Price per server/).inputValue()).toBe("12500");
     await type(/^Servers in/, "2");
     await expect.poll(() => textOf(page, ".pool-alert"), {timeout: 10_000}).toContain("need 4 servers");
     expect(await page.getByLabel(/^Servers in/).inputValue()).toBe("2");

@@ -29,7 +29,7 @@ export function renderDiskAcceptanceTest(
       "p",
       "",
       "Never run this test on a disk that etcd is using. Run it on every etcd node before etcd is installed, and then ",
-      el("a", {href: "./verification#disk"}, "check the results"),
+      el("a", {href: "./verification.html#disk"}, "check the results"),
       "."
     ),
     renderCopyableCode(command, "Disk test"),

@@ -119,8 +119,9 @@ export function renderServerPriceInput(purchase: HardwarePurchase, {plan}: PlanR
     inputmode: "decimal",
     autocomplete: "off",
     class: usd !== undefined && "chosen",
-    value: usd === undefined ? "" : formatNumber(usd),
-    placeholder: formatNumber(Math.round(purchase.unitPrice)),
+    // A thousands separator would be rejected as ambiguous when the user edits the price.
+    value: String(usd ?? ""),
+    placeholder: String(Math.round(purchase.unitPrice)),
     "aria-label": `Price per server in ${purchase.region} (USD)`
   });
 
