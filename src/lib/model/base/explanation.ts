@@ -74,8 +74,9 @@ export function evaluateWithExplanations<T>(run: () => T): WithValuesAsExplanati
 /** The type `T` with every nested `ModelValue` replaced by its explanation. */
 export type WithValuesAsExplanations<T> = DeepNarrowModelValues<T, Explanation>;
 
-function getNumber({value}: Explanation): number {
-  return value;
+/** A term is a plain number if it only serves a decision, such as whether a deployed pool carries its load. */
+function getNumber(term: Explanation | number): number {
+  return typeof term === "number" ? term : term.value;
 }
 
 function explainTableCell<R extends DataRowWithCitation>(
