@@ -81,6 +81,7 @@ interface JsonSchema {
   readonly enum?: readonly unknown[];
   readonly anyOf?: readonly JsonSchema[];
   readonly items?: JsonSchema;
+  readonly prefixItems?: readonly JsonSchema[];
   readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly required?: readonly string[];
   readonly additionalProperties?: JsonSchema | boolean;
@@ -109,6 +110,8 @@ export function convertJsonSchemaToType(schema: JsonSchema, indent = ""): string
     const currentForms = schema.anyOf.filter(({deprecated}) => !deprecated);
     return [...new Set(currentForms.map((form) => convertJsonSchemaToType(form, indent)))].join(" | ");
   }
+  if (schema.prefixItems)
+    return `readonly [${schema.prefixItems.map((item) => convertJsonSchemaToType(item, indent)).join(", ")}]`;
   if (schema.type === "array") return `readonly (${convertJsonSchemaToType(schema.items ?? {}, indent)})[]`;
   if (schema.type === "object") return convertObjectSchema(schema, indent);
   if (typeof schema.type === "string" && Object.hasOwn(primitiveTypes, schema.type))
@@ -119,8 +122,10 @@ export function convertJsonSchemaToType(schema: JsonSchema, indent = ""): string
 }
 
 function convertObjectSchema({properties, required = [], additionalProperties}: JsonSchema, indent: string): string {
-  if (!properties && typeof additionalProperties === "object")
-    return `Readonly<Record<string, ${convertJsonSchemaToType(additionalProperties, indent)}>>`;
+  if (!properties && typeof additionalProperties === "object") {
+    const allowsAnyValue = !Object.keys(additionalProperties).length;
+    return `Readonly<Record<string, ${allowsAnyValue ? "unknown" : convertJsonSchemaToType(additionalProperties, indent)}>>`;
+  }
   const inner = `${indent}  `;
   const lines = Object.entries(properties ?? {}).map(([key, schema]) => {
     const comment = schema.description ? `${inner}/** ${schema.description.replaceAll("*/", "* /")} */\n` : "";

@@ -6,7 +6,16 @@ import {describe, expect, inject, test} from "vitest";
 import {movedPages} from "../../src/components/redirects.js";
 import {sitePages} from "../../src/components/site-pages.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
-import {desktopViewport, explainsNumber, phoneViewport, readHeadline, resize, type Visit, visit} from "./browser.js";
+import {
+  desktopViewport,
+  expandSections,
+  explainsNumber,
+  phoneViewport,
+  readHeadline,
+  resize,
+  type Visit,
+  visit
+} from "./browser.js";
 import {findClippedElements} from "./clipped-elements.js";
 import {open} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
@@ -16,9 +25,11 @@ import {findAxeViolations} from "./violations.js";
 describe("every page", () => {
   for (const {path} of sitePages)
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
-      const {page, problems, requests} = await visit(path, {colorScheme: "light"});
+      const {page, problems, requests} = await visit(path, {colorScheme: "light", folded: true});
       await waitUntilStable(page);
       expect.soft(scriptBytes(requests), "before the page is scrolled").toBeLessThan(400_000);
+      await expandSections(page);
+      await waitUntilStable(page);
       for (const section of await page.locator("section:has(.pending)").all())
         await revealSection(page, (await section.getAttribute("id")) ?? "");
       await waitUntilStable(page);
