@@ -46,7 +46,7 @@ describe("the storage CSV", () => {
     const judged = rows.filter((row) => row["Your disk vs. requirement"]);
 
     expect(judged.map((row) => row["Storage class"])).toEqual(judged.map(() => "Low latency (etcd)"));
-    // etcd's documentation requires 10 ms. The guide asks for 5,000 IOPS and 5 ms from the Large tier on.
+    // etcd's documentation requires 10 ms. The guide recommends 5,000 IOPS and 5 ms from the Large tier on.
     expect(judged[0]).toMatchObject({
       Volume: "Dedicated etcd",
       "Max. p99 write latency (ms)": "10",

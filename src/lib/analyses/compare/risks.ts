@@ -85,7 +85,7 @@ function assessGrowth({months, catalog}: GrowthForecast): Assumption {
   return {text, usdAtStake: Math.abs(change)};
 }
 
-/** Measures how much of today's cost rests on estimated prices, on estimated metrics volume and on estimated load. */
+/** Measures how much of today's cost depends on estimated prices, on estimated metrics volume and on estimated load. */
 function assessEstimates(planned: Plan, {catalog}: GrowthForecast): Assumption[] {
   const {cost, scenario} = planned;
   if (!cost) return [];

@@ -34,7 +34,7 @@ const getFullTB = memoize((plan: Plan) => (listBuckets(plan).length ? plan.deman
 export interface BucketFillCurve {
   /** Returns the fraction of a full bucket that is written in a number of months. */
   (months: number): number;
-  /** The months for which the bucket has been filling at the start. */
+  /** The months for which the bucket has already been filling in month 0. */
   readonly age: number;
 }
 

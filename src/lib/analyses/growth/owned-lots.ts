@@ -55,7 +55,7 @@ export function listOwnedLots(
 }
 
 /**
- * Returns the value in USD, at the start, of what is already paid for. The TCO counts a new purchase at its full price, so
+ * Returns the initial value in USD of what is already paid for. The TCO counts a new purchase at its full price, so
  * it counts an earlier one at the part of its term that is left.
  *
  * @param lifetime The months over which anything without a term is depreciated.

@@ -101,7 +101,7 @@ export interface Approval {
   readonly start: string;
   /** The number of workload clusters in each month, from `start` to the planning horizon. */
   readonly clusters: readonly number[];
-  /** The number of machines at the start. */
+  /** The initial number of machines. */
   readonly machines: number;
   /** The TCO in USD. It is absent if the plan had no prices. */
   readonly tco?: number;
