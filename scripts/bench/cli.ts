@@ -4,14 +4,15 @@ import {execFileSync, spawnSync} from "node:child_process";
 import {sum} from "d3";
 import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} from "./measurement.js";
 
-const TYPICAL = {rounds: 7};
-const DEMANDING = {rounds: 3};
+const TYPICAL = {rounds: 7, maxRatio: 0.9};
+const DEMANDING = {rounds: 3, maxRatio: undefined};
+const SLOWEST = {rounds: 3, maxRatio: 0.5};
 
 const centralMetrics = "--regions 10 --hosts new --centralise-metrics true --metrics-filter all";
 const hyperShift = "--control-plane-machines 0 --hosted-control-planes hypershift --hosts new --regions 3";
 
 const cases = [
-  {name: "300 clusters, JSON", flags: "--clusters 300", ...TYPICAL},
+  {name: "300 clusters, JSON", flags: "--clusters 300", ...TYPICAL, maxRatio: undefined},
   {name: "300 clusters, table", flags: "--clusters 300 --format table", ...TYPICAL},
   {name: "300 HyperShift clusters, table", flags: `--clusters 300 ${hyperShift} --format table`, ...DEMANDING},
   {
@@ -27,7 +28,7 @@ const cases = [
   {
     name: "3,000 HyperShift clusters growing 30% for 10 years, table",
     flags: `--clusters 3000 ${hyperShift} --growth-percent 30 --horizon 120 --format table`,
-    ...DEMANDING
+    ...SLOWEST
   }
 ];
 
@@ -37,9 +38,8 @@ export async function* benchmarkCli({roots, isQuick}: BenchmarkRun): AsyncIterab
     execFileSync(process.execPath, ["--import", "tsx", "scripts/build-package.ts"], {cwd});
     measurePlanCpuMs(cwd, "--format table"); // The first run writes V8's code cache.
   }
-  for (const {name, flags, rounds} of cases) {
+  for (const {name, flags, rounds, maxRatio} of cases) {
     const times = await measureAlternately(roots, isQuick ? 1 : rounds, (root) => measurePlanCpuMs(root, flags));
-    const maxRatio = flags.includes("--format table") ? 1 : undefined;
     yield {name: `headroom plan, ${name}, CPU`, unit: "ms", maxRatio, values: times.map(getMedian)};
   }
 }

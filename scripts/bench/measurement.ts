@@ -4,7 +4,7 @@ import {median} from "d3";
 import {formatNumber} from "../../src/lib/common/text/format.js";
 
 /** The commit that time and heap budgets are ratios to. */
-export const BUDGET_COMMIT = "07c93df5";
+export const BUDGET_COMMIT = "e51d69b3";
 
 export interface BenchmarkRun {
   /** The directory of the current checkout, followed by that of the commit given with `--against`. */

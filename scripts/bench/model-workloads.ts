@@ -17,7 +17,7 @@ interface Model extends Pick<typeof tables, "books" | "catalog"> {
 
 /** Asks for the CPU milliseconds of one call per fleet, or for the heap in MB after a number of plans. */
 export type ModelRequest =
-  | {readonly work: "totals" | "plan" | "forecast" | "search" | "risk"; readonly round: number}
+  | {readonly work: "totals" | "plan" | "forecast" | "search" | "survive" | "risk"; readonly round: number}
   | {readonly work: "heap"; readonly plans: number};
 
 type Fleet = ScenarioInput & {readonly clusters: number; readonly priceBook: "onprem" | "aws" | "azure"};
@@ -48,7 +48,7 @@ const XL_FLEET = "1,800 clusters on Nutanix";
 
 /** Lists the fleets that a workload runs on. The search takes seconds, so it runs only on the XL fleet. */
 export const listFleetNames = (work: ModelRequest["work"]): string[] =>
-  work === "search" ? [XL_FLEET] : Object.keys(fleets);
+  work === "search" || work === "survive" ? [XL_FLEET] : Object.keys(fleets);
 
 /** Returns the fleets of a round. Both the size and the machines per cluster change, so that rounds share no loads. */
 function varyFleets(round: number, work: ModelRequest["work"]): Fleet[] {
@@ -72,6 +72,8 @@ export function serveWorkloads(model: Model): void {
     forecast: (fleet: Fleet) => model.forecastGrowth({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY).money,
     search: (fleet: Fleet) =>
       (model.searchDesigns ?? model.forecastGrowth)({...fleet, horizon: 36}, catalogs[fleet.priceBook], TODAY),
+    survive: (fleet: Fleet) =>
+      model.searchDesigns?.({...fleet, horizon: 36, survive: "management-cluster"}, catalogs[fleet.priceBook], TODAY),
     risk: (fleet: Fleet) => model.library.risk(fleet, {draws: 500})
   };
 

@@ -14,9 +14,10 @@ const QUICK_HEAP_PLANS = 100;
 
 const workloads = [
   {work: "totals", label: "Public plan(), totals and cost", maxRatio: 0.2, rounds: 15},
-  {work: "plan", label: "Public plan(), serialized", maxRatio: 0.33, rounds: 15},
+  {work: "plan", label: "Public plan(), serialized", maxRatio: 1, rounds: 15},
   {work: "forecast", label: "36-month forecast", maxRatio: 0.5, rounds: 25},
-  {work: "search", label: "Design search", maxRatio: 10, rounds: 7},
+  {work: "search", label: "Design search", maxRatio: 0.5, rounds: 7},
+  {work: "survive", label: "Design search with --survive management-cluster", maxRatio: 0.5, rounds: 5},
   {work: "risk", label: "risk() with 500 draws", maxRatio: undefined, rounds: 5}
 ] as const;
 
@@ -40,7 +41,7 @@ export async function* benchmarkModel({roots, isQuick}: BenchmarkRun): AsyncIter
   const plans = isQuick ? QUICK_HEAP_PLANS : HEAP_PLANS;
   const heaps = await Promise.all(models.map((model) => ask(model, {work: "heap", plans})));
   for (const model of models) model.disconnect();
-  yield {name: `Heap after ${formatNumber(plans)} different plans`, unit: "MB", maxRatio: 2, values: heaps.flat()};
+  yield {name: `Heap after ${formatNumber(plans)} different plans`, unit: "MB", maxRatio: 1.5, values: heaps.flat()};
 }
 
 function ask(model: ChildProcess, request: ModelRequest): Promise<number[]> {
