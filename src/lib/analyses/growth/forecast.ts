@@ -24,7 +24,8 @@ import {
   type GrowthForecastInputs,
   type OrderDeadline,
   projectFleetAtMonth,
-  resolveForecastInputs
+  resolveForecastInputs,
+  withFleetSize
 } from "../../model/fleet/projection.js";
 import {countManageableClusters} from "../../model/plan/capacity.js";
 import {listOwnedHosts} from "../../model/plan/existing-design.js";
@@ -131,7 +132,8 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   const catalog = applyOverrides(tables, growth.scenario);
   const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
   const fill = createBucketFillCurve(growth, catalog);
-  const designs = addHosts(planEachMonth({fleets, scenario: growth.scenario, catalog}, fill), growth);
+  const scenarios = fleets.map((fleet) => completeScenario(withFleetSize(growth.scenario, fleet), catalog));
+  const designs = addHosts(planEachMonth({fleets, scenarios, catalog}, fill), growth);
   const needs = designs.map(({fleet, plan, design}) => ({
     fleet,
     assets: [...listServersAndCloudCommitments(plan.cost, growth.scenario, catalog), ...listExtraHostsToBuy(plan)],

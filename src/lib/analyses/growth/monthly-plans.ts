@@ -3,6 +3,7 @@
 
 import {isSameData} from "../../common/engine/memoize-by-value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
 import {
@@ -36,9 +37,9 @@ export interface PlannedMonth {
 }
 
 export function planEachMonth(timeline: Timeline, fill: BucketFillCurve): PlannedMonth[] {
-  const {fleets, scenario, catalog} = timeline;
+  const {fleets, scenarios, catalog} = timeline;
   const [first, ...later] = fleets as [MonthlyFleetSize, ...MonthlyFleetSize[]];
-  let step: Step = {month: 0, peak: first, sized: plan(withFleetSize(scenario, first), catalog)};
+  let step: Step = {month: 0, peak: first, sized: plan(scenarios[0] as Scenario, catalog)};
   const months: PlannedMonth[] = [{fleet: first, plan: step.sized}];
 
   for (const fleet of later) {
@@ -46,7 +47,7 @@ export function planEachMonth(timeline: Timeline, fill: BucketFillCurve): Planne
     const plans = months.map((earlier) => earlier.plan);
     const previous = plans.at(-1) as Plan;
     const hold = ({sized}: Step) =>
-      plan(withFleetSize(scenario, fleet), catalog, {
+      plan(scenarios[month] as Scenario, catalog, {
         deployed: sized.design,
         keeps: "all",
         placement: sized.design.subfleets,

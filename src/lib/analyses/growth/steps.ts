@@ -10,7 +10,7 @@ import {matchClusters} from "../../model/design/design.js";
 import {findOversizedVm} from "../../model/evaluation/host-usage.js";
 import type {PoolViolation, Violations} from "../../model/evaluation/violations.js";
 import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
-import {type FleetSize, isFleetSmallerOrEqual, withFleetSize} from "../../model/fleet/projection.js";
+import {type FleetSize, isFleetSmallerOrEqual} from "../../model/fleet/projection.js";
 import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {getPlacement, plan} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
@@ -35,7 +35,8 @@ export interface Step {
 
 export interface Timeline {
   readonly fleets: readonly MonthlyFleetSize[];
-  readonly scenario: Scenario;
+  /** The complete scenario of each month's fleet. */
+  readonly scenarios: readonly Scenario[];
   readonly catalog: Catalog;
 }
 
@@ -82,9 +83,9 @@ function needsScaleOut({limits}: Violations, current: Plan, fleet: Scenario, cat
 }
 
 /** Returns the scenario of the largest fleet from month `from` up to, but not including, `to`. */
-function findPeak(from: number, to: number, {fleets, scenario}: Timeline): Scenario {
+function findPeak(from: number, to: number, {fleets, scenarios}: Timeline): Scenario {
   const peak = greatest(fleets.slice(from, to), (a, b) => a.machines - b.machines || a.clusters - b.clusters);
-  return withFleetSize(scenario, peak as MonthlyFleetSize);
+  return scenarios[(peak as MonthlyFleetSize).month] as Scenario;
 }
 
 /** Changes the node pools so that they carry the fleet for at least a quarter. */

@@ -154,6 +154,13 @@ function selectValueAtLevel(term: Operand, level: LowLikelyHighKey): ModelValue 
 export const toLowLikelyHigh = (term: Operand): LowLikelyHigh<ModelValue> =>
   hasBounds(term) && "likely" in term ? term : buildLowLikelyHigh((level) => selectValueAtLevel(term, level));
 
+/** Returns the likely or planned value of an operand. */
+export const toLikely = (term: Operand): ModelValue => selectValueAtLevel(term, "likely");
+
+/** Returns the likely or planned value of an operand as a plain number, like `toNumberFromOneSample()`. */
+export const toLikelyNumber = (term: Operand): number =>
+  typeof term === "number" ? term : toNumberFromOneSample(toLikely(term));
+
 /** Converts an operand to a low/plan/high range. A single value is used for all three. */
 export function toLowPlanHigh(term: Operand): LowPlanHigh<ModelValue> {
   if (!hasBounds(term)) return {low: term, plan: term, high: term};
@@ -331,6 +338,7 @@ export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...t
  * use this function only for messages and for results that need not vary between samples.
  */
 export function toNumberFromOneSample(value: ModelValue): number {
+  if (typeof value === "number") return value;
   const key = getModelValueCacheKey(value);
   return typeof key === "number" ? key : activeEvaluator.pickRepresentative(key);
 }

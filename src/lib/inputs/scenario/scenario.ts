@@ -32,7 +32,17 @@ export function getDefaultMachineCount(clusters: number, catalog: Catalog): numb
  * Fills in the default of every omitted field. The machine count is raised to at least the cluster count, and cluster
  * profiles override both counts. Settings that refer to unknown regions or profiles are dropped.
  */
-export function completeScenario(original: ScenarioInput, catalog: Catalog): Scenario {
+export function completeScenario(input: ScenarioInput, catalog: Catalog): Scenario {
+  if (completed.has(input)) return input as Scenario;
+  const scenario = fillScenario(input, catalog);
+  completed.add(scenario);
+  return scenario;
+}
+
+/** A complete scenario keeps its identity, so that all plans of it share the load estimates. */
+const completed = new WeakSet<ScenarioInput>();
+
+function fillScenario(original: ScenarioInput, catalog: Catalog): Scenario {
   const input = normalizeRegionProviders(withoutUnknownReferences(expandRegionShorthands(original)));
   const complete = Object.assign(fillDefaults(input), resolveDerivedChoices(input));
   if (input.classes?.length) return {...complete, ...sumClustersAndMachinesInProfiles(input.classes)} as Scenario;

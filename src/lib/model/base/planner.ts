@@ -3,7 +3,7 @@
 
 import {memoize} from "../../common/engine/memoize.js";
 import {isSameData, memoizeByValue} from "../../common/engine/memoize-by-value.js";
-import {type Evaluator, getActiveEvaluator} from "../../common/engine/value.js";
+import {type Evaluator, getActiveEvaluator, lazy} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {FieldKey, Scenario} from "../../inputs/scenario/fields.js";
 
@@ -81,8 +81,16 @@ export function cacheInPlanner<const Key extends FieldKey, Args extends unknown[
   keys: readonly Key[],
   compute: Calculation<NoInfer<Key>, Args, T>
 ): Calculation<Key, Args, T> {
-  return (context, ...args) => {
+  // Looking up the planner and comparing the settings takes longer than most cached calculations would.
+  const bind = memoize((_evaluator: Evaluator, context: SettingsContext<Key>) => {
     const planner = getPlanner(context.catalog);
-    return planner.getCached(compute)(planner.narrow(keys, context), ...args);
+    const cached = planner.getCached(compute);
+    const settings = planner.narrow(keys, context);
+    return {cached, settings, withoutArguments: lazy(() => cached(settings, ...([] as unknown as Args)))};
+  });
+
+  return (context, ...args) => {
+    const {cached, settings, withoutArguments} = bind(getActiveEvaluator(), context);
+    return args.length ? cached(settings, ...args) : withoutArguments();
   };
 }

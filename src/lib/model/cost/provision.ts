@@ -1,5 +1,6 @@
 // Completes a design with what its price book sells: the real size of each node.
 
+import {isSameData} from "../../common/engine/memoize-by-value.js";
 import {toNumberFromOneSample, toNumbersFromOneSample} from "../../common/engine/value.js";
 import {findChosenNodeSize, getNodeOrInstanceCount} from "../base/bill.js";
 import {mapCpuAndMemory} from "../base/resources.js";
@@ -18,13 +19,15 @@ export function provisionDesign(design: TraceableDesign, hardware: TraceableProv
     return {...pool, provisioned: mapCpuAndMemory((key) => instancesPerNode * toNumberFromOneSample(line[key].plan))};
   };
 
-  // Identical management clusters in a region keep sharing one list, so that they are evaluated once.
+  // Identical management clusters share one list, so that they are evaluated once.
   const provisionClusters = (clusters: readonly ManagementClusterDesign[]) => {
     let pools: readonly NodePool[] = [];
     return clusters.map((cluster, index) => {
       const previous = clusters[index - 1];
-      if (previous?.pools !== cluster.pools || previous.region !== cluster.region)
-        pools = cluster.pools.map((pool) => provision(pool, `${cluster.id}-${pool.role}`));
+      if (previous?.pools !== cluster.pools || previous.region !== cluster.region) {
+        const provisioned = cluster.pools.map((pool) => provision(pool, `${cluster.id}-${pool.role}`));
+        if (!isSameData(provisioned, pools)) pools = provisioned;
+      }
       return {...cluster, pools};
     });
   };

@@ -2,13 +2,7 @@
 
 import type {LowLikelyHigh} from "../../common/engine/estimates.js";
 import {formula} from "../../common/engine/formula.js";
-import {
-  figure,
-  type ModelValue,
-  type Operand,
-  toLowLikelyHigh,
-  toNumberFromOneSample
-} from "../../common/engine/value.js";
+import {figure, type ModelValue, type Operand, toLikelyNumber} from "../../common/engine/value.js";
 import {type ClusterContext, evaluateLoadMetricFormula, type SizingContext} from "../base/context.js";
 import {
   downsampledToRawSizeRatioFormula,
@@ -64,9 +58,10 @@ function countRawEquivalentDays(
 
 /** Returns how full a new bucket is after `days` of constant ingestion, from 0 to 1. */
 export function estimateBucketFill(days: number, context: SizingContext): number {
-  const likely = (value: Operand) => toNumberFromOneSample(toLowLikelyHigh(value).likely);
   const retained = estimateStoredDaysByResolution(context);
-  const soFar = (retention: Operand) => Math.min(days, likely(retention));
+  const soFar = (retention: Operand) => Math.min(days, toLikelyNumber(retention));
   const written = {raw: soFar(retained.raw), fiveMinute: soFar(retained.fiveMinute), hourly: soFar(retained.hourly)};
-  return likely(countRawEquivalentDays(written, context)) / likely(countRawEquivalentDays(retained, context));
+  return (
+    toLikelyNumber(countRawEquivalentDays(written, context)) / toLikelyNumber(countRawEquivalentDays(retained, context))
+  );
 }

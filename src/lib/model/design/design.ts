@@ -109,8 +109,12 @@ export function getNodeSize(pool: NodePool, resource: CpuOrMemoryKey): ModelValu
 export function matchClusters(
   clusters: readonly {readonly region: string}[],
   subfleet: SubfleetDesign | undefined
-): (ManagementClusterDesign | undefined)[] {
-  const unmatched = group(subfleet?.clusters ?? [], ({region}) => region);
+): readonly (ManagementClusterDesign | undefined)[] {
+  const designed = subfleet?.clusters ?? [];
+  if (clusters.length === designed.length && clusters.every(({region}, index) => region === designed[index]?.region))
+    return designed;
+
+  const unmatched = group(designed, ({region}) => region);
   return clusters.map(({region}) => unmatched.get(region)?.shift());
 }
 

@@ -1,8 +1,8 @@
 // Compares node pools with the size that their load requires.
 
 import {greatest} from "d3-array";
-import type {ModelValue, Operand} from "../../common/engine/value.js";
-import {toLowLikelyHigh, toNumberFromOneSample} from "../../common/engine/value.js";
+import type {ModelValue} from "../../common/engine/value.js";
+import {toLikelyNumber, toNumberFromOneSample} from "../../common/engine/value.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
@@ -24,7 +24,6 @@ import type {PoolUtilization} from "./violations.js";
 export type PoolUsage = Omit<PoolUtilization, "cluster" | "lineId">;
 
 const resources = ["vcpu", "memoryGiB"] as const;
-const likely = (value: Operand): number => toNumberFromOneSample(toLowLikelyHigh(value).likely);
 
 export const isPoolOverloaded = ({utilization}: PoolUsage): boolean => !isWithinUsableCapacity(utilization);
 
@@ -63,19 +62,19 @@ export function measureGlobalTier(
 /** Compares a pool of the global tier with the replicas that its service requires. */
 export function compareWithService(pool: NodePool, required: TraceableBomLine): PoolUsage[] {
   const count = getNodeOrInstanceCount(pool).plan;
-  const share = likely(computeServiceShare(required, count));
-  const replicas = likely(countServiceReplicas(required));
+  const share = toLikelyNumber(computeServiceShare(required, count));
+  const replicas = toLikelyNumber(countServiceReplicas(required));
   return [
     ...resources.map((key) => {
-      const usage = compare(pool.role, key, share * likely(required[key]), getNodeSize(pool, key));
+      const usage = compare(pool.role, key, share * toLikelyNumber(required[key]), getNodeSize(pool, key));
       if (scalesOut(required) || !isPoolOverloaded(usage)) return usage;
       return {
         ...usage,
-        oversizedPod: {name: required.component, ...mapCpuAndMemory((other) => likely(required[other]))}
+        oversizedPod: {name: required.component, ...mapCpuAndMemory((other) => toLikelyNumber(required[other]))}
       };
     }),
-    ...(replicas > likely(count) ? [compare(pool.role, "nodes", replicas, count)] : []),
-    ...compareDisk(pool, () => Math.ceil(share * likely(required.storageGB)))
+    ...(replicas > toLikelyNumber(count) ? [compare(pool.role, "nodes", replicas, count)] : []),
+    ...compareDisk(pool, () => Math.ceil(share * toLikelyNumber(required.storageGB)))
   ];
 }
 
@@ -91,7 +90,7 @@ function compareWithLoad(pool: NodePool, pools: readonly NodePool[], {load, cont
   if (!isQuorumPool(pool.role)) return [...compareWithPods(pool, podLoad), ...slots, ...disk];
 
   const required = computeQuorumNodeSize(pool, pools, load(), context);
-  const nodes = likely(pool.nodes);
+  const nodes = toLikelyNumber(pool.nodes);
   return [
     ...resources.map((resource) => compare(pool.role, resource, required[resource], getNodeSize(pool, resource))),
     // An even number of etcd members tolerates no more failures than one member fewer.
@@ -105,29 +104,39 @@ function compareWithLoad(pool: NodePool, pools: readonly NodePool[], {load, cont
 function compareWithPods(pool: NodePool, load: PoolLoad): PoolUsage[] {
   const {role} = pool;
   const nodes = getNodeOrInstanceCount(pool).plan;
-  const size = mapCpuAndMemory((key) => likely(getNodeSize(pool, key)));
+  const size = mapCpuAndMemory((key) => toLikelyNumber(getNodeSize(pool, key)));
   const forTotal = computeSizeForTotalLoad(load, nodes);
   const largePods = listNodeSizesForLargePods(load);
 
   const usages = resources.map((resource): PoolUsage => {
     const pod = greatest(largePods, (other) => other[resource]);
-    const usage = compare(role, resource, Math.max(likely(forTotal[resource]), pod?.[resource] ?? 0), size[resource]);
+    const usage = compare(
+      role,
+      resource,
+      Math.max(toLikelyNumber(forTotal[resource]), pod?.[resource] ?? 0),
+      size[resource]
+    );
     return pod && pod[resource] > size[resource] ? {...usage, oversizedPod: pod} : usage;
   });
 
   const required = Math.max(
-    countNodesForPlacement(load, size, likely(nodes)),
-    pool.choice?.count ? Math.max(likely(countNodesForReplicas(load) ?? 0), load.pods.some(isRescheduled) ? 2 : 0) : 0
+    countNodesForPlacement(load, size, toLikelyNumber(nodes)),
+    pool.choice?.count
+      ? Math.max(toLikelyNumber(countNodesForReplicas(load) ?? 0), load.pods.some(isRescheduled) ? 2 : 0)
+      : 0
   );
-  const needsMore = required > likely(nodes) && !usages.some(isPoolOverloaded);
+  const needsMore = required > toLikelyNumber(nodes) && !usages.some(isPoolOverloaded);
   if (load.minNodes === undefined && !needsMore) return usages;
-  return [...usages, compare(role, "nodes", Math.max(needsMore ? required : 0, likely(load.minNodes ?? 0)), nodes)];
+  return [
+    ...usages,
+    compare(role, "nodes", Math.max(needsMore ? required : 0, toLikelyNumber(load.minNodes ?? 0)), nodes)
+  ];
 }
 
 function compareWithPodSlots(pool: NodePool, {slots}: PoolLoad): PoolUsage[] {
   if (!slots) return [];
   const required = slots.computeRequiredPerNode(getNodeOrInstanceCount(pool).plan);
-  return [compare(pool.role, "pods", likely(required), slots.perNode)];
+  return [compare(pool.role, "pods", toLikelyNumber(required), slots.perNode)];
 }
 
 /** Returns whether a pod needs a second node to move to. */
@@ -135,7 +144,7 @@ const isRescheduled = ({scheduling}: PodGroup) => scheduling === "movable" || sc
 
 /** A pool without a disk size is stateless, or its disks are unknown. */
 function compareDisk(pool: NodePool, getRequiredGB: () => number): PoolUsage[] {
-  return likely(pool.storageGB) ? [compare(pool.role, "storageGB", getRequiredGB(), pool.storageGB.plan)] : [];
+  return toLikelyNumber(pool.storageGB) ? [compare(pool.role, "storageGB", getRequiredGB(), pool.storageGB.plan)] : [];
 }
 
 /** Compares a pool, which may be missing, with a given node count and size. */
@@ -152,7 +161,7 @@ function compareWithPrescribed(pool: NodePool | undefined, prescribed: BomLineHa
   return [
     nodes,
     ...resources.map((resource) => compare(role, resource, prescribed[resource].plan, getNodeSize(pool, resource))),
-    ...compareDisk(pool, () => likely(prescribed.storageGB))
+    ...compareDisk(pool, () => toLikelyNumber(prescribed.storageGB))
   ];
 }
 

@@ -1,6 +1,7 @@
 // Produces a design for a fleet, and the demand that a fleet puts on a design. Demand depends on how the fleet is divided
 // among the management clusters, so the two are worked out together.
 
+import {memoize} from "../../common/engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy, type ModelValue} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {getOwnedHardware} from "../../inputs/scenario/approval.js";
@@ -111,21 +112,10 @@ function resolveUnder(context: SizingContext, constraints: DesignConstraints): R
     ignoresMachineBenchmark ? {...context, ignoresMachineBenchmark} : context,
     constraints
   );
-  const {management, parts, sized, canary} = managed;
+  const {management, sized, canary} = managed;
 
-  const fleetLoad = lazy(() =>
-    aggregateFleetDemand(
-      sized.map(({fleetShare, failoverShare, demand, sharedDemand}) => ({
-        id: fleetShare.id,
-        demand: failoverShare ? demand() : sharedDemand()
-      }))
-    )
-  );
-  const sharedServices = lazy(() =>
-    getSizingMethodImplementation(context)
-      .globalTierLines({management, parts, demand: fleetLoad}, getRegionContext(GLOBAL_REGION, context))
-      .map((line) => withEtcdTargets(carryOverBucket(line, constraints.bucket), management.clusters, context))
-  );
+  const {fleetLoad, services} = estimateFleetLoad(managed, context);
+  const sharedServices = lazy(() => services().map((line) => carryOverBucket(line, constraints.bucket)));
   const globalTier = lazy(() => [
     ...(pricesVmManagers(scenario) ? sizeVmManagers(managed).map(buildVmManagerBomLine) : []),
     ...sharedServices(),
@@ -146,6 +136,30 @@ function resolveUnder(context: SizingContext, constraints: DesignConstraints): R
   const {design, demand} = separateDesignFromDemand(managed, globalTier, constraints);
   return {design, demand: Object.assign(demand, {management, canary: canary?.clusterDemand, loads}), managed};
 }
+
+/**
+ * Estimates the whole fleet's load and the services that it requires. Neither depends on the node pools, so designs
+ * that divide a fleet into the same `parts` share the result.
+ */
+const estimateFleetLoad = memoize(
+  ({management, parts, sized}: AllSizedManagementClusters, context: SizingContext) => {
+    const fleetLoad = lazy(() =>
+      aggregateFleetDemand(
+        sized.map(({fleetShare, failoverShare, demand, sharedDemand}) => ({
+          id: fleetShare.id,
+          demand: failoverShare ? demand() : sharedDemand()
+        }))
+      )
+    );
+    const services = lazy(() =>
+      getSizingMethodImplementation(context)
+        .globalTierLines({management, parts, demand: fleetLoad}, getRegionContext(GLOBAL_REGION, context))
+        .map((line) => withEtcdTargets(line, management.clusters, context))
+    );
+    return {fleetLoad, services};
+  },
+  ({parts}) => [parts]
+);
 
 /** The NKP scaling guide and pools that the user chose both replace the existing nodes. */
 const keepsExistingNodes = ({basis, pools}: Scenario): boolean =>

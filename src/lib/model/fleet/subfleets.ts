@@ -2,6 +2,8 @@
 
 import {greatestIndex, leastIndex, sum} from "d3-array";
 import {sumValues, sumValuesBy} from "../../common/engine/common-formulas.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {
   labelValueWithPlanSection,
   lazy,
@@ -118,9 +120,16 @@ function sizeInPlace(
   if (!placed || !context.scenario.regions.some((region) => regions.includes(region.name)))
     return sizeWithCheaperReserve(context);
 
-  const kept = placed.hasStandby ? withAutomaticStandby(context) : context;
-  return sizeWithPlacement(keepManagementClustersInPlace(placed.layout, regions, kept), kept);
+  return getPlacedSizer(context)(placed.layout, regions, placed.hasStandby === true);
 }
+
+/** A forecast evaluates several designs against each month's fleet, mostly on the same management clusters. */
+const getPlacedSizer = memoize((context: SizingContext) =>
+  memoizeByValue((layout: SubfleetPlacement["layout"], regions: readonly string[], hasStandby: boolean) => {
+    const kept = hasStandby ? withAutomaticStandby(context) : context;
+    return sizeWithPlacement(keepManagementClustersInPlace(layout, regions, kept), kept);
+  })
+);
 
 /** Returns whether a rule requires more management clusters than a subfleet has in `placement`. Limits do not count. */
 export function lacksManagementClusters(

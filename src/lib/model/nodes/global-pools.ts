@@ -9,9 +9,8 @@ import {
   createValueCitingScenarioField,
   figure,
   holdsForAllSamples,
-  toLowLikelyHigh,
-  toLowPlanHigh,
-  toNumberFromOneSample
+  toLikelyNumber,
+  toLowPlanHigh
 } from "../../common/engine/value.js";
 import {isQuorumPool, poolRoles} from "../../inputs/scenario/pool-choices.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
@@ -28,12 +27,11 @@ import {buildPoolLine, chooseDisk, chooseNodeSize, citeChosenCount} from "./size
 /** A service keeps this many replicas on separate nodes, however large the nodes are. */
 const MAX_REQUIRED_REPLICAS = 3;
 
-const likely = (value: Operand): number => toNumberFromOneSample(toLowLikelyHigh(value).likely);
-
 /** Returns whether more replicas of a service divide its load. Each etcd member and a lone pod carry all of it. */
 export const scalesOut = (required: TraceableBomLine): boolean =>
   !isQuorumPool(required.role) &&
-  (getBomComponentRoleDefinition(required.role).isDivisible === true || likely(getNodeOrInstanceCount(required)) > 1);
+  (getBomComponentRoleDefinition(required.role).isDivisible === true ||
+    toLikelyNumber(getNodeOrInstanceCount(required)) > 1);
 
 /** Returns the fewest nodes that a service can run on. */
 export function countServiceReplicas(required: TraceableBomLine): Operand {
@@ -75,7 +73,7 @@ export function buildGlobalPool(
   const {count, size} = sizeService(required, constraint, context);
   const automaticDisk = figure(`${component}: disk`, "GB")`
     ceil({disk per replica}${required.storageGB} × {load per node}${computeServiceShare(required, count)})`;
-  const storageGB = chooseDisk(component, automaticDisk, () => likely(automaticDisk), constraint);
+  const storageGB = chooseDisk(component, automaticDisk, () => toLikelyNumber(automaticDisk), constraint);
 
   const pool = buildPoolLine(required, {nodes: count, ...size, storageGB}, constraint);
   if (required.instances === undefined) return {...required, ...pool};
@@ -120,7 +118,7 @@ function sizeService(
   const size = chooseNodeSize(
     component,
     chosenCount === undefined ? needed : getNodeCatalog(context).roundUp(component, needed),
-    () => mapCpuAndMemory((key) => likely(needed[key])),
+    () => mapCpuAndMemory((key) => toLikelyNumber(needed[key])),
     {choice, canGrow: canGrow && !scalesOut(required)},
     context
   );

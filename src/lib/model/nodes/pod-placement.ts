@@ -2,8 +2,7 @@
 // total load covers them.
 
 import {sum} from "d3-array";
-import type {Operand} from "../../common/engine/value.js";
-import {toLowLikelyHigh, toNumberFromOneSample} from "../../common/engine/value.js";
+import {toLikelyNumber} from "../../common/engine/value.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {IdenticalVmGroup} from "./bin-packing.js";
@@ -11,8 +10,6 @@ import {canFitVmsOnHosts} from "./bin-packing.js";
 import type {PodScheduling} from "./pods.js";
 import type {PoolLoad} from "./pool-load.js";
 import {isPlacedIndividually} from "./pool-load.js";
-
-const likely = (value: Operand): number => toNumberFromOneSample(toLowLikelyHigh(value).likely);
 
 /** A pod that fits on no node of a pool, with the node size that it needs. */
 export interface OversizedPod extends CpuAndMemory<number> {
@@ -22,8 +19,10 @@ export interface OversizedPod extends CpuAndMemory<number> {
 /** Returns the node size that each large pod needs, without headroom. */
 export function listNodeSizesForLargePods({pods, used, reservation}: PoolLoad): OversizedPod[] {
   return pods.filter(isPlacedIndividually).map(({name, requests}) => {
-    const size = reservation.addTo(mapCpuAndMemory((key) => likely(requests[key]) + likely(used()[key].perNode)));
-    return {name, ...mapCpuAndMemory((key) => likely(size[key]))};
+    const size = reservation.addTo(
+      mapCpuAndMemory((key) => toLikelyNumber(requests[key]) + toLikelyNumber(used()[key].perNode))
+    );
+    return {name, ...mapCpuAndMemory((key) => toLikelyNumber(size[key]))};
   });
 }
 
@@ -32,11 +31,11 @@ export function listNodeSizesForLargePods({pods, used, reservation}: PoolLoad): 
  * than a node is left out, because no number of nodes would hold it.
  */
 export function countNodesForPlacement(load: PoolLoad, size: CpuAndMemory<number>, nodes: number): number {
-  const replicas = sum(load.pods.filter(isPlacedIndividually), ({replicas = 1}) => likely(replicas));
+  const replicas = sum(load.pods.filter(isPlacedIndividually), ({replicas = 1}) => toLikelyNumber(replicas));
   // With a node for each replica, the loss of a zone still leaves too few.
   const maxNodes = load.used().vcpu.zones === undefined ? replicas : 2 * replicas;
   const adjusted = load.reservation.deductFrom(size);
-  const capacity = mapCpuAndMemory((key) => likely(adjusted[key]));
+  const capacity = mapCpuAndMemory((key) => toLikelyNumber(adjusted[key]));
   let count = nodes;
   while (count <= maxNodes && !canPlacePods(load, capacity, count)) count++;
   return count;
@@ -44,14 +43,15 @@ export function countNodesForPlacement(load: PoolLoad, size: CpuAndMemory<number
 
 function canPlacePods({pods, overhead, used}: PoolLoad, size: CpuAndMemory<number>, nodes: number): boolean {
   const sumRequests = (kind: PodScheduling, key: CpuOrMemoryKey) =>
-    sum(pods, ({scheduling, requests}) => (scheduling === kind ? likely(requests[key]) : 0));
+    sum(pods, ({scheduling, requests}) => (scheduling === kind ? toLikelyNumber(requests[key]) : 0));
   const {vcpu: cores, memoryGiB} = mapCpuAndMemory(
-    (key) => size[key] - likely(overhead[key]) - sumRequests("every-node", key) - sumRequests("sharded", key) / nodes
+    (key) =>
+      size[key] - toLikelyNumber(overhead[key]) - sumRequests("every-node", key) - sumRequests("sharded", key) / nodes
   );
 
   const {zones} = used().vcpu;
   // Any node can fail, so the worst case is one that runs no stateful replica.
-  const survivors = Math.max(1, nodes - (zones === undefined ? 1 : Math.ceil(nodes / likely(zones))));
+  const survivors = Math.max(1, nodes - (zones === undefined ? 1 : Math.ceil(nodes / toLikelyNumber(zones))));
   const noDisk = {diskGB: 0, drivesGB: 0, iops: 0};
   const placed = pods
     .filter(isPlacedIndividually)
@@ -60,15 +60,16 @@ function canPlacePods({pods, overhead, used}: PoolLoad, size: CpuAndMemory<numbe
       return {
         id,
         group: isStateful ? id : null,
-        count: isStateful ? Math.min(likely(replicas), survivors) : likely(replicas),
-        cores: likely(requests.vcpu),
-        memoryGiB: likely(requests.memoryGiB),
+        count: isStateful ? Math.min(toLikelyNumber(replicas), survivors) : toLikelyNumber(replicas),
+        cores: toLikelyNumber(requests.vcpu),
+        memoryGiB: toLikelyNumber(requests.memoryGiB),
         ...noDisk
       };
     })
     .filter(
       (pod) =>
-        pod.cores + likely(overhead.vcpu) <= size.vcpu && pod.memoryGiB + likely(overhead.memoryGiB) <= size.memoryGiB
+        pod.cores + toLikelyNumber(overhead.vcpu) <= size.vcpu &&
+        pod.memoryGiB + toLikelyNumber(overhead.memoryGiB) <= size.memoryGiB
     );
   return canFitVmsOnHosts(placed, [{hosts: survivors, cores, memoryGiB, ...noDisk}]);
 }

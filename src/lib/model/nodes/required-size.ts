@@ -4,7 +4,7 @@
 import {sum} from "d3-array";
 import {GB_PER_GIB} from "../../common/engine/formula-compiler.js";
 import type {ModelValue, Operand} from "../../common/engine/value.js";
-import {toLowLikelyHigh, toNumberFromOneSample} from "../../common/engine/value.js";
+import {toLikelyNumber} from "../../common/engine/value.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {BomLineHardware} from "../base/bill.js";
 import type {ClusterContext} from "../base/context.js";
@@ -32,16 +32,14 @@ type CountedPool = Pick<BomLineHardware, "role" | "component" | "hostsEtcd" | "n
 
 const NO_LOAD: Size = {vcpu: 0, memoryGiB: 0};
 
-const likely = (value: Operand): number => toNumberFromOneSample(toLowLikelyHigh(value).likely);
-
 const largest = (...sizes: CpuAndMemory<Operand>[]): Size =>
-  mapCpuAndMemory((key) => Math.max(...sizes.map((size) => likely(size[key]))));
+  mapCpuAndMemory((key) => Math.max(...sizes.map((size) => toLikelyNumber(size[key]))));
 
 const total = (...sizes: CpuAndMemory<Operand>[]): Size =>
-  mapCpuAndMemory((key) => sum(sizes, (size) => likely(size[key])));
+  mapCpuAndMemory((key) => sum(sizes, (size) => toLikelyNumber(size[key])));
 
 const divide = (size: CpuAndMemory<Operand>, divisor: number): Size =>
-  mapCpuAndMemory((key) => likely(size[key]) / divisor);
+  mapCpuAndMemory((key) => toLikelyNumber(size[key]) / divisor);
 
 /** Returns the unrounded vCPU and memory (GiB) that each node of a control plane or etcd pool requires. */
 export function computeQuorumNodeSize(
@@ -60,7 +58,7 @@ export function computeQuorumNodeSize(
   if (pool.role === "etcd") return largest(computeEtcdMemberCapacity(group));
 
   const nodes = pool.nodes.plan;
-  const survivors = Math.max(1, likely(countZoneAsOneNode(nodes, getZonesToSurvive(context))) - 1);
+  const survivors = Math.max(1, toLikelyNumber(countZoneAsOneNode(nodes, getZonesToSurvive(context))) - 1);
   const {cores, gib} = computeApiServerCapacity(group);
   const workloads = assignWorkloadsToPools(pools, context);
 
@@ -73,7 +71,7 @@ export function computeQuorumNodeSize(
         )
       : NO_LOAD;
   return largest(
-    {vcpu: likely(cores) / survivors, memoryGiB: gib},
+    {vcpu: toLikelyNumber(cores) / survivors, memoryGiB: gib},
     total(sizeForPodsOnControlPlane(group, nodes, workloads.platform === pool.role), hosted),
     computeControlPlaneSizeForHostedNodes(demand, context) ?? NO_LOAD
   );
@@ -88,8 +86,10 @@ function sizeForPodsOnControlPlane(group: NodeGroupSizingInput, nodes: ModelValu
   // The vendor's size is spread over the pool's nodes.
   const sizeForVendor = (otherRequests: CpuAndMemory<Operand> | null) => {
     const vendor = computeVendorRequirement(nodes, group, platform, otherRequests);
-    const capped = mapCpuAndMemory((key) => Math.min(likely(vendor[key]), likely(group.maxNodeSize[key])));
-    return divide(capped, likely(nodes) / likely(vendor.nodes));
+    const capped = mapCpuAndMemory((key) =>
+      Math.min(toLikelyNumber(vendor[key]), toLikelyNumber(group.maxNodeSize[key]))
+    );
+    return divide(capped, toLikelyNumber(nodes) / toLikelyNumber(vendor.nodes));
   };
   if (isPlatformOnControlPlane(platform, context))
     return sizeForVendor(usesScaleTiers ? null : sumWorkerRequests(group, platform));
@@ -110,6 +110,8 @@ export function computeRequiredDisk(
 ): number {
   const {rule} = context;
   const forPods = computeRequiredDiskGB(getWorkerPoolLoad(pool.role, pools, demand, context), pool.nodes.plan, context);
-  const forEtcd = pool.hostsEtcd ? likely(rule("etcd-storage-quotas")) * likely(demand.etcdQuotaGiB) * GB_PER_GIB : 0;
+  const forEtcd = pool.hostsEtcd
+    ? toLikelyNumber(rule("etcd-storage-quotas")) * toLikelyNumber(demand.etcdQuotaGiB) * GB_PER_GIB
+    : 0;
   return Math.max(forPods, Math.ceil(forEtcd));
 }

@@ -9,7 +9,7 @@ import {
   createValueCitingScenarioField,
   figure,
   holdsForAllSamples,
-  toLowLikelyHigh,
+  toLikely,
   toLowPlanHigh,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
@@ -61,7 +61,6 @@ export interface WorkerPoolRules {
 }
 
 const resources = ["vcpu", "memoryGiB"] as const;
-const likely = (value: Operand): ModelValue => toLowLikelyHigh(value).likely;
 
 /** Presents the node count that the user chose as a model value, or returns `undefined` if it is automatic. */
 export function citeChosenCount(component: string, {choice}: PoolConstraint): ModelValue | undefined {
@@ -145,8 +144,8 @@ function countFreeHosts({scenario}: ClusterContext): number {
 
 /** Adds the nodes that are lost because large pods do not fill nodes exactly. Simulations reuse one sample's result. */
 function addNodesForPlacement(label: string, nodes: Operand, load: PoolLoad, size: CpuAndMemory<Operand>): Operand {
-  const count = toNumberFromOneSample(likely(nodes));
-  const shape = mapCpuAndMemory((key) => toNumberFromOneSample(likely(size[key])));
+  const count = toNumberFromOneSample(toLikely(nodes));
+  const shape = mapCpuAndMemory((key) => toNumberFromOneSample(toLikely(size[key])));
   const gaps = countNodesForPlacement(load, shape, count) - count;
   return gaps ? figure(label, "nodes", formula(`{nodes for the total load} + ${gaps} for gaps`), nodes) : nodes;
 }
@@ -220,7 +219,7 @@ export function sizeDiskForFullNode(
 /** Returns the smallest disk (GB) that holds a node's operating system and its part of the pool's volumes. */
 export function computeRequiredDiskGB(load: PoolLoad, nodes: Operand, {rule}: ClusterContext): number {
   const volumes = computeVolumesPerNode(load, nodes) ?? 0;
-  return toNumberFromOneSample(rule("node-system-storage")) + Math.ceil(toNumberFromOneSample(likely(volumes)));
+  return toNumberFromOneSample(rule("node-system-storage")) + Math.ceil(toNumberFromOneSample(toLikely(volumes)));
 }
 
 /** Builds the BOM line of a pool. The ranges are widened where necessary, so that they contain the planned values. */
