@@ -17,7 +17,7 @@ import type {ResourceReading} from "../../notices/resources.js";
 import {formatUsageOrCapacityNumber, nameResource, readResource} from "../../notices/resources.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {type CapacityShortage, getRunway} from "./runway.js";
+import {type CapacityShortage, getRunway, keepsMachinesPerCluster} from "./runway.js";
 
 /** A placeholder for today's date in a forecast without growth, whose capacity does not depend on the date. */
 const ARBITRARY_DATE = "2000-01-01";
@@ -122,8 +122,8 @@ function buildRow(
   {clusters: maxClusters, bottleneck}: Ceiling,
   forecast: GrowthForecast
 ): ResourceHeadroomRow {
-  const {months, catalog} = forecast;
-  const {initial, shortages} = getRunway(forecast);
+  const {months, growth, catalog} = forecast;
+  const {initial, listThrough} = getRunway(forecast);
   const hasForecast = months.length > 1;
   const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 
@@ -137,8 +137,11 @@ function buildRow(
   const current = readAt(months[0]?.fleet.clusters ?? 1) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: 0};
   const {wording, params, unit, used, maximum} = current;
   const capacity = current.capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used;
+  // The ceiling assumes today's machines per cluster. A fleet with another ratio can run out below it.
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
-    fleet.clusters > maxClusters || shortages.some(({reason, month}) => reason === id && month === fleet.month);
+    fleet.clusters > maxClusters ||
+    (!keepsMachinesPerCluster(fleet, growth.scenario) &&
+      listThrough(fleet.month).some(({reason, month}) => reason === id && month === fleet.month));
 
   return {
     id,

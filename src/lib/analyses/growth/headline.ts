@@ -42,7 +42,6 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   const {growth, months, catalog} = forecast;
   const {plan, design} = months[0] as GrowthForecastMonth;
   const last = months.at(-1) as GrowthForecastMonth;
-  const {shortages} = getRunway(forecast);
   const next = findNextNeed(forecast);
 
   const hardware = getPlanHardwareTotals(plan);
@@ -55,7 +54,9 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     own: hasOwnedPools(plan) ? sum(listExistingNodeGroups(plan.scenario), ({nodes}) => nodes) : 0,
     service: plan.scenario.managedControlPlane && findProviderMetadata(plan.scenario.priceBook)?.managedService,
     book: priceBookLabels[plan.scenario.priceBook],
-    isShort: shortages.some(({kind, month}) => kind === "hardware" && !month)
+    isShort: getRunway(forecast)
+      .listThrough(0)
+      .some(({kind}) => kind === "hardware")
   };
 
   const smallFleetLimit = getModelParameterRow(catalog, "small-fleet-clusters").value + 1;
@@ -143,13 +144,13 @@ interface Need {
 
 /** Finds the first order after the start, or an earlier shortage that no order prevents. */
 function findNextNeed(forecast: GrowthForecast): Need | undefined {
-  const {shortages, listPrevented} = getRunway(forecast);
+  const {listThrough, listPrevented} = getRunway(forecast);
   const ordered = listPurchaseMonths(forecast).find((month) => month > 0);
   const scaledOut = forecast.scaleOuts[0]?.month;
   const candidates: (Need | undefined)[] = [
     scaledOut === undefined ? undefined : {month: scaledOut, kind: "management"},
     ordered === undefined ? undefined : {month: ordered, kind: listPrevented(ordered)[0]?.kind ?? "hardware"},
-    shortages[0]
+    listThrough(Math.min(ordered ?? Infinity, scaledOut ?? Infinity))[0]
   ];
   return least(
     candidates.flatMap((need) => need ?? []),

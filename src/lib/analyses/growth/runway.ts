@@ -4,7 +4,7 @@
 import {greatest, sort} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {isSameData} from "../../common/engine/memoize-by-value.js";
-import {defineLazyProperties, lazy} from "../../common/engine/value.js";
+import {defineLazyProperties} from "../../common/engine/value.js";
 import {formatQuantity} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -14,7 +14,7 @@ import {getNodeOrInstanceCount} from "../../model/base/bill.js";
 import type {Design} from "../../model/design/design.js";
 import {listClusters} from "../../model/design/design.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
-import {withFleetSize} from "../../model/fleet/projection.js";
+import {type FleetSize, withFleetSize} from "../../model/fleet/projection.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
 import type {Capacity, Ceiling} from "../../model/plan/capacity.js";
 import {findCapacity} from "../../model/plan/capacity.js";
@@ -52,6 +52,8 @@ export interface Runway {
   readonly initial: Capacity;
   /** The shortages by month, and within a month by the number of workload clusters. */
   readonly shortages: readonly CapacityShortage[];
+  /** Returns the start of `shortages`, through a month. It does not search the later months. */
+  readonly listThrough: (month: number) => readonly CapacityShortage[];
   /** Returns the shortages that a month's order prevents. They can be later, because a step lasts a quarter. */
   readonly listPrevented: (month: number) => readonly CapacityShortage[];
   /** Returns how many workload clusters fit after a month's order, or `null` if any fleet does. */
@@ -60,6 +62,7 @@ export interface Runway {
 
 /** The months between two changes of what is fixed. */
 interface Period {
+  readonly start: number;
   /** The list is empty if month 0 already adds to what is installed. */
   readonly months: readonly GrowthForecastMonth[];
   /** The first month of the next period, and the kinds of capacity that it adds. */
@@ -77,33 +80,43 @@ const quotaKinds: readonly ResourceKind[] = ["quota", "account"];
 export const getRunway = memoize((forecast: GrowthForecast): Runway => {
   const {months} = forecast;
   const periods = listPeriods(forecast);
-  const found = lazy(() => {
-    const shortages: Found[] = [];
-    for (const period of periods) shortages.push(...findShortages(period, period === periods[0], shortages, forecast));
+
+  // A period has no shortage before its start, so only the periods that start by a month are searched for it.
+  const found: Found[] = [];
+  let searched = 0;
+  const searchThrough = (month: number) => {
+    for (; searched < periods.length && (periods[searched] as Period).start <= month; searched++)
+      found.push(...findShortages(periods[searched] as Period, searched === 0, found, forecast));
     return sort(
-      shortages,
+      found,
       ({shortage}) => shortage.month,
       ({shortage}) => shortage.clusters
     );
-  });
+  };
+  const listThrough = (month: number) =>
+    searchThrough(month).flatMap(({shortage, isReached}) => (isReached && shortage.month <= month ? shortage : []));
 
   const runway = {
     initial: (periods[0] as Period).getCapacity(months[0] as GrowthForecastMonth),
+    listThrough,
     listPrevented: (month: number) =>
-      found().flatMap(({shortage, orderMonth}) => (orderMonth === month ? shortage : [])),
+      searchThrough(Math.max(0, month - 1)).flatMap(({shortage, orderMonth}) => (orderMonth === month ? shortage : [])),
     capacityIn(index: number) {
       const month = months[index] as GrowthForecastMonth;
       const isRaised = (kind: ResourceKind) =>
-        quotaKinds.includes(kind) && found().some(({shortage}) => shortage.kind === kind && shortage.month <= index);
+        quotaKinds.includes(kind) &&
+        searchThrough(index).some(({shortage}) => shortage.kind === kind && shortage.month <= index);
       const period = periods.find((candidate) => candidate.months.includes(month)) as Period;
       const {clusters} = period.getCapacity(month).within(resourceKinds.filter((kind) => !isRaised(kind)));
       return clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null;
     }
   };
-  return defineLazyProperties(runway, {
-    shortages: () => found().flatMap(({shortage, isReached}) => (isReached ? shortage : []))
-  });
+  return defineLazyProperties(runway, {shortages: () => listThrough(months.length - 1)});
 });
+
+/** Returns whether a later fleet is today's fleet scaled to another number of clusters. */
+export const keepsMachinesPerCluster = ({clusters, machines}: FleetSize, today: Scenario): boolean =>
+  scaleScenarioToClusterCount(today, clusters).machines === machines;
 
 function listPeriods(forecast: GrowthForecast): Period[] {
   const {months, growth} = forecast;
@@ -121,9 +134,7 @@ function listPeriods(forecast: GrowthForecast): Period[] {
 
   // All months share one scenario to scale, unless machines grow at a different rate than clusters.
   const getTemplate = memoize(({fleet}: GrowthForecastMonth) =>
-    scaleScenarioToClusterCount(growth.scenario, fleet.clusters).machines === fleet.machines
-      ? growth.scenario
-      : withFleetSize(growth.scenario, fleet)
+    keepsMachinesPerCluster(fleet, growth.scenario) ? growth.scenario : withFleetSize(growth.scenario, fleet)
   );
 
   return [undefined, ...changes].map((change, index): Period => {
@@ -150,7 +161,7 @@ function listPeriods(forecast: GrowthForecast): Period[] {
         }
       });
     });
-    return {months: own, next, getCapacity: (month) => findFor(getTemplate(month))};
+    return {start, months: own, next, getCapacity: (month) => findFor(getTemplate(month))};
   });
 }
 
