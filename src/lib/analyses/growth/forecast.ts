@@ -4,12 +4,14 @@
 import {greatest, group, pairs} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {defineLazyProperties, lazy} from "../../common/engine/value.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
-import {type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
+import {type Scenario, type ScenarioInput, scenarioFields} from "../../inputs/scenario/fields.js";
 import {listGrowthEvents} from "../../inputs/scenario/growth-events.js";
 import type {GrowthFieldKey} from "../../inputs/scenario/growth-fields.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
@@ -123,9 +125,18 @@ interface ForecastWarning {
  * @param today the current ISO date, in UTC
  */
 export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today: string): GrowthForecast {
-  const growth = resolveForecastInputs(completeScenario(scenario, catalog), today);
-  return forecastThroughMonth(growth.settings.horizon, growth, catalog);
+  return getForecaster(catalog)(completeScenario(scenario, catalog), today);
 }
+
+/** A plan, its offers and its exports share a forecast, and pages alternate between a scenario and its baseline. */
+const MAX_CACHED_FORECASTS = 2;
+
+const getForecaster = memoize((catalog: Catalog) =>
+  memoizeByValue((scenario: Scenario, today: string) => {
+    const growth = resolveForecastInputs(scenario, today);
+    return forecastThroughMonth(growth.settings.horizon, growth, catalog);
+  }, MAX_CACHED_FORECASTS)
+);
 
 /** Returns a growth forecast that ends `last` months after its start, instead of at the scenario's planning horizon. */
 export function forecastThroughMonth(last: number, growth: GrowthForecastInputs, tables: Catalog): GrowthForecast {

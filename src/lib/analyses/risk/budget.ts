@@ -1,6 +1,7 @@
 // Estimates the P90 budget of a forecast, which is the TCO that 90% of simulations stay below.
 
 import {max, sum} from "d3-array";
+import {extendLazily} from "../../common/engine/lazy-copy.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {reuseBinPacking} from "../../model/cost/hosts.js";
@@ -88,5 +89,5 @@ export function forecastGrowthWithP90Budget(
   knownBudget?: number
 ): ForecastWithP90Budget {
   const forecast = forecastGrowth(input, catalog, today);
-  return Object.assign(forecast, {budget: knownBudget ?? simulateP90BudgetFromUrlQuery(forecast, query)});
+  return extendLazily(forecast, {budget: knownBudget ?? simulateP90BudgetFromUrlQuery(forecast, query)});
 }
