@@ -2,7 +2,6 @@
 // is fast enough for every month of many forecasts.
 
 import {greatest, groups, max, sum} from "d3-array";
-import {memoize} from "../../common/engine/memoize.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {createSizingContext} from "../../model/base/context.js";
@@ -43,45 +42,39 @@ export interface SlowestRecovery {
 }
 
 /** Finds the slowest recovery from the failure of any one zone, management cluster or region. */
-export const findSlowestRecovery = memoize(
-  (plan: Plan, catalog: Catalog): SlowestRecovery =>
-    evaluateAsNumbers(() => {
-      const {demand, management, scenario} = plan;
-      const fleetContext = createSizingContext(scenario, catalog);
-      const findLargest = (clusters: readonly ManagementClusterDemand[]) =>
-        greatest(clusters, ({objects}) => objects.likely) as ManagementClusterDemand;
-      const estimate = (
-        scope: SlowestRecovery["scope"],
-        failed: readonly ManagementClusterDemand[],
-        targets: number
-      ) => {
-        const largest = findLargest(failed);
-        const context = findManagementClusterContext(largest.id, management, fleetContext);
-        return {
-          scope,
-          minutes: estimateManagementRecoveryMinutes(largest, failed.length, targets, context).likely as number
-        };
+export const findSlowestRecovery = (plan: Plan, catalog: Catalog): SlowestRecovery =>
+  evaluateAsNumbers(() => {
+    const {demand, management, scenario} = plan;
+    const fleetContext = createSizingContext(scenario, catalog);
+    const findLargest = (clusters: readonly ManagementClusterDemand[]) =>
+      greatest(clusters, ({objects}) => objects.likely) as ManagementClusterDemand;
+    const estimate = (scope: SlowestRecovery["scope"], failed: readonly ManagementClusterDemand[], targets: number) => {
+      const largest = findLargest(failed);
+      const context = findManagementClusterContext(largest.id, management, fleetContext);
+      return {
+        scope,
+        minutes: estimateManagementRecoveryMinutes(largest, failed.length, targets, context).likely as number
       };
+    };
 
-      const remotelyManaged = listRegionsAcrossEnvironments(management).filter(
-        ({name, managedFrom, workloadClusters}) => name !== managedFrom && workloadClusters > 0
-      );
-      const getEnvironment = (id: string) => management.environments?.find(({ids}) => ids.includes(id));
+    const remotelyManaged = listRegionsAcrossEnvironments(management).filter(
+      ({name, managedFrom, workloadClusters}) => name !== managedFrom && workloadClusters > 0
+    );
+    const getEnvironment = (id: string) => management.environments?.find(({ids}) => ids.includes(id));
 
-      const recoveries = groups(demand.managementClusters, ({region}) => region).flatMap(([region, inRegion]) => {
-        const largest = groups(inRegion, ({id}) => getEnvironment(id)).map(([, peers]) => findLargest(peers));
-        const managesOtherRegions = remotelyManaged.some(({managedFrom}) => managedFrom === region);
-        return [
-          ...largest.map((cluster) =>
-            estimate("management-cluster", [cluster], listFailoverTargets(cluster, plan).length)
-          ),
-          ...(managesOtherRegions ? [estimate("region", inRegion, countRegionFailoverTargets(region, plan))] : []),
-          ...(largest.some(({id}) => losesQuorum(id, plan, catalog)) ? [estimate("zone", inRegion, 0)] : [])
-        ];
-      });
-      return greatest(recoveries, ({minutes}) => minutes) as SlowestRecovery;
-    })
-);
+    const recoveries = groups(demand.managementClusters, ({region}) => region).flatMap(([region, inRegion]) => {
+      const largest = groups(inRegion, ({id}) => getEnvironment(id)).map(([, peers]) => findLargest(peers));
+      const managesOtherRegions = remotelyManaged.some(({managedFrom}) => managedFrom === region);
+      return [
+        ...largest.map((cluster) =>
+          estimate("management-cluster", [cluster], listFailoverTargets(cluster, plan).length)
+        ),
+        ...(managesOtherRegions ? [estimate("region", inRegion, countRegionFailoverTargets(region, plan))] : []),
+        ...(largest.some(({id}) => losesQuorum(id, plan, catalog)) ? [estimate("zone", inRegion, 0)] : [])
+      ];
+    });
+    return greatest(recoveries, ({minutes}) => minutes) as SlowestRecovery;
+  });
 
 /** Returns the most workload clusters that go down or become unmanaged when one region is lost. */
 export function countLargestRegionShare({management}: Plan): number {

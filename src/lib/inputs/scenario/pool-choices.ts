@@ -50,7 +50,7 @@ export const isQuorumPool = (pool: BomComponentRole): boolean =>
   getBomComponentRoleDefinition(pool).isControlPlane === true;
 
 /** Parses `[environment/]pool[@region]=[count][:size][:disk]`. An error message omits the field's name. */
-export const parsePoolChoice = memoize((text: string): PoolChoice | {readonly problem: string} => {
+export function parsePoolChoice(text: string): PoolChoice | {readonly problem: string} {
   const [, environment, pool = "", region, settings = ""] =
     /^(?:([^/@=]+)\/)?([^@=]+)(?:@(.+))?=([^=]+)$/.exec(text)?.map((part) => part?.trim()) ?? [];
   if (!pool) return {problem: `must name a pool and its hardware, such as ${EXAMPLE}, got ${quoteForMessage(text)}`};
@@ -67,7 +67,7 @@ export const parsePoolChoice = memoize((text: string): PoolChoice | {readonly pr
     parsed[setting.key] = setting.value;
   }
   return {pool: role, environment, region, ...parsed};
-});
+}
 
 function describeUnknownPool(pool: string): string {
   const suggestion = suggestClosestName(pool, poolRoles);

@@ -1,6 +1,5 @@
 // Parses and formats the user's choice of servers, such as "R660=32x512:7.68TB@16000", and of their number.
 
-import {memoize} from "../../common/engine/memoize.js";
 import {formatNumber} from "../../common/text/format.js";
 import {quoteForMessage} from "../../common/text/parse.js";
 
@@ -40,7 +39,7 @@ const partPatterns: readonly (readonly [RegExp, readonly (keyof ServerSize)[]])[
 ];
 
 /** Parses `[NAME=]CORESxGIB[:SSD][@USD]`. An error message omits the field's name. */
-export const parseServerSpec = memoize((text: string): ServerSpec | Problem => {
+export function parseServerSpec(text: string): ServerSpec | Problem {
   const [, name, parts = "", price] =
     /^(?:([^=@]+)=)?([^=@]*)(?:@(.*))?$/.exec(text)?.map((part) => part?.trim()) ?? [];
   const size: Partial<Record<keyof ServerSize, number>> = {};
@@ -70,7 +69,7 @@ export const parseServerSpec = memoize((text: string): ServerSpec | Problem => {
     : {
         problem: `must give a price from 0 to ${MAX_SERVER_USD} USD, such as ${EXAMPLE}, got ${quoteForMessage(price ?? "")}`
       };
-});
+}
 
 export const isCompleteServerSize = (spec: ServerSpec): spec is ServerSpec & ServerSize =>
   serverParts.every((key) => spec[key] !== undefined);

@@ -4,7 +4,6 @@
 import {ceilRatioFormula, productFormula} from "../../common/engine/common-formulas.js";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {formula} from "../../common/engine/formula.js";
-import {memoize} from "../../common/engine/memoize.js";
 import {
   branchOnModelValues,
   createValueCitingTableCell,
@@ -49,7 +48,7 @@ export interface FleetScaleTierClassification {
  * Classifies a fleet into a scale tier by cluster count and by machine count, and selects the larger of the two.
  * Source: the NKP scaling guide, Scale Tiers Overview.
  */
-export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext): FleetScaleTierClassification => {
+export function classifyFleetScaleTier({catalog, input}: SizingContext): FleetScaleTierClassification {
   const clusters = input("clusters");
   const machines = input("machines");
   const byClusters = branchOnModelValues((count) => tierByClusters(count, catalog), clusters);
@@ -69,7 +68,7 @@ export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext):
       selectTier(clusterCount, machineCount + 1, catalog)
     ].some((next) => next !== tier)
   };
-});
+}
 
 /**
  * Returns the ID of a fleet's scale tier. If its cluster and machine counts indicate different tiers, the larger wins.

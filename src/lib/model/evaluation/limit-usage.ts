@@ -122,7 +122,7 @@ const listScaleOutChecks = memoize((catalog: Catalog) =>
 
 type Checks = readonly (readonly [id: string, check: CapacityLimitCheckFunction])[];
 
-const listChecks = memoize((catalog: Catalog) => [...checks, ...catalog.limits.flatMap(createUserLimitChecks)]);
+const listChecks = (catalog: Catalog) => [...checks, ...catalog.limits.flatMap(createUserLimitChecks)];
 
 const providerMachineChecks = [
   ...new Set(providers.flatMap((id) => getProviderMetadata(id).vmManager?.limit ?? []))

@@ -188,39 +188,37 @@ export function getControllerTargets(context: ClusterContext): CpuAndMemory {
 }
 
 /** Lists Cluster API's controller managers and the operators that the provider installs. */
-export const listControllerPods = memoize(
-  (demand: TraceableManagementClusterDemand, context: ClusterContext): PodGroup[] => {
-    const {measured} = context.scenario;
-    const calibrate = (
-      key: "controllerCores" | "controllerMemoryGiB",
-      label: string,
-      unit: string,
-      estimate: Operand
-    ) => {
-      const factor = measured[key];
-      if (factor === undefined) return estimate;
-      return figure(label, unit)`
+export function listControllerPods(demand: TraceableManagementClusterDemand, context: ClusterContext): PodGroup[] {
+  const {measured} = context.scenario;
+  const calibrate = (
+    key: "controllerCores" | "controllerMemoryGiB",
+    label: string,
+    unit: string,
+    estimate: Operand
+  ) => {
+    const factor = measured[key];
+    if (factor === undefined) return estimate;
+    return figure(label, unit)`
       {estimate}${estimate} × {calibration factor}${createValueCitingScenarioField("measured", "Calibration factor", "", factor)}`;
-    };
+  };
 
-    const targetPercent = getControllerTargets(context);
-    const {pods} = estimateControllerPodResources(keepOnlyMachinesWithMachineObject(demand), context);
-    const controllers = [
-      ...pods.map((pod) => ({...pod, name: capiControllerManagerDisplayNames[pod.id]})),
-      ...demand.operators.map((pod) => ({...pod, name: auxiliaryControllerLabels[pod.id]}))
-    ];
-    return controllers.map(({id, name, cores, memoryGiB}) => ({
-      id,
-      name,
-      scheduling: "movable",
-      requests: {
-        vcpu: calibrate("controllerCores", `${name} CPU`, "cores", cores),
-        memoryGiB: calibrate("controllerMemoryGiB", `${name} memory`, "GiB", memoryGiB)
-      },
-      targetPercent
-    }));
-  }
-);
+  const targetPercent = getControllerTargets(context);
+  const {pods} = estimateControllerPodResources(keepOnlyMachinesWithMachineObject(demand), context);
+  const controllers = [
+    ...pods.map((pod) => ({...pod, name: capiControllerManagerDisplayNames[pod.id]})),
+    ...demand.operators.map((pod) => ({...pod, name: auxiliaryControllerLabels[pod.id]}))
+  ];
+  return controllers.map(({id, name, cores, memoryGiB}) => ({
+    id,
+    name,
+    scheduling: "movable",
+    requests: {
+      vcpu: calibrate("controllerCores", `${name} CPU`, "cores", cores),
+      memoryGiB: calibrate("controllerMemoryGiB", `${name} memory`, "GiB", memoryGiB)
+    },
+    targetPercent
+  }));
+}
 
 /** Returns the likely memory (GiB) of the largest controller pod. */
 export function estimateLargestPodMemoryGiB(
