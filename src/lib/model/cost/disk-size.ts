@@ -19,10 +19,5 @@ export function computeDiskPerVmGiB({disk, systemDisk}: Pick<VmsProvisionedForBo
   return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
 }
 
-/** Returns the total disk space to order for all VMs of the given BOM lines, in GiB. */
-export function computeTotalDiskGiB(lines: readonly VmsProvisionedForBomLine[]): number {
-  return sum(lines, (line) => line.count.plan * computeDiskPerVmGiB(line));
-}
-
 /** Rounds a requirement up to one decimal, so that the order covers it. */
 export const roundUpQuantity = (quantity: number): number => Math.ceil(10 * quantity - 1e-9) / 10 || 0;

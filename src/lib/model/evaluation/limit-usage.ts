@@ -22,12 +22,7 @@ import {
 import type {FieldDefinition} from "../../inputs/scenario/field-kinds.js";
 import {scenarioFields} from "../../inputs/scenario/fields.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import {
-  type ClusterContext,
-  type ClusterSettingKey,
-  getCapacityLimitRow,
-  type ManagedMachineCountsByRole
-} from "../base/context.js";
+import {type ClusterContext, type ClusterSettingKey, getCapacityLimitRow} from "../base/context.js";
 import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} from "../base/limits.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import {etcdQuotaAlertMBFormula, type TraceableManagementClusterDemand} from "../demand/demand.js";
@@ -86,18 +81,6 @@ export function checkUntunableLimits(
   scaleOutUsages: readonly CapacityLimitUsage[]
 ): CapacityLimitUsage[] {
   return runChecks(listUntunableChecks(checkInput.context.catalog), checkInput, scaleOutUsages);
-}
-
-/** Checks one limit. A limit on counts does not read `checkInput.demand` or `checkInput.rows`. */
-export function checkOneLimit(
-  id: string,
-  checkInput: CapacityLimitCheckInput,
-  counts: () => ManagedMachineCountsByRole
-): CapacityLimitUsage | undefined {
-  const {isSharded, shards, fleetTier, context} = checkInput;
-  const countCheck = countChecks.find(([other]) => other === id)?.[1];
-  if (countCheck) return countCheck({isSharded, shards, demand: counts(), fleetTier, context});
-  return listChecks(context.catalog).find(([other]) => other === id)?.[1](checkInput);
 }
 
 /** Runs limit checks in order, except for the limits that already have a result in `known`. */

@@ -1,5 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {explainForecastValue, forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
+import {getRunway} from "../../../../src/lib/analyses/growth/runway.js";
+import {forecastGrowthWithP90Budget} from "../../../../src/lib/analyses/risk/budget.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
@@ -163,5 +165,40 @@ describe("growth forecast", () => {
 
   test("omits cumulative spending without prices", () => {
     expect(forecastGrowth({clusters: 300}, catalog, TODAY).months[5]?.spent).toBeUndefined();
+  });
+});
+
+describe("sharing a forecast", () => {
+  const input = {clusters: 200, horizon: 6};
+
+  test("a scenario and its plan's complete scenario get the same forecast", () => {
+    expect(forecastGrowth(plan(input, onprem).scenario, onprem, TODAY)).toBe(forecastGrowth(input, onprem, TODAY));
+  });
+
+  test("another date, fleet or catalog gets its own forecast", () => {
+    expect(forecastGrowth(input, onprem, TODAY).money).toBeDefined();
+    expect(forecastGrowth(input, catalog, TODAY).money).toBeUndefined();
+    expect(forecastGrowth(input, onprem, "2027-03-05").growth.today).toBe("2027-03-05");
+    expect(forecastGrowth({...input, clusters: 201}, onprem, TODAY).months[0]?.fleet.clusters).toBe(201);
+  });
+
+  test("a P90 budget stays with the caller that asked for it", () => {
+    const first = forecastGrowthWithP90Budget(input, onprem, TODAY, "", 1_000);
+    const second = forecastGrowthWithP90Budget(input, onprem, TODAY, "", 2_000);
+    expect([first.budget, second.budget]).toEqual([1_000, 2_000]);
+    expect(forecastGrowth(input, onprem, TODAY)).not.toHaveProperty("budget");
+  });
+});
+
+describe("runway", () => {
+  test("searching month by month finds the same shortages as searching the whole forecast", () => {
+    const input: ScenarioInput = {clusters: 400, hosts: "new", clustersPercent: 60, horizon: 30};
+    const {shortages} = getRunway(forecastGrowth(input, onprem, TODAY));
+    expect(new Set(shortages.map(({month}) => month)).size).toBeGreaterThan(2);
+
+    // A copy of the catalog shares no results.
+    const {listThrough} = getRunway(forecastGrowth(input, {...onprem}, TODAY));
+    for (let last = 0; last <= 30; last++)
+      expect(listThrough(last)).toEqual(shortages.filter(({month}) => month <= last));
   });
 });
