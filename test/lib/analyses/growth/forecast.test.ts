@@ -192,7 +192,7 @@ describe("sharing a forecast", () => {
 
 describe("runway", () => {
   test("searching month by month finds the same shortages as searching the whole forecast", () => {
-    const input: ScenarioInput = {clusters: 400, hosts: "new", clustersPercent: 60, horizon: 30};
+    const input: ScenarioInput = {clusters: 1_500, hosts: "new", clustersPercent: 60, horizon: 30};
     const {shortages} = getRunway(forecastGrowth(input, onprem, TODAY));
     expect(new Set(shortages.map(({month}) => month)).size).toBeGreaterThan(2);
 
