@@ -37,7 +37,7 @@ async function main(args: readonly string[]): Promise<void> {
   const command = parseArguments(args, {isTerminal: process.stdout.isTTY});
   if (command.name === "help") {
     const {formatHelp: helpText} = await import("./cli/help.js");
-    return writeToStdout([helpText(readHelpTemplate(), command.positionals[0])]);
+    return writeToStdout([helpText(readHelpTemplate(), command.positionals[0], command.listsAllFlags)]);
   }
 
   const tables = await loadBuiltInTables();

@@ -87,7 +87,7 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
     );
   try {
     const command = parseArguments(args);
-    if (command.name === "help") return {output: commandHelp(command.positionals[0]), said};
+    if (command.name === "help") return {output: commandHelp(command.positionals[0], command.listsAllFlags), said};
     const {
       output,
       over,

@@ -56,6 +56,8 @@ export interface ParsedCommand extends FlagValues {
   readonly releasedNames?: readonly string[];
   /** Messages about parts of flag values that were ignored. */
   readonly warnings?: readonly string[];
+  /** Whether `help` lists every flag (`--help all`) instead of the common ones. */
+  readonly listsAllFlags?: boolean;
 }
 
 /** The internal name of the repeatable --set flag, which overrides prices and model parameters. */
@@ -94,7 +96,7 @@ export function parseArguments(
 ): ParsedCommand {
   const {givenFlags, positionals: positional} = splitArguments(args);
   if (givenFlags.some(({flag}) => flag === "help") || positional[0] === "help" || positional.includes("-h"))
-    return helpCommand(positional);
+    return helpCommand(positional, givenFlags);
 
   const [name = "", ...positionals] = positional;
   const reject = (problem: string | undefined) => rejectUsage(problem, name);
@@ -143,10 +145,13 @@ export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<Parsed
   return `--${releasedNames.includes(flag) ? flag : modernizeLegacyFlagName(flag)}`;
 }
 
-function helpCommand(positional: readonly string[]): ParsedCommand {
-  const topic = positional.find((word) => word !== "help" && word !== "-h");
+function helpCommand(positional: readonly string[], givenFlags: readonly GivenFlag[]): ParsedCommand {
+  const topic = positional.find((word) => !["help", "-h", "all"].includes(word));
   if (topic !== undefined) rejectUsage(checkCommandName(topic), "");
-  return {name: "help", positionals: topic === undefined ? [] : [topic], input: {}, axes: []};
+
+  const listsAllFlags =
+    positional.includes("all") || givenFlags.some(({flag, text}) => flag === "help" && text === "all");
+  return {name: "help", positionals: topic === undefined ? [] : [topic], listsAllFlags, input: {}, axes: []};
 }
 
 /**

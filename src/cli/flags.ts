@@ -227,7 +227,7 @@ export const cliFlagDefinitions = {
   keyFile: textFlag("FILE", "prices")`File that contains an API key. Required for Google Cloud.`,
   port: defineFlag(readPort, "N", "serve")`Port to listen on. Default: 3000.`,
   host: textFlag("NAME", "serve")`Address to listen on. Default: 127.0.0.1, which accepts only local connections.`,
-  help: switchFlag(cliCommandNames.join(" "))`Show this help.`
+  help: switchFlag(cliCommandNames.join(" "))`Show the common flags. Use "--help all" to show every flag.`
 } satisfies Record<string, CliFlagDefinition>;
 
 /** Returns the default format of a command when standard output is a terminal, or undefined if it has no formats. */

@@ -35,10 +35,10 @@ type Key = CliFlagKey | FieldKey;
 
 const fleetFlags: readonly Key[] = ["clusters", "machines", "provider", "platform", "regions", "scenario"];
 
-/** The flags that each command's help lists first, by command name. */
+/** The flags that each command's short help lists, and that its full help lists first, by command name. */
 const commonFlags: Readonly<Record<string, readonly Key[]>> = {
-  plan: [...fleetFlags, "growthPercent", "centraliseMetrics", "format", "details", "failOn"],
-  grow: [...fleetFlags, "growthPercent", "to", "by", "horizon", "format", "rows", "failOn"],
+  plan: [...fleetFlags, "approved", "growthPercent", "centraliseMetrics", "survive", "format", "details", "failOn"],
+  grow: [...fleetFlags, "approved", "growthPercent", "to", "by", "horizon", "format", "rows", "failOn"],
   designs: [...fleetFlags, "survive", "rtoMinutes", "maxBlastRadius", "budget", "growthPercent", "format"],
   layouts: [...fleetFlags, "remoteManagement", "environments", "rtoMinutes", "residency", "upgradeFirst", "format"],
   compare: ["format", "failOn", "priceBook"],
@@ -48,8 +48,39 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   config: ["out", "force", "only", "with", "diff", "check", ...fleetFlags],
   cluster: ["print"],
   verify: ["cluster", "madeBy", "fio", "prometheus", "objects", "print", "format", "failOn", "clusters", "scenario"],
-  prices: ["cloud", "region", "out"],
+  prices: ["cloud", "region", "out", "force", "from", "keyFile"],
   serve: ["port", "host", ...fleetFlags]
+};
+
+/** The descriptions in the short help, for the flags whose full description is too long for it. */
+const shortDescriptions: Readonly<Partial<Record<Key, string>>> = {
+  clusters: "Number of workload clusters.",
+  machines: "Total nodes in the workload clusters. Default: 20 per cluster.",
+  provider: "Infrastructure provider, such as vsphere, aws, azure, gcp or eks.",
+  platform: "Management software, such as nkp, rancher, argo-cd or cluster-api.",
+  regions: "Number of regions, or their names and shares: us:0.6,eu:0.4.",
+  growthPercent: "Annual fleet growth in percent. Forecasts assume 20% by default.",
+  to: "Number of workload clusters that the fleet will grow to.",
+  by: "End date of the forecast, such as 2028-12.",
+  horizon: "Months to plan for if there is no end date.",
+  centraliseMetrics: "Store the workload clusters' metrics in the management plane.",
+  survive: "Failure to survive without new hardware: zone, management-cluster or region.",
+  rtoMinutes: "Longest time that a cluster can be unmanaged after a failure.",
+  maxBlastRadius: "Largest percentage of the fleet under one management cluster.",
+  budget: "Highest amortized monthly cost in USD.",
+  remoteManagement: "Allow managing workload clusters from another region.",
+  environments: "Environments to isolate, such as production:70%,test:30%.",
+  upgradeFirst: "Rollout of controller upgrades: canary, staged or all.",
+  overrides: "Override a limit or parameter, such as limit/prism-vms=25000.",
+  format: "Output format.",
+  details: "Add the action plan, a cost breakdown, all limits and quotas.",
+  failOn: 'Exit with status 3 on any of these conditions: hard, soft, policy, quota, requirements or "cost>50000".',
+  uncertain: "Low, likely and high values, such as input/clusters=250~300~400.",
+  with: "Optional files to add, such as bootstrap, external-etcd or all.",
+  check: "Validate the component flags in a manifest, values file or script.",
+  cluster: "Snapshots of a running management cluster, or their directory.",
+  madeBy: "Scenario or plan that the cluster was deployed from.",
+  approved: "Approved plan. Only hardware that it lacks is ordered."
 };
 
 /** CLI-only sentences that the help appends to the site's description of a setting. */
@@ -107,34 +138,51 @@ const placeholders = {
  * Returns the help of a command, or the overview if no command is given.
  *
  * @param template The text of data/text/help.txt: the overview, then a `== NAME` section for each command.
+ * @param listsAllFlags Whether to describe every flag in full (`--help all`) instead of summarizing the common ones.
  */
-export function formatHelp(template: string, command?: string): string {
+export function formatHelp(template: string, command?: string, listsAllFlags = false): string {
   const [overview = "", ...sections] = template.split(/^== /m);
   if (command === undefined) return renderTextTemplate(overview, placeholders);
 
   const text = sections.find((candidate) => candidate.startsWith(`${command}\n`));
   if (text === undefined) throw new Error(`data/text/help.txt has no section for ${command}`);
-  return renderTextTemplate(text.slice(command.length + 1), {...placeholders, flags: describeFlags(command)});
+
+  const flags = listsAllFlags ? describeAllFlags(command) : describeCommonFlags(command);
+  return renderTextTemplate(text.slice(command.length + 1), {...placeholders, flags});
 }
 
-/** Lists the flags of a command: the common ones, its other flags, and then the scenario fields by group. */
-function describeFlags(command: string): string {
+/** Returns whether a command's common flags are all that it has. `cluster` tolerates scenario flags, but ignores them. */
+function hasOnlyCommonFlags(command: string): boolean {
+  return command === "cluster" || command === "prices";
+}
+
+/** Summarizes the common flags of a command, and says how to list the rest. */
+function describeCommonFlags(command: string): string {
+  if (hasOnlyCommonFlags(command)) return describeAllFlags(command);
+
+  const common = commonFlags[command] ?? [];
+  return joinParagraphs(
+    formatTitledSection("Common flags", ...common.map((key) => formatFlagSummary(key, command))),
+    `Run "headroom ${command} --help all" for every flag, with its values and default.`
+  );
+}
+
+/** Describes every flag of a command: the common ones, its other flags, and then the scenario fields by group. */
+function describeAllFlags(command: string): string {
   const common = commonFlags[command] ?? [];
   const list = (title: string, keys: readonly Key[]) =>
     formatTitledSection(title, ...keys.map((key) => formatFlagHelp(key, command)));
 
-  // The cluster command tolerates scenario flags, but they have no effect on its script.
-  if (command === "cluster") return list("Flags", common);
+  if (hasOnlyCommonFlags(command)) return list("Flags", common);
 
   const isOther = (key: Key) => !common.includes(key);
   const commandFlagKeys = (Object.keys(cliFlagDefinitions) as CliFlagKey[]).filter((key) =>
     cliFlagDefinitions[key].commands.includes(command)
   );
-  const fieldGroups = command === "prices" ? [] : fieldGroupNames;
   return joinParagraphs(
     list("Common flags", common),
     list("Other flags", commandFlagKeys.filter(isOther)),
-    ...fieldGroups.map((group) => list(`Scenario flags (${group})`, listFieldsInGroup(group).filter(isOther))),
+    ...fieldGroupNames.map((group) => list(`Scenario flags (${group})`, listFieldsInGroup(group).filter(isOther))),
     'Use - as a FILE to read standard input. Run "headroom --help" to see the exit codes.'
   );
 }
@@ -146,34 +194,60 @@ interface HelpEntry {
   readonly sentences: readonly (string | false | undefined)[];
 }
 
+/** Formats a flag with its full description. */
 function formatFlagHelp(key: Key, command: string): string {
   const released = toFlagName(key);
-  const name = modernizeLegacyFlagName(released);
-  const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(cliFlagDefinitions[key], command);
-  const alias = name !== released && preventLineBreaks(`Formerly --${released}.`);
-  const description = [...sentences, alias].filter(Boolean).join(" ");
+  const {value, sentences} = getHelpEntry(key, command);
+  const alias = modernizeLegacyFlagName(released) !== released && preventLineBreaks(`Formerly --${released}.`);
+  return layOutFlag(key, {value, sentences: [...sentences, alias]});
+}
 
-  const usage = `  --${name} ${value}`.trimEnd();
+/** Formats a flag with its short description, or with the full one if that is short enough. */
+function formatFlagSummary(key: Key, command: string): string {
+  const summary = shortDescriptions[key];
+  if (summary === undefined) return formatFlagHelp(key, command);
+
+  const details = isField(key) ? [describePlainDefault(scenarioFields[key])] : describeChoices(key, command);
+  return layOutFlag(key, {value: getHelpEntry(key, command).value, sentences: [summary, ...details]});
+}
+
+/** States a field's default, unless it is a keyword such as "auto" that only the full description explains. */
+function describePlainDefault(field: FieldDefinition): string | undefined {
+  if (field.type !== "number" && field.type !== "choice" && field.type !== "switch") return undefined;
+  const isKeyword = ["auto", "none", "derived"].includes(String(field.default));
+  return isKeyword ? undefined : preventLineBreaks(`Default: ${field.default}.`);
+}
+
+function layOutFlag(key: Key, {value, sentences}: HelpEntry): string {
+  const description = sentences.filter(Boolean).join(" ");
+  const usage = `  --${modernizeLegacyFlagName(toFlagName(key))} ${value}`.trimEnd();
   if (usage.length + 2 <= DESCRIPTION_COLUMN) return wrapText(description, usage.padEnd(DESCRIPTION_COLUMN));
   return `${usage}\n${wrapText(description, " ".repeat(DESCRIPTION_COLUMN))}`;
+}
+
+function getHelpEntry(key: Key, command: string): HelpEntry {
+  return isField(key) ? fieldEntry(key) : flagEntry(key, command);
 }
 
 function isField(key: Key): key is FieldKey {
   return fieldKeys.some((field) => field === key);
 }
 
-function flagEntry(flag: CliFlagDefinition, command: string): HelpEntry {
+function flagEntry(key: CliFlagKey, command: string): HelpEntry {
+  const flag: CliFlagDefinition = cliFlagDefinitions[key];
   const help = renderTextTemplate(joinLines(flag.helpByCommand?.[command] ?? flag.help), placeholders).trimEnd();
+  return {value: flag.value, sentences: [help, ...describeChoices(key, command)]};
+}
+
+/** Describes the values and the default of a flag that accepts only a fixed set of values. */
+function describeChoices(key: CliFlagKey, command: string): HelpEntry["sentences"] {
+  const flag: CliFlagDefinition = cliFlagDefinitions[key];
   const options = flag.choices?.[command];
-  return {
-    value: flag.value,
-    sentences: [
-      help,
-      options && listValues(options),
-      flag === cliFlagDefinitions.format && describeDefaultFormat(command),
-      flag === cliFlagDefinitions.rows && `Default: ${options?.[0]}.`
-    ]
-  };
+  return [
+    options && listValues(options),
+    key === "format" && describeDefaultFormat(command),
+    key === "rows" && `Default: ${options?.[0]}.`
+  ];
 }
 
 function describeDefaultFormat(command: string): string {
@@ -223,12 +297,13 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
     case "environments":
       return entry("LIST", `Up to ${field.maxItems} environments.`);
     case "names":
-      if (flag === "vmSizes")
+      if (flag === "vm-sizes")
         return entry(
           "LIST|FILE",
           `Up to ${field.maxItems} sizes. FILE is a table of sizes, or the output of "openstack flavor list" or "kubectl get virtualmachineclass".`
         );
-      return entry("LIST", `Up to ${field.maxItems} ${flag === "growthEvents" ? "events" : "names"}.`);
+      // The parts of one server are parsed as a list, but their count means nothing to the user.
+      return entry("LIST", flag !== "server" && `Up to ${field.maxItems} entries.`);
     case "classes":
       return entry(
         "LIST|FILE",

@@ -16,6 +16,17 @@ function examplesIn(text: string): string[][] {
   );
 }
 
+/** Returns the flags that have an effect on a command. Commands with only a few flags do not list --help itself. */
+function listAcceptedFlags(command: string): string[] {
+  if (command === "cluster") return ["print"];
+
+  const commandKeys = Object.entries(cliFlagDefinitions).flatMap(([key, flag]) =>
+    flag.commands.includes(command) ? key : []
+  );
+  const keys = command === "prices" ? commandKeys.filter((key) => key !== "help") : [...commandKeys, ...fieldKeys];
+  return keys.map((key) => modernizeLegacyFlagName(toFlagName(key)));
+}
+
 describe("headroom --help", () => {
   const text = commandHelp();
 
@@ -35,10 +46,24 @@ describe("headroom --help", () => {
 
 describe.each(cliCommandNames)("headroom %s --help", (command) => {
   const text = commandHelp(command);
+  const fullText = commandHelp(command, true);
 
   test("is available as --help, -h and the help command", () => {
     for (const line of [`${command} --help`, `help ${command}`, `${command} -h`])
-      expect(parseArguments(line.split(" "))).toMatchObject({name: "help", positionals: [command]});
+      expect(parseArguments(line.split(" "))).toMatchObject({
+        name: "help",
+        positionals: [command],
+        listsAllFlags: false
+      });
+  });
+
+  test("accepts all in each of those forms", () => {
+    for (const line of [`${command} --help all`, `${command} --help=all`, `help ${command} all`, `${command} -h all`])
+      expect(parseArguments(line.split(" "))).toMatchObject({
+        name: "help",
+        positionals: [command],
+        listsAllFlags: true
+      });
   });
 
   test("has a usage line and valid examples", () => {
@@ -46,21 +71,48 @@ describe.each(cliCommandNames)("headroom %s --help", (command) => {
     expect(examplesIn(text).map((args) => parseArguments(args).name)).toContain(command);
   });
 
-  test("fits in 100 columns", () => {
+  test("fits in 40 lines of 100 columns", () => {
+    expect(text.split("\n").length).toBeLessThanOrEqual(40);
     expect(longLines(text)).toEqual([]);
   });
 
-  test("lists each of its flags once, and no others", () => {
-    const commandFlags = Object.entries(cliFlagDefinitions).flatMap(([key, flag]) =>
-      flag.commands.includes(command) ? key : []
-    );
-    const keys = command === "cluster" ? ["print"] : [...commandFlags, ...(command === "prices" ? [] : fieldKeys)];
-    expect(listedFlags(text).sort()).toEqual(keys.map((key) => modernizeLegacyFlagName(toFlagName(key))).sort());
+  test("lists only flags that the command accepts", () => {
+    expect(listedFlags(text).length).toBeGreaterThan(0);
+    expect(listAcceptedFlags(command)).toEqual(expect.arrayContaining(listedFlags(text)));
+  });
+
+  test("points to --help all if it omits a flag", () => {
+    const omitsFlags = listedFlags(text).length < listedFlags(fullText).length;
+    expect(text.includes(`headroom ${command} --help all`)).toBe(omitsFlags);
+  });
+
+  test("with all, lists each of its flags once, and no others", () => {
+    expect(listedFlags(fullText).sort()).toEqual(listAcceptedFlags(command).sort());
+  });
+
+  test("with all, fits in 100 columns", () => {
+    expect(longLines(fullText)).toEqual([]);
+  });
+});
+
+describe("the word all", () => {
+  test("without a command, shows the overview", () => {
+    expect(parseArguments(["--help", "all"])).toMatchObject({name: "help", positionals: []});
+  });
+
+  test("as the value of another flag, does not select the full help", () => {
+    expect(parseArguments(["config", "--with", "all", "--help"]).listsAllFlags).toBe(false);
   });
 });
 
 describe("flag order in the help", () => {
   test("lists the fleet size flags first for headroom plan", () => {
     expect(listedFlags(commandHelp("plan")).slice(0, 2)).toEqual(["clusters", "machines"]);
+  });
+});
+
+describe("list flags in the help", () => {
+  test("say that --vm-sizes also reads a file", () => {
+    expect(commandHelp("plan", true)).toContain("--vm-sizes LIST|FILE");
   });
 });

@@ -4,12 +4,13 @@ import {cliCommandNames} from "../../src/cli/flags.js";
 import {formatHelp} from "../../src/cli/help.js";
 import {readHelpTemplate} from "../../src/data/tables.js";
 
-/** Returns the help of every command and then the overview, without the final line break. */
+/** Returns the full help of every command and then the overview, without the final line break. */
 export function helpText(): string {
   const template = readHelpTemplate();
-  const commands = cliCommandNames.map((command) => formatHelp(template, command));
+  const commands = cliCommandNames.map((command) => formatHelp(template, command, true));
   return [...commands, formatHelp(template)].join("\n").trimEnd();
 }
 
 /** Returns what `headroom COMMAND --help` prints, or `headroom --help` without a command. */
-export const commandHelp = (command?: string): string => formatHelp(readHelpTemplate(), command).trimEnd();
+export const commandHelp = (command?: string, listsAllFlags = false): string =>
+  formatHelp(readHelpTemplate(), command, listsAllFlags).trimEnd();
