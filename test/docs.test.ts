@@ -52,6 +52,14 @@ describe("documentation", () => {
     expect([bases.demand.vcpu.plan, bases.guide.vcpu.plan]).toEqual([vcpu, guide]);
   });
 
+  test("plans the user guide's fleet on one management cluster and four servers", async () => {
+    expect(readFileSync("docs/user-guide.md", "utf8")).toContain("needs one management cluster on four servers");
+    const fleet = "--clusters 140 --machines 3100 --provider vsphere --regions 2 --hosts new";
+    const output = await commandOutput(`plan ${fleet} --format table`);
+    expect(output).toContain("Required today: 4 servers");
+    expect(output).toContain("Bill of materials (one management cluster)");
+  });
+
   test("keeps the worked example in model.md consistent with plan()", () => {
     const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws"}, priced);
     const text = readFileSync("docs/model.md", "utf8");

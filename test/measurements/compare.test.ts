@@ -225,7 +225,7 @@ describe("benchmark summary text", () => {
   });
 
   test("has the same figures as the documentation", () => {
-    expect(readFileSync("docs/numbers.md", "utf8")).toContain(summarizePredictionAccuracy(rows, catalog));
+    expect(readFileSync("docs/accuracy.md", "utf8")).toContain(summarizePredictionAccuracy(rows, catalog));
   });
 
   test("shows one decimal for errors below 10%", () => {
