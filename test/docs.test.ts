@@ -106,7 +106,7 @@ describe("documentation", () => {
       "Add a price book": 1,
       "Add a generated file": 1,
       "Add a page": 2,
-      "Add a command": 4
+      "Add a command": 5
     };
     const rows = [...readFileSync(ARCHITECTURE, "utf8").matchAll(/^\| (\w+ an? [\w ]+) \| (.*) \|$/gm)];
     expect(rows.map(([, question]) => question)).toEqual(Object.keys(expectedFileCounts));
