@@ -144,3 +144,21 @@ test("the line for growth names the hard drives in its amount", () => {
   const growing = money && {...money, atStart: money.atStart + 1, forGrowth: 1, hasDrivesForGrowth: true as const};
   expect(findExtraHostPurchase(months[0]?.plan ?? {}, growing)?.name).toBe("1 server and hard drives for growth");
 });
+
+test.each<[string, ScenarioInput]>([
+  ["an instance type", {provider: "aws", pools: ["control-plane=3:m6i.2xlarge"]}],
+  ["an instance type in the global tier", {provider: "aws", pools: ["thanos-query=2:r6i.2xlarge"]}],
+  ["a VM size that is not standard", {pools: ["platform=7:10x44"]}],
+  ["a VM size on new servers", {hosts: "new", pools: ["platform=7:10x44"]}]
+])("an approved plan with %s orders nothing when it is reopened", (_, choices) => {
+  expect(getOrder(forecast(approve({...fleet, ...choices})), 0)).toEqual([]);
+});
+
+test("another instance type of the same size replaces the approved instances", () => {
+  const approved = approve({...fleet, provider: "aws", pools: ["control-plane=3:m6i.2xlarge"]});
+  const order = getOrder(forecast({...approved, pools: ["control-plane=3:m7i.2xlarge"]}), 0);
+  expect(order.map(({name, quantity}) => [name, quantity])).toEqual([
+    ["m7i.2xlarge", 3],
+    ["m6i.2xlarge", -3]
+  ]);
+});

@@ -111,7 +111,7 @@ function parsePool(rows: readonly FormRowValues[], row: number): OwnedPool {
   const vcpu = read("vcpu", "vCPU", {min: 1, max: 10_000, unit: "vCPU"});
   const memoryGiB = read("memoryGiB", "RAM", {min: 1, max: 10_000, unit: "GiB"});
   if (vcpu === pool.vcpu && memoryGiB === pool.memoryGiB) return {...pool, count};
-  const {provisioned: _provisioned, unsharedVcpu: _unshared, ...resized} = pool;
+  const {provisioned: _provisioned, unsharedVcpu: _unshared, instanceType: _type, ...resized} = pool;
   return {...resized, count, vcpu, memoryGiB};
 }
 

@@ -20,6 +20,10 @@ export interface OwnedPool {
   readonly provisioned?: readonly [vcpu: number, memoryGiB: number];
   /** The vCPU that are not overcommitted, on a control plane node that also runs other pods. */
   readonly unsharedVcpu?: number;
+  /** Whether the user chose this size, so that it was not rounded up to a standard VM size. */
+  readonly isChosenSize?: boolean;
+  /** The cloud instance type, if the user named one. */
+  readonly instanceType?: string;
   /** Whether these nodes were running before any plan. They are enlarged, and never replaced. */
   readonly isRunning?: boolean;
 }
@@ -129,6 +133,8 @@ const poolFields = {
   diskGB: isAmount,
   provisioned: optional(isListOf(isSize, 2, 2)),
   unsharedVcpu: optional(isAmount),
+  isChosenSize: optional(isFlag),
+  instanceType: optional(isText),
   isRunning: optional(isFlag)
 };
 

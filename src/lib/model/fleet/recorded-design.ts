@@ -16,7 +16,7 @@ import {CANARY_ENVIRONMENT} from "../../inputs/scenario/pool-choices.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
 import type {BomLineIdentity} from "../base/bill.js";
-import {createBomLineHardware, getNodeOrInstanceCount} from "../base/bill.js";
+import {createBomLineHardware, findChosenNodeSize, getNodeOrInstanceCount} from "../base/bill.js";
 import type {SizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
 import {type Design, isOwnedPool} from "../design/design.js";
@@ -26,6 +26,7 @@ type Pool = Design["subfleets"][number]["clusters"][number]["pools"][number];
 function recordPool(pool: Pool): OwnedPool {
   const {role, component, provisioned, unsharedVcpu} = pool;
   const size = {vcpu: pool.vcpu.plan, memoryGiB: pool.memoryGiB.plan};
+  const chosen = isOwnedPool(pool) ? undefined : findChosenNodeSize(pool);
   const isLarger = provisioned && (provisioned.vcpu > size.vcpu || provisioned.memoryGiB > size.memoryGiB);
   return {
     role,
@@ -35,6 +36,8 @@ function recordPool(pool: Pool): OwnedPool {
     diskGB: pool.storageGB.plan,
     ...(isLarger && {provisioned: [provisioned.vcpu, provisioned.memoryGiB]}),
     ...(unsharedVcpu !== undefined && {unsharedVcpu}),
+    ...(chosen && {isChosenSize: true}),
+    ...(chosen?.instanceType && {instanceType: chosen.instanceType}),
     ...(isOwnedPool(pool) && {isRunning: true})
   };
 }
@@ -76,8 +79,14 @@ export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "g
   return {clusters, globalTier: services.map((line) => ({id: line.id, ...recordPool(line)}))};
 }
 
-function restorePool(pool: OwnedPool, hostsEtcd: boolean, {basis}: Scenario, isService = false): Pool {
-  const {role, count, vcpu, memoryGiB, diskGB, provisioned, unsharedVcpu, isRunning} = pool;
+/** How recorded pools are restored. */
+interface RestoreOptions extends Pick<Scenario, "basis"> {
+  readonly keepsChosenSizes: boolean;
+}
+
+function restorePool(pool: OwnedPool, hostsEtcd: boolean, options: RestoreOptions, isService = false): Pool {
+  const {role, count, vcpu, memoryGiB, diskGB, provisioned, unsharedVcpu, isChosenSize, instanceType, isRunning} = pool;
+  const {basis, keepsChosenSizes} = options;
   const identity: BomLineIdentity = {
     role,
     component: pool.component ?? getBomComponentRoleDefinition(role).name,
@@ -85,6 +94,7 @@ function restorePool(pool: OwnedPool, hostsEtcd: boolean, {basis}: Scenario, isS
     storageClass: "SSD",
     basis: basis === "guide" ? basis : "demand",
     source: "headroom",
+    ...(keepsChosenSizes && isChosenSize && {choice: {size: {vcpu, memoryGiB, ...(instanceType && {instanceType})}}}),
     ...(isRunning && {choice: {count, size: {vcpu, memoryGiB}, isOwned: true}})
   };
   const sizes = {
@@ -100,9 +110,9 @@ function restorePool(pool: OwnedPool, hostsEtcd: boolean, {basis}: Scenario, isS
   };
 }
 
-function restorePools({pools}: OwnedClusters, scenario: Scenario): Pool[] {
+function restorePools({pools}: OwnedClusters, options: RestoreOptions): Pool[] {
   const etcdRole = pools.some(({role}) => role === "etcd") ? "etcd" : "control-plane";
-  return pools.map((pool) => restorePool(pool, pool.role === etcdRole, scenario));
+  return pools.map((pool) => restorePool(pool, pool.role === etcdRole, options));
 }
 
 /** Lists the recorded management clusters whose environment, region and provider the fleet still has. */
@@ -125,9 +135,16 @@ export function listUsableClusters(context: SizingContext): OwnedClusters[] {
  * Returns the design that a scenario records, or `undefined` if it records no usable management cluster.
  *
  * @param getServices Returns the global tier that would be built today, which describes each recorded service.
+ * @param keepsChosenSizes Whether pools keep the sizes that the user chose then, so that they are priced as they were
+ *   bought. A design to build on leaves them out, because today's choices apply to it.
  */
-export function restoreDesign(context: SizingContext, getServices: () => Design["globalTier"]): Design | undefined {
+export function restoreDesign(
+  context: SizingContext,
+  getServices: () => Design["globalTier"],
+  keepsChosenSizes = false
+): Design | undefined {
   const {scenario} = context;
+  const options = {basis: scenario.basis, keepsChosenSizes};
   const usable = listUsableClusters(context);
   const [canary] = usable.filter(({environment}) => environment === CANARY_ENVIRONMENT);
   const byEnvironment = groups(
@@ -140,7 +157,7 @@ export function restoreDesign(context: SizingContext, getServices: () => Design[
   const subfleets = byEnvironment.map(([name, entries]) => {
     const {layout, hasStandby} = entries[0] as OwnedClusters;
     const clusters = entries.flatMap((entry) => {
-      const pools = restorePools(entry, scenario);
+      const pools = restorePools(entry, options);
       return range(entry.count).map(() => ({id: `mc${++numbered}`, region: entry.region, pools}));
     });
     return {name, layout, clusters, ...(hasStandby && {hasStandby})};
@@ -155,7 +172,7 @@ export function restoreDesign(context: SizingContext, getServices: () => Design[
     const {role, component, hostsEtcd, storageClass, basis, source, ...sizes} = restorePool(
       service,
       line.hostsEtcd,
-      scenario,
+      options,
       isService
     );
     const instances = isService && {instances: service.count, instanceRange: createExactLowPlanHigh(service.count)};
@@ -165,7 +182,7 @@ export function restoreDesign(context: SizingContext, getServices: () => Design[
   return defineLazyProperties(
     {
       subfleets,
-      ...(canary && {canary: {id: "canary", region: canary.region, pools: restorePools(canary, scenario)}}),
+      ...(canary && {canary: {id: "canary", region: canary.region, pools: restorePools(canary, options)}}),
       hosted: [],
       hosts: []
     },

@@ -62,11 +62,17 @@ export function resolveDesign(scenario: Scenario, catalog: Catalog, given: Desig
 }
 
 /** Returns the design of the management clusters that were approved or that the user entered, if there are any. */
-export function findRecordedDesign(scenario: Scenario, catalog: Catalog): Design | undefined {
+export function findRecordedDesign(
+  scenario: Scenario,
+  catalog: Catalog,
+  {keepsChosenSizes = false} = {}
+): Design | undefined {
   if (!getOwnedHardware(scenario)?.clusters.length) return undefined;
   const unowned = {...scenario, approved: null, owned: null};
-  return restoreDesign(createSizingContext(scenario, catalog), () =>
-    evaluateAsNumbers(() => resolveDesign(unowned, catalog).design.globalTier)
+  return restoreDesign(
+    createSizingContext(scenario, catalog),
+    () => evaluateAsNumbers(() => resolveDesign(unowned, catalog).design.globalTier),
+    keepsChosenSizes
   );
 }
 

@@ -28,7 +28,7 @@ import type {Plan} from "./values.js";
  */
 export const planInstalledNodes = memoize((planned: Plan): Plan | undefined => {
   const {catalog} = getPlanOrigin(planned);
-  const recorded = findRecordedDesign(planned.scenario, catalog);
+  const recorded = findRecordedDesign(planned.scenario, catalog, {keepsChosenSizes: true});
   if (recorded) {
     const serverModel = findServerModel(planned.design.hosts);
     return plan(planned.scenario, catalog, {
