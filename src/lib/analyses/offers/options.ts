@@ -14,8 +14,10 @@ import {type LargestFailures, summarizeLargestFailures} from "../failure/largest
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {applyChanges, assessDesign, type DesignAssessment, describeDesignVerdict} from "../search/assess.js";
 import {type DesignSearchResult, searchDesignsInSteps} from "../search/search.js";
+import {usesRecommendedServer} from "../search/servers.js";
 import {runPart, runSteps, type Steps} from "../search/steps.js";
 import {findSurvivalObstacle} from "../search/survival.js";
+import {automaticPlacement} from "../search/trade-offs.js";
 
 /** Why a design is presented. A design that is in the list only because it is the plan on screen has no role. */
 export type DesignRole = "lowest-cost" | "recommended" | "survives-region";
@@ -72,8 +74,12 @@ export function* findDesignOptionsInSteps(input: ScenarioInput, catalog: Catalog
   const recommended = result.designs.find(({isRecommended}) => isRecommended);
   const lowest = result.designs.find(({isLowestCost}) => isLowestCost);
 
-  const requirement: ScenarioInput = scenario.survive === "region" ? {} : {survive: "region"};
   const needsSearch = scenario.survive !== "region" && scenario.regions.length > 1;
+  const requirement: ScenarioInput = {
+    ...(scenario.survive !== "region" && {survive: "region"}),
+    // A server that Headroom recommended for this design need not suit one with a failover reserve.
+    ...(needsSearch && usesRecommendedServer(input, catalog, today) && {...automaticPlacement, server: []})
+  };
   const surviving = findSurvivingDesign(
     needsSearch ? yield* runPart(search(requirement), 0.5, 0.95) : scenario.survive === "region" ? result : undefined
   );

@@ -36,3 +36,9 @@ export function findBetterServer(input: ScenarioInput, catalog: Catalog, today: 
   );
   return size !== getServerModel(plan) && findConfiguration(size) ? {server: [size]} : undefined;
 }
+
+/** Returns whether a scenario's server setting is the one that `findBetterServer()` suggests without it. */
+export function usesRecommendedServer(input: ScenarioInput, catalog: Catalog, today: string): boolean {
+  if (!input.server?.length) return false;
+  return findBetterServer({...input, server: []}, catalog, today)?.server?.join() === input.server.join();
+}

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
+import {type DesignRole, findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {initialExampleScenario} from "../../../../src/lib/inputs/scenario/scale-tiers.js";
@@ -29,6 +29,26 @@ describe("findDesignOptions", () => {
     const {options} = findDesignOptions(eks, aws, today);
     expect(options.map(({changes}) => changes.commitment)).toEqual(["3yr", undefined, undefined]);
     expect(options[2]?.changes.survive).toBe("region");
+  });
+
+  test("using the recommended design and its server does not change what the other options cost", () => {
+    const fleet: ScenarioInput = {
+      clusters: 140,
+      machines: 3_100,
+      provider: "vsphere",
+      regions: createEqualRegions(2),
+      hosts: "new",
+      rtoMinutes: 60,
+      growthEvents: ["2028-07:+150"]
+    };
+    const findOption = (input: ScenarioInput, role: DesignRole) =>
+      findDesignOptions(input, onprem, "2026-12-29").options.find(({roles}) => roles.includes(role));
+
+    const changes = findOption(fleet, "recommended")?.changes;
+    expect(changes?.server).toHaveLength(1);
+    expect(findOption({...fleet, ...changes}, "survives-region")?.design.tco).toBe(
+      findOption(fleet, "survives-region")?.design.tco
+    );
   });
 
   test("merges options that coincide", () => {
