@@ -3,7 +3,6 @@
 import {least, sum} from "d3-array";
 import {defineLazyProperties} from "../../common/engine/value.js";
 import {formatScaleTierName, upperFirst} from "../../common/text/format.js";
-import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import {priceBookLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
@@ -12,8 +11,10 @@ import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
+import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
+import {getCapacity} from "../../model/plan/capacity.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
 import type {ResourceKind} from "../../model/plan/resource-uses.js";
@@ -59,7 +60,6 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
       .some(({kind}) => kind === "hardware")
   };
 
-  const smallFleetLimit = getModelParameterRow(catalog, "small-fleet-clusters").value + 1;
   const isSmall = (candidate: Plan) => isSmallFleet(candidate, catalog);
   if (
     isSmall(plan) &&
@@ -69,9 +69,10 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     !params.own &&
     (growth.isAssumed || isSmall(last.plan))
   ) {
+    const {clusters} = getCapacity(plan).ofPool(plan.bill.map(({id}) => id));
     return {
       heading: formatMessage(catalog, "answer/small", params),
-      lead: formatMessage(catalog, "answer/small-lead", {...params, again: smallFleetLimit}),
+      lead: formatMessage(catalog, "answer/small-lead", {...params, again: (clusters ?? MAX_WORKLOAD_CLUSTERS) + 1}),
       isSmall: true
     };
   }

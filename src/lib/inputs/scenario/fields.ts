@@ -241,7 +241,7 @@ export const scenarioFields = {
     }),
     "standard"
   )`
-    Standard separates the control plane from the workers. Compact runs everything on three schedulable control plane nodes, sized for N+1, which costs less for a small fleet. Single node runs everything on one node, which is not highly available. This setting also applies to the canary management cluster, if there is one. Where workers are required, the plan keeps the standard topology and says why.`,
+    Standard separates the control plane from the workers, except for a small fleet on existing hosts. Compact runs everything on three schedulable control plane nodes, sized for N+1, which costs less for a small fleet. Single node runs everything on one node, which is not highly available. This setting also applies to the canary management cluster, if there is one. Where workers are required, the plan keeps the standard topology and says why.`,
   etcdNodes: defineField("Management nodes", "etcd nodes", nodePlacementChoice, "auto")`
     Whether etcd runs on dedicated nodes (external) or shares the control plane nodes (stacked). Auto decides based on etcd size. With the "NKP guide" sizing method, etcd gets dedicated nodes in fleets of about 100 clusters or more.`,
   observabilityNodes: defineField("Management nodes", "Observability nodes", nodePlacementChoice, "auto")`

@@ -70,7 +70,7 @@ export const priceFields = {
     }),
     "auto"
   )`
-    Whether the management VMs run on existing hosts or on new servers. The cost of existing hosts is prorated by the capacity that the VMs use. Auto uses existing hosts on Nutanix, vSphere and OpenStack.`,
+    Whether the management VMs run on existing hosts or on new servers. The cost of existing hosts is prorated by the capacity that the VMs use. Auto uses existing hosts on Nutanix, vSphere, OpenStack and Proxmox.`,
   bareMetal: defineField("Hosts and prices", "Bare-metal nodes", booleanFieldConstraints, false)`
     Run each management node on its own new server, without a hypervisor. With the compact topology, three servers and a spare can run a small management cluster.`,
   server: defineField("Hosts and prices", "Server", {type: "names", maxItems: 5, validate: validateServerSpec}, [])`

@@ -523,6 +523,7 @@ function buildMessageParams(
     capacity,
     isEntered,
     holder,
+    holders: `${holder.replace(/y$/, "ie")}s`,
     askedOf,
     region: isNamed && region,
     demand: Math.ceil(demand),

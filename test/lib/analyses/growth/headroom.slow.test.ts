@@ -13,6 +13,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {createEqualRegions} from "../../../../src/lib/inputs/scenario/parse.js";
 import {resolvePriceBookId} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {addMonths} from "../../../../src/lib/model/base/forecast-dates.js";
+import {evaluateFleet} from "../../../../src/lib/model/fleet/resolve-design.js";
 import {type Plan, plan} from "../../../../src/lib/model/plan/plan.js";
 import {buildPlanFile} from "../../../../src/lib/outputs/plan.js";
 import {toReleasedCapacityForecast} from "../../../../src/lib/outputs/released-forecast.js";
@@ -119,6 +120,17 @@ describe("the forecast of remaining capacity", () => {
       month: 32,
       clusters: 496
     });
+  });
+
+  test("names the first fleet that overloads a small fleet's VMs", () => {
+    const small: ScenarioInput = {clusters: 8, provider: "vsphere"};
+    const again = Number(/larger VMs at (\d+) clusters/.exec(buildForecastHeadline(forecastFleet(small)).lead)?.[1]);
+    const {design} = plan(small, books.onprem);
+    const isOverloaded = (clusters: number) =>
+      evaluateFleet(design, plan({...small, clusters}, books.onprem).scenario, books.onprem).violations.pools.some(
+        ({resource}) => resource !== "storageGB"
+      );
+    expect([isOverloaded(again - 1), isOverloaded(again)]).toEqual([false, true]);
   });
 
   test('says "3 small VMs are enough" for 8 clusters, unless the fleet will outgrow them or the hosts lack room', () => {

@@ -16,6 +16,11 @@ const twoClouds = "--provider aws --regions us,eu --region-providers eu:gcp";
 
 const listMessages = async (flags: string) => (await commandLine(`plan --format csv ${flags}`)).said;
 
+test("the CLI says that server settings have no effect on existing hosts", async () => {
+  expect(String(await listMessages("--server 32x512"))).toMatch(/server settings have no effect/);
+  expect(String(await listMessages("--server 32x512 --hosts new"))).not.toMatch(/no effect/);
+});
+
 describe("an overridden setting", () => {
   test.each([
     ["--lock-hardware true", /lock is ignored\. .*chosen control plane pool/],
