@@ -9,6 +9,7 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
+import {countHostsForAntiAffinity} from "../../model/evaluation/host-usage.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import type {Ceiling} from "../../model/plan/capacity.js";
 import type {ResourceUse} from "../../model/plan/resource-uses.js";
@@ -133,8 +134,13 @@ function buildRow(
     const use = uses.find(({scope}) => scope === bottleneck?.scope) ?? greatest(uses, ({utilization}) => utilization);
     return use && readResource(use, plan, catalog);
   };
-  // A resource that the current fleet does not use yet is described at its ceiling.
-  const current = readAt(months[0]?.fleet.clusters ?? 1) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: 0};
+  // A resource that evaluation does not list for the current fleet is described at its ceiling.
+  const getUnlistedUse = (clusters: number) =>
+    bottleneck?.host?.resource === "hosts"
+      ? countHostsForAntiAffinity(initial.planAt(clusters, kind).design, bottleneck.host.region)
+      : 0;
+  const [today, atHorizon] = [months[0]?.fleet.clusters ?? 1, months.at(-1)?.fleet.clusters ?? 1];
+  const current = readAt(today) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: getUnlistedUse(today)};
   const {wording, params, unit, used, maximum} = current;
   const capacity = current.capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used;
   // The ceiling assumes today's machines per cluster. A fleet with another ratio can run out below it.
@@ -151,7 +157,7 @@ function buildRow(
     used,
     capacity,
     maximum: maximum ?? capacity,
-    later: hasForecast ? (readAt(months.at(-1)?.fleet.clusters ?? 1)?.used ?? 0) : null,
+    later: hasForecast ? (readAt(atHorizon)?.used ?? getUnlistedUse(atHorizon)) : null,
     clusters: hasCeiling ? maxClusters : null,
     runsOut: hasForecast ? (months.find(isExceededIn)?.fleet.date ?? null) : null
   };

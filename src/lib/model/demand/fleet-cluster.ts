@@ -2,11 +2,28 @@
 
 import type {Operand} from "../../common/engine/value.js";
 import {figure} from "../../common/engine/value.js";
+import type {CpuAndMemory} from "../base/resources.js";
 import type {GlobalTierSizingContext, SharedServiceComponentSize} from "./global-tier-types.js";
 
 export function sizeFleetCluster(context: GlobalTierSizingContext): SharedServiceComponentSize[] {
   const role = context.isHierarchical ? "federation-controller" : "fleet-control-plane";
-  return [{role, ...context.getMinimumWorkers(), nodes: context.rule("control-plane-nodes")}, sizeWorkers(context)];
+  const nodes = context.rule("control-plane-nodes");
+  return [
+    {role, ...context.getMinimumWorkers(), nodes, usage: estimateControlPlaneUsage(context)},
+    sizeWorkers(context)
+  ];
+}
+
+/** The fleet cluster stores only a few objects per management cluster, so its control plane is nearly idle. */
+function estimateControlPlaneUsage({constant, rule, nodeOverhead}: GlobalTierSizingContext): CpuAndMemory<Operand> {
+  return {
+    vcpu: figure("CPU used per node", "cores")`
+      {API server request}${rule("api-server-request")} + {etcd request}${rule("etcd-request")}
+      + {controller manager and scheduler requests}${rule("control-plane-request")} + {per-node overhead}${nodeOverhead.vcpu}`,
+    memoryGiB: figure("Memory used per node", "GiB")`
+      ({API server executable}${constant("api-program")} + {RSS-to-heap ratio}${constant("heap-factor")} × {API server heap}${constant("api-base-heap")}
+      + {etcd memory}${constant("etcd-memory")}) MB in GiB + {per-node overhead}${nodeOverhead.memoryGiB}`
+  };
 }
 
 /**

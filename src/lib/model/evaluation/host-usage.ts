@@ -54,6 +54,14 @@ export function findOversizedVm({hosted}: Pick<Design, "hosted">, hosts: RegionH
   return hosts.kind === "servers" ? load?.vms.find((vm) => findOversizedVmResource(vm, hosts.size)) : undefined;
 }
 
+/** Returns the hosts that anti-affinity requires in a region. `measureHosts()` lists them only if there are too few. */
+export function countHostsForAntiAffinity({hosted, hosts}: Pick<Design, "hosted" | "hosts">, region: string): number {
+  const load = hosted.find((other) => other.region === region);
+  const own = hosts.find((other) => other.region === region);
+  if (!load) return 0;
+  return own?.kind === "servers" ? countAntiAffinityServers(load.vms, own) : countAntiAffinityHosts(load);
+}
+
 function measureRegion(load: HostedLoad, hosts: RegionHosts | undefined): Usage[] {
   if (!hosts) return [compare("hosts", Math.max(1, countAntiAffinityHosts(load)), 0)];
   if (hosts.kind === "servers") return measureServers(load, hosts);
@@ -142,8 +150,33 @@ function measureServers(load: HostedLoad, servers: PurchasedServers): Usage[] {
 
   const objectCapacity = isObjectStorageExternal ? servers.objectTB : ((withDrives - spares) * size.drivesGB) / 1000;
   const objects = objectTB && !objectGB ? [compare("objectTB", objectTB, objectCapacity)] : [];
-  const usages = [...markShortage(amounts, required <= available), ...objects];
+  const usages = [...markServerShortage(amounts, required <= available, load, servers), ...objects];
   return servers.isChosen ? usages.map((usage) => ({...usage, isChosen: true})) : usages;
+}
+
+/** Like `markShortage()`, but full disks do not hide that the VMs could not be placed with larger disks either. */
+function markServerShortage(
+  amounts: readonly Amounts[],
+  fits: boolean,
+  {vms}: HostedLoad,
+  servers: PurchasedServers
+): Usage[] {
+  const usages = markShortage(amounts, fits);
+  const isDisk = ({resource}: Amounts) => resource === "storageGB";
+  const exceeded = usages.filter(({isExceeded}) => isExceeded);
+  if (!exceeded.length || !exceeded.every(isDisk)) return usages;
+
+  const diskless = vms.map((vm) => ({...vm, diskGB: 0}));
+  const canPlace =
+    !diskless.some((vm) => findOversizedVmResource(vm, servers.size)) &&
+    countServers(diskless, servers.size, servers).hosts <= servers.count - servers.spares;
+  const fullest = canPlace
+    ? undefined
+    : greatest(
+        usages.filter((usage) => !isDisk(usage)),
+        computeHostUtilization
+      );
+  return usages.map((usage) => (usage === fullest ? {...usage, isExceeded: true} : usage));
 }
 
 /** Resources whose capacity the user did not enter are left out. Object storage uses the disk space that remains. */

@@ -122,6 +122,34 @@ describe("the forecast of remaining capacity", () => {
     });
   });
 
+  test("counts the servers that anti-affinity uses today", () => {
+    const input: ScenarioInput = {clusters: 250, regions: createEqualRegions(2), hosts: "new", centraliseMetrics: true};
+    const forecast = forecastFleet(input);
+    const workers = forecast.months[0]?.plan.bill.find(({role}) => role === "platform")?.nodes.plan ?? 0;
+    // One worker can run on the spare server.
+    expect(forecastRemainingCapacity(forecast).rows.find(({id}) => id === "hosts/hosts")?.used).toBe(workers - 1);
+  });
+
+  test("does not count server capacity that is too fragmented for whole VMs", () => {
+    const forecast = forecastFleet({
+      clusters: 300,
+      machines: 3_000,
+      controlPlaneMachines: 0,
+      hostedControlPlanes: "hypershift",
+      platform: "acm",
+      provider: "metal3"
+    });
+    const {initial} = getRunway(forecast);
+    const rows = forecastRemainingCapacity(forecast).rows.filter(({id}) => id.startsWith("hosts/"));
+    const {design} = initial.planAt(Math.min(...rows.map(({clusters}) => clusters ?? Infinity)), "hardware");
+    const [servers] = design.hosts;
+    if (servers?.kind !== "servers") throw new Error("the plan buys no servers");
+
+    const workers = design.hosted[0]?.vms.find(({id}) => id.endsWith("hosted-control-planes"));
+    const perServer = Math.floor(servers.size.memoryGiB / Number(workers?.memoryGiB));
+    expect(workers?.count).toBeLessThanOrEqual(perServer * (servers.count - servers.spares));
+  });
+
   test("names the first fleet that overloads a small fleet's VMs", () => {
     const small: ScenarioInput = {clusters: 8, provider: "vsphere"};
     const again = Number(/larger VMs at (\d+) clusters/.exec(buildForecastHeadline(forecastFleet(small)).lead)?.[1]);
