@@ -26,7 +26,8 @@ async function run({command, scenario}: Job): Promise<string> {
     book: (id: string) => books.get(id) ?? books.set(id, loadBuiltInPriceBook(id)).get(id),
     loadOperationsTables: () => operations,
     today: "2027-01-15",
-    log: () => {}
+    log: () => {},
+    startProgress: () => () => {}
   };
   try {
     const parsed = parseArguments([...command.split(" "), "--scenario", "scenario.json"], {isTerminal: false});

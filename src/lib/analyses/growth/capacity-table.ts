@@ -143,10 +143,10 @@ function buildRow(
   const current = readAt(today) ?? {...(readAt(maxClusters + 1) as ResourceReading), used: getUnlistedUse(today)};
   const {wording, params, unit, used, maximum} = current;
   const capacity = current.capacity ?? readAt(Math.max(1, maxClusters))?.used ?? used;
-  // The ceiling assumes today's machines per cluster. A fleet with another ratio can run out below it.
+  // A resource can run out below its ceiling if the machines per cluster change, and hardware also after a scale-out.
   const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters ||
-    (!keepsMachinesPerCluster(fleet, growth.scenario) &&
+    ((kind === "hardware" || !keepsMachinesPerCluster(fleet, growth.scenario)) &&
       listThrough(fleet.month).some(({reason, month}) => reason === id && month === fleet.month));
 
   return {
