@@ -18,7 +18,7 @@ export interface BenchmarkResult {
   readonly name: string;
   /** The result in each checkout, in the order of `roots`. */
   readonly values: readonly number[];
-  readonly unit: "ms" | "kB" | "MB";
+  readonly unit: "ms" | "kB" | "MB" | "plans";
   /** The budget as a ratio to `BUDGET_COMMIT`. */
   readonly maxRatio?: number | undefined;
   /** The budget in `unit`. */

@@ -1,5 +1,7 @@
 // Measures the built site in Chromium. Every time ends when the new value has been painted.
 
+import {cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync} from "node:fs";
+import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {gzipSync} from "node:zlib";
 import {quantile, sum} from "d3";
@@ -17,9 +19,16 @@ import {type BenchmarkResult, type BenchmarkRun, getMedian, measureAlternately} 
 const ROUNDS = 5;
 const STEPS_PER_DRAG = 20;
 const EDITS_PER_ROUND = 4;
-const MAP_ROUNDS = 1;
+const SLOW_ROUNDS = 1;
 const MAX_SCRIPT_KB = 400;
+const MAX_PLANS_PER_CHANGE = 150;
 const TIMEOUT_SECONDS = 120;
+/** The page and its workers count as idle once they have built no plan for this long. */
+const IDLE_MS = 3_000;
+
+const screen = {width: 1440, height: 900};
+/** A window that shows the whole Overview, so that no section waits to be scrolled into view. */
+const wholePage = {width: 1440, height: 4_000};
 
 const plans = {
   "XL on Nutanix": initialExampleScenario,
@@ -29,9 +38,11 @@ const plans = {
 /** Each condition is a JavaScript expression that is evaluated in the page. */
 const conditions = {
   headline: `/[0-9]/.test(document.querySelector("h1")?.textContent) && document.querySelector(".key-figures")`,
+  keyFigures: `document.querySelector(".key-figures")?.textContent.includes("…") === false
+    && !document.querySelector(".key-figures [aria-busy=true]")`,
   current: `document.querySelector(".key-figures")?.textContent.includes("…") === false
-    && !document.querySelector("main [aria-busy=true]:not(.savings), observablehq-loading")
-    && document.querySelector("#steps svg")`,
+    && document.querySelector("#steps svg")
+    && isScreenCurrent()`,
   coarseMap: `/^(Refining|Based on)/.test(document.querySelector(".map-status")?.textContent)`,
   completeMap: `/^Based on/.test(document.querySelector(".map-status")?.textContent)`
 } as const;
@@ -45,6 +56,8 @@ type Condition = keyof typeof conditions;
  * After the first frame, it requests another only once the document passes the test. Requesting every frame would keep
  * the browser rendering while the workers need the CPU. This can overstate a time by one frame, but never understate
  * it.
+ *
+ * `isScreenCurrent()` returns whether nothing in the viewport is stale or still loading.
  */
 const pageScript = `
   window.paintedWhen = (test) => new Promise((resolve, reject) => {
@@ -61,7 +74,12 @@ const pageScript = `
       else observer.observe(document, {subtree: true, childList: true, attributes: true, characterData: true});
     };
     checkNextFrame();
-  });`;
+  });
+  window.isScreenCurrent = () =>
+    ![...document.querySelectorAll("[aria-busy=true], [data-pending], observablehq-loading")].some((element) => {
+      const {top, bottom} = element.getBoundingClientRect();
+      return element.checkVisibility() && top < innerHeight && bottom > 0;
+    });`;
 
 /** Yields the load times, slider response times and script sizes of the built sites in Chromium. */
 export async function* benchmarkSite({roots, isQuick}: BenchmarkRun): AsyncIterable<BenchmarkResult> {
@@ -80,6 +98,7 @@ export async function* benchmarkSite({roots, isQuick}: BenchmarkRun): AsyncItera
 }
 
 interface Site {
+  readonly directory: string;
   readonly address: string;
   /** The link version that selects this build's own defaults. */
   readonly defaultsVersion: number;
@@ -89,7 +108,8 @@ async function serveCheckout(root: string): Promise<Site> {
   const defaults: {CURRENT_DEFAULTS_VERSION: number} = await import(
     locateModule(root, "inputs", "scenario/legacy-defaults.ts")
   );
-  return {address: await serveSite(join(root, "dist")), defaultsVersion: defaults.CURRENT_DEFAULTS_VERSION};
+  const directory = join(root, "dist");
+  return {directory, address: await serveSite(directory), defaultsVersion: defaults.CURRENT_DEFAULTS_VERSION};
 }
 
 async function* benchmarkScenario(
@@ -115,23 +135,38 @@ async function* benchmarkScenario(
   for (const page of pages) await page.close();
   const stepTimes = drags.map((ofSite) => getP95(ofSite.flatMap(({steps}) => steps)));
   yield time("Slider step until the new cost is painted, p95", stepTimes, 1.1);
-  yield time(
-    "Slider release until every figure is current",
-    drags.map((ofSite) => getMedian(ofSite.map(({release}) => release))),
-    0.7
-  );
+  const releases = drags.map((ofSite) => ofSite.map(({release}) => release));
+  yield time("Slider release until the key figures are current", getMedians(releases, 0));
+  yield time("Slider release until every figure on screen is current", getMedians(releases, 1), 0.5);
 
-  // An edit has the budget of a slider step, so another commit contributes its step.
-  const edits = await timePoolEdits(browser, link(sites[0] as Site, "pages/bill"), rounds);
-  yield time("BOM edit until the new cost is painted, p95", [getP95(edits), ...stepTimes.slice(1)], 1.1);
+  const counts: number[] = [];
+  for (const site of sites) counts.push(await countPlansPerChange(browser, site, link, plan));
+  yield {
+    name: "Plans built for one change on the Overview until it is scrolled",
+    values: counts,
+    unit: "plans",
+    maxValue: MAX_PLANS_PER_CHANGE
+  };
+
+  const bomPages: Page[] = [];
+  for (const site of sites) bomPages.push(await openBom(browser, link(site, "pages/bill")));
+  const edits = await measureAlternately(bomPages, rounds * EDITS_PER_ROUND, timePoolEdit);
+  for (const page of bomPages) await page.close();
+  yield time("BOM edit until the new cost is painted, p95", edits.map(getP95), 0.6);
 
   const visits = await measureAlternately(sites, rounds, (site) =>
-    timeFirstVisit(browser, link(site), ["headline", "current"])
+    timeFirstVisit(browser, link(site), ["headline", "keyFigures", "current"])
   );
-  yield time("First visit until the headline and key figures", getMedians(visits, 0), 1.1);
-  yield time("First visit until the whole page", getMedians(visits, 1), 0.8);
+  yield time("First visit until the headline", getMedians(visits, 0), 1);
+  yield time("First visit until the key figures are complete", getMedians(visits, 1));
+  yield time("First visit until the first screen is complete", getMedians(visits, 2), 0.6);
 
-  const maps = await measureAlternately(sites, MAP_ROUNDS, (site) =>
+  const tallVisits = await measureAlternately(sites, SLOW_ROUNDS, (site) =>
+    timeFirstVisit(browser, link(site), ["current"], wholePage)
+  );
+  yield time("First visit until the whole page is complete", getMedians(tallVisits, 0));
+
+  const maps = await measureAlternately(sites, SLOW_ROUNDS, (site) =>
     timeFirstVisit(browser, link(site, "pages/scale"), ["coarseMap", "completeMap"])
   );
   yield time("Scale map, coarse", getMedians(maps, 0));
@@ -140,8 +175,8 @@ async function* benchmarkScenario(
 
 const getP95 = (times: readonly number[]): number => quantile(times, 0.95) ?? Number.NaN;
 
-async function newPage(browser: Browser): Promise<Page> {
-  const page = await browser.newPage({viewport: {width: 1440, height: 900}});
+async function newPage(browser: Browser, viewport = screen): Promise<Page> {
+  const page = await browser.newPage({viewport});
   await page.addInitScript(pageScript);
   return page;
 }
@@ -159,9 +194,14 @@ async function openFleet(browser: Browser, address: string, {clusters = 0}: Scen
 }
 
 /** Returns the time from the request until each condition holds, with an empty cache. */
-async function timeFirstVisit(browser: Browser, address: string, names: readonly Condition[]): Promise<number[]> {
+async function timeFirstVisit(
+  browser: Browser,
+  address: string,
+  names: readonly Condition[],
+  viewport = screen
+): Promise<number[]> {
   const watchers = names.map((name) => `paintedWhen(() => ${conditions[name]})`);
-  const page = await newPage(browser);
+  const page = await newPage(browser, viewport);
   await page.addInitScript(`window.times = Promise.all([${watchers}]);`);
   await page.goto(address);
   const times = await page.evaluate<number[]>("window.times");
@@ -172,8 +212,8 @@ async function timeFirstVisit(browser: Browser, address: string, names: readonly
 interface DragTimes {
   /** Each value is the time in milliseconds from an input event until the key figures are painted. */
   readonly steps: number[];
-  /** The time in milliseconds from the slider release until nothing on the page is stale. */
-  readonly release: number;
+  /** The milliseconds from the slider release until the key figures are current, and until the whole screen is. */
+  readonly release: number[];
 }
 
 /** Drags the cluster slider up in even rounds and down in odd ones. Each drag ends on a new fleet. */
@@ -192,32 +232,96 @@ async function timeDrag(page: Page, round: number): Promise<DragTimes> {
     }
     const start = performance.now();
     slider.dispatchEvent(new Event("change", {bubbles: true}));
-    return {steps, release: (await paintedWhen(() => ${conditions.current})) - start, costs: costs.size};
+    const ends = await Promise.all([paintedWhen(() => ${conditions.keyFigures}), paintedWhen(() => ${conditions.current})]);
+    return {steps, release: ends.map((end) => end - start), costs: costs.size};
   })()`);
   if (drag.costs < 2) throw new Error("the monthly cost did not change while the slider moved");
   return drag;
 }
 
-/** Adds one platform worker at a time, and returns the milliseconds until each new cost is painted. */
-async function timePoolEdits(browser: Browser, address: string, rounds: number): Promise<number[]> {
-  const page = await newPage(browser);
-  await page.goto(address);
-  const times = await page.evaluate<number[]>(`(async () => {
-    const readCost = () => document.querySelector("[data-pool=platform] [data-label='Amortized monthly']")?.textContent;
-    const times = [];
-    for (let edit = 0; edit < ${rounds * EDITS_PER_ROUND}; edit++) {
-      await paintedWhen(() => readCost() && !document.querySelector("main [aria-busy=true], observablehq-loading"));
-      const count = document.querySelector("[data-pool=platform] .pool-count");
-      const before = readCost();
-      const start = performance.now();
-      count.stepUp();
-      count.dispatchEvent(new Event("change", {bubbles: true}));
-      times.push((await paintedWhen(() => readCost() !== before)) - start);
-    }
-    return times;
+/** Counts the plans that the page and its workers build after one step of the cluster slider, until all are idle. */
+async function countPlansPerChange(
+  browser: Browser,
+  site: Site,
+  link: (site: Site) => string,
+  plan: ScenarioInput
+): Promise<number> {
+  const directory = copyWithPlanReports(site.directory);
+  const page = await openFleet(browser, link({...site, address: await serveSite(directory)}), plan);
+  const count = await page.evaluate<number>(`(async () => {
+    let count = 0;
+    new BroadcastChannel("plans").onmessage = () => count++;
+    const waitUntilIdle = async () => {
+      for (let before; before !== count; await new Promise((resolve) => setTimeout(resolve, ${IDLE_MS}))) before = count;
+    };
+
+    await waitUntilIdle();
+    count = 0;
+    const slider = document.querySelector("input[type=range]");
+    slider.stepUp();
+    for (const type of ["input", "change"]) slider.dispatchEvent(new Event(type, {bubbles: true}));
+    await paintedWhen(() => ${conditions.current});
+    await waitUntilIdle();
+    return count;
   })()`);
   await page.close();
-  return times;
+  rmSync(directory, {recursive: true});
+  if (!count) throw new Error("no plan was counted after the slider moved");
+  return count;
+}
+
+/**
+ * Matches the start of the minified `resolveDesign()`, by the options that its first statements name. The second
+ * alternative is for `BUDGET_COMMIT`.
+ */
+const resolveDesignStart =
+  /function [\w$]+\([^()]*\)\{(?=(?:(?!function).){0,400}enlargesChosenPools:![\w$]+\.keeps|let\{ignoresMachineBenchmark:[\w$]+\}=)/g;
+
+/** Copies a built site to a temporary directory, in which every call of `resolveDesign()` broadcasts a message. */
+function copyWithPlanReports(source: string): string {
+  const directory = mkdtempSync(join(tmpdir(), "headroom-plans-"));
+  cpSync(source, directory, {recursive: true});
+
+  let matches = 0;
+  for (const name of readdirSync(directory, {recursive: true, encoding: "utf8"})) {
+    if (!name.endsWith(".js")) continue;
+    const file = join(directory, name);
+    const code = readFileSync(file, "utf8").replace(resolveDesignStart, (start) => {
+      matches++;
+      return `${start}(globalThis.planReports ??= new BroadcastChannel("plans")).postMessage(0);`;
+    });
+    writeFileSync(file, code);
+  }
+  if (matches !== 1) throw new Error(`expected one resolveDesign() in ${source}, but found ${matches}`);
+  return directory;
+}
+
+const readPoolCost = `document.querySelector("[data-pool=platform] [data-label='Amortized monthly']")?.textContent`;
+const waitForCurrentBom = `paintedWhen(() => ${readPoolCost} && isScreenCurrent())`;
+
+/** Opens the BOM page with the platform workers in view. */
+async function openBom(browser: Browser, address: string): Promise<Page> {
+  const page = await newPage(browser);
+  await page.goto(address);
+  await page.evaluate(waitForCurrentBom);
+  await page.locator("[data-pool=platform]").first().scrollIntoViewIfNeeded();
+  await page.evaluate(waitForCurrentBom);
+  return page;
+}
+
+/** Adds one platform worker, and returns the milliseconds until the new cost is painted. */
+async function timePoolEdit(page: Page): Promise<number> {
+  await page.bringToFront();
+  return page.evaluate<number>(`(async () => {
+    const count = document.querySelector("[data-pool=platform] .pool-count");
+    const before = ${readPoolCost};
+    const start = performance.now();
+    count.stepUp();
+    count.dispatchEvent(new Event("change", {bubbles: true}));
+    const end = await paintedWhen(() => ${readPoolCost} !== before);
+    await ${waitForCurrentBom}; // The workers would otherwise slow the next edit.
+    return end - start;
+  })()`);
 }
 
 async function measureScriptBytes(browser: Browser, address: string): Promise<number> {
