@@ -34,12 +34,14 @@ function whenOpen(details: HTMLDetailsElement): Promise<unknown> {
   return new Promise((resolve) => details.addEventListener("toggle", resolve, {once: true}));
 }
 
+export const renderPlaceholder = (): HTMLElement => el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
+
 /** Renders the result of a background calculation, dimmed if outdated. Shows "Calculating…" until the first result. */
 export function renderResultOrPlaceholder<Value>(
   result: BackgroundCalculationResult<Value> | undefined,
   render: (result: BackgroundCalculationResult<Value>) => HTMLElement
 ): HTMLElement {
-  if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
+  if (!result) return renderPlaceholder();
   return dimElementWhenStale(render(result), isCurrentScenario(result.input));
 }
 

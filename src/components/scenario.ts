@@ -13,6 +13,7 @@ import {createButton, dimStaleResultElements, el} from "./dom.js";
 import {enableOverrideEditingInFormulaPanel} from "./explain.js";
 import {clearLoadFailure, reportLoadFailure} from "./load-failure.js";
 import {connectPage} from "./page-scenario.js";
+import {listenForPrinting} from "./print.js";
 import {createScenarioInputBar} from "./scenario/bar.js";
 import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
@@ -93,6 +94,7 @@ export function createScenarioInput(
 
   document.querySelector(".site .tools")?.append(createFileMenu(store, load), createShareButton(store));
   document.querySelector("main")?.classList.add("has-scenario");
+  document.querySelector("main")?.prepend(listenForPrinting());
   document.querySelector("main")?.after(drawer.element);
   document
     .querySelector("main")

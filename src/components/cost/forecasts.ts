@@ -15,11 +15,7 @@ import {fetchPriceBook, loadCatalogWithPrices} from "../state/prices.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";
 import type {WebWorkerRequestQueue} from "../workers/worker-queue.js";
-import {createWebWorkerRequestQueue} from "../workers.js";
-
-// The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.
-const currentPlanQueue = createWebWorkerRequestQueue();
-const comparisonQueue = createWebWorkerRequestQueue();
+import {comparer, forecaster} from "../workers.js";
 
 function requestCostForecast(
   queue: WebWorkerRequestQueue,
@@ -30,15 +26,15 @@ function requestCostForecast(
 }
 
 export function requestPlanCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
-  return requestCostForecast(currentPlanQueue, "cost", input);
+  return requestCostForecast(forecaster, "cost", input);
 }
 
 export function requestBaselineCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
-  return requestCostForecast(currentPlanQueue, "baseline", input);
+  return requestCostForecast(forecaster, "baseline", input);
 }
 
 export function requestMarginalCost(input: ScenarioInput): Promise<CostOfAddingClusters | undefined> {
-  return sendWebWorkerQuery(currentPlanQueue, "marginal", input, {type: "marginal"});
+  return sendWebWorkerQuery(forecaster, "marginal", input, {type: "marginal"});
 }
 
 /** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */
@@ -52,7 +48,7 @@ export async function requestNetAndListPriceForecasts(input: ScenarioInput): Pro
   const hasDiscount = Boolean(input.discountPercent) && resolvePriceBookId(input) !== "onprem";
   const [net, list] = await Promise.all([
     requestPlanCostForecast(input),
-    hasDiscount ? requestCostForecast(currentPlanQueue, "list", {...input, discountPercent: 0}) : undefined
+    hasDiscount ? requestCostForecast(forecaster, "list", {...input, discountPercent: 0}) : undefined
   ]);
   return {net, list};
 }
@@ -78,7 +74,7 @@ export async function forecastCostPerCommitmentTerm(
   const options = availableTerms.map(async (commitment) => {
     const forecast = await (commitment === (input.commitment ?? "on-demand")
       ? requestPlanCostForecast(input)
-      : requestCostForecast(comparisonQueue, commitment, {...input, commitment}));
+      : requestCostForecast(comparer, commitment, {...input, commitment}));
     return forecast ? [{...forecast, commitment}] : [];
   });
   return (await Promise.all(options)).flat();
@@ -101,7 +97,7 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
   const question = {type: "hosting", today: getTodayIsoDate()} as const;
   const requests = listHostingChoices(input, books, tables).map(async (choice, index) => {
     const isCurrent = !Object.keys(choice.changes).length;
-    const queue = isCurrent ? currentPlanQueue : comparisonQueue;
+    const queue = isCurrent ? forecaster : comparer;
     const cost = await sendWebWorkerQuery(queue, `hosting/${index}`, {...input, ...choice.changes}, question);
     return cost ? [{...choice, ...cost, isCurrent}] : [];
   });
@@ -116,5 +112,5 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
 
 /** Requests the price of storing workload cluster metrics in the cloud's managed service instead of Thanos, or back. */
 export function requestMetricsStoreOffer(input: ScenarioInput): Promise<ComponentOffer | undefined> {
-  return sendWebWorkerQuery(comparisonQueue, "metrics-store", input, {type: "metricsStore", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(forecaster, "metrics-store", input, {type: "metricsStore", today: getTodayIsoDate()});
 }

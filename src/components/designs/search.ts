@@ -1,10 +1,10 @@
 // Runs the design search in a Web Worker after each scenario change, and shows its progress.
 
 import type {DesignReport} from "../../lib/analyses/search/report.js";
-import type {SearchOptions} from "../../lib/analyses/search/search.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {el} from "../dom.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
+import {recomputeWhileInView} from "../sections-in-view.js";
 import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "../state/live-plan.js";
 import {cancelDesignSearch, requestDesignReport} from "../workers/worker-queries.js";
 
@@ -19,28 +19,36 @@ export const searchProgressBar = el("progress", {
 });
 
 /**
- * Yields the ranked designs and savings after each scenario change. A change cancels the running search at once, so that
- * it does not compete with a slider for the processor.
+ * Yields the ranked designs and savings after each scenario change.
  *
  * @param requestFirst requests the page's faster results, which the search waits for
  */
 export function watchDesignSearch(
-  requestFirst: (input: ScenarioInput) => Promise<unknown>,
-  options: SearchOptions = {}
+  requestFirst: (input: ScenarioInput) => Promise<unknown>
 ): AsyncGenerator<SearchResult | Promise<never>> {
-  getScenarioStore().then((store) => store.on("change", cancelDesignSearch));
-
+  cancelSearchOnChange();
   return recomputeOnScenarioChange(async (input) => {
     showProgress(0);
     try {
       await requestFirst(input);
       // An outdated search would replace the current one in the queue.
       if (!isCurrentScenario(input)) return await new Promise<never>(() => {});
-      return await requestDesignReport(input, options, showProgress);
+      return await requestDesignReport(input, {}, showProgress);
     } finally {
       if (isCurrentScenario(input)) searchProgressBar.classList.add("idle");
     }
   });
+}
+
+/** Yields the best designs and the savings while the section with this ID is in view. */
+export function watchSavingsWhileInView(id: string): AsyncGenerator<SearchResult | Promise<never>> {
+  cancelSearchOnChange();
+  return recomputeWhileInView([id], (input) => requestDesignReport(input, {skipsTradeOffs: true}));
+}
+
+/** Cancels a running search as soon as the scenario changes, so that it does not compete with a slider for the CPU. */
+async function cancelSearchOnChange(): Promise<void> {
+  (await getScenarioStore()).on("change", cancelDesignSearch);
 }
 
 function showProgress(fraction: number): void {

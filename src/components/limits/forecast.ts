@@ -9,12 +9,10 @@ import type {Explanation} from "../../lib/model/base/explanation.js";
 import type {Plan} from "../../lib/model/plan/plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {createWebWorkerRequestQueue} from "../workers.js";
-
-const queue = createWebWorkerRequestQueue();
+import {forecaster} from "../workers.js";
 
 export function requestLimitsForecast(input: ScenarioInput): Promise<LimitUtilizationForecast> {
-  return sendWebWorkerQuery(queue, "limits", input, {type: "limits", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(forecaster, "limits", input, {type: "limits", today: getTodayIsoDate()});
 }
 
 /** Computes a plan for every month of the growth forecast. It blocks the main thread, so call it only on a click. */

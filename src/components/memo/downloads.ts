@@ -4,6 +4,7 @@ import {buildDecisionMemoSpreadsheetRows, formatDecisionMemoCsv} from "../../lib
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
+import {printCompletePage} from "../print.js";
 import {requestP90TcoUsd} from "../workers/worker-queries.js";
 import type {DecisionInput} from "./decision-input.js";
 import type {DecisionMemoState} from "./follow-memo.js";
@@ -24,7 +25,7 @@ export function createMemoDownloadButtons(
   return el(
     "div",
     "row screen-only",
-    createButton("Print or save as PDF", () => print(), "primary"),
+    createButton("Print or save as PDF", printCompletePage, "primary"),
     createDownloadMenu(
       createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook),
       createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatDecisionMemoCsv(await cells())),

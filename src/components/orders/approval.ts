@@ -10,17 +10,12 @@ import {changeScenario} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {renderTable} from "../table.js";
 import {createApproveButton} from "./approve-button.js";
-import {createOrdersExportButton, type OrdersResult, requestOrdersApproval} from "./forecast.js";
+import {createOrdersExportButton, type OrdersResult} from "./forecast.js";
 
 /** An approved plan can be approved again once it has something new to order. */
 export function renderOrdersActions(result: OrdersResult | undefined): HTMLElement {
   const canApprove = result && (!result.plan.scenario.approved || result.value.hasFirstOrder);
-  return el(
-    "span",
-    "actions",
-    canApprove && createApproveButton(result.input, "", requestOrdersApproval),
-    createOrdersExportButton(result)
-  );
+  return el("span", "actions", canApprove && createApproveButton(result.input), createOrdersExportButton(result));
 }
 
 export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderContext): HTMLElement | string {

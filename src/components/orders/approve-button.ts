@@ -8,19 +8,13 @@ import {requestApproval} from "../workers/worker-queries.js";
 /**
  * The approved plan also becomes the baseline, so that every page shows what has changed since. The button does nothing
  * if the scenario is no longer `input`.
- *
- * @param request Calculates the approval. A page passes its own if another worker already has the forecast.
  */
-export function createApproveButton(
-  input: ScenarioInput,
-  className = "",
-  request = requestApproval
-): HTMLButtonElement {
+export function createApproveButton(input: ScenarioInput, className = ""): HTMLButtonElement {
   async function approve(): Promise<void> {
     const store = await getScenarioStore();
     if (store.value !== input) return;
     button.ariaBusy = "true";
-    const changes = await request(input).finally(() => button.removeAttribute("aria-busy"));
+    const changes = await requestApproval(input).finally(() => button.removeAttribute("aria-busy"));
     if (store.value !== input) return;
 
     const {owned: _owned, ...approved} = {...input, ...changes};

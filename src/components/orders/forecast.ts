@@ -9,18 +9,12 @@ import {isCurrentScenario} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {createWebWorkerRequestQueue} from "../workers.js";
+import {forecaster} from "../workers.js";
 
 export type OrdersResult = BackgroundCalculationResult<OrdersForecast>;
 
-const queue = createWebWorkerRequestQueue();
-
 export function requestOrdersForecast(input: ScenarioInput): Promise<OrdersForecast> {
-  return sendWebWorkerQuery(queue, "orders", input, {type: "orders", today: getTodayIsoDate()});
-}
-
-export function requestOrdersApproval(input: ScenarioInput): Promise<ScenarioInput> {
-  return sendWebWorkerQuery(queue, "approval", input, {type: "approval", today: getTodayIsoDate()});
+  return sendWebWorkerQuery(forecaster, "orders", input, {type: "orders", today: getTodayIsoDate()});
 }
 
 export function renderOrdersHeading(result: OrdersResult | undefined): HTMLElement {

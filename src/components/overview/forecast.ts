@@ -13,7 +13,7 @@ export function renderCapacityForecastSection(
   current?: BackgroundCalculationResult<OverviewPageGrowthForecast>,
   baseline?: BackgroundCalculationResult<OverviewPageGrowthForecast>
 ): HTMLElement {
-  if (!current) return el("p", "aside", "Calculating the forecast…");
+  if (!current) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating the forecast…");
 
   const {plan, currency, input, value: forecast} = current;
   const hasExistingHardware =

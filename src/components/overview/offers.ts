@@ -3,13 +3,15 @@
 import type {DesignOffer} from "../../lib/analyses/search/offers.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {createApplyButton} from "../designs/apply-button.js";
-import type {SearchResult} from "../designs/search.js";
 import {dimElementWhenStale, el} from "../dom.js";
 import {isCurrentScenario} from "../page-scenario.js";
+import type {PlanRenderContext} from "../state/live-plan.js";
 
-/** Renders an offer of the design search with a button that applies it, or returns "" if the search has none. */
-export function renderDesignOffer(result: SearchResult, key: "cheaperDesign" | "largerStart"): HTMLElement | string {
-  const offer: DesignOffer | null | undefined = result?.value[key];
+/** Renders an offer with a button that applies it, or returns "" if there is none. */
+export function renderDesignOffer(
+  result: PlanRenderContext | undefined,
+  offer: DesignOffer | null | undefined
+): HTMLElement | string {
   if (!result || !offer) return "";
 
   const button = createApplyButton(offer.label, offer.label, offer.changes, result.input, "text-link");

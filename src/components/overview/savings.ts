@@ -1,4 +1,4 @@
-// Renders the row below the Overview's key figures that offers the largest savings.
+// Renders the row in the Overview's design options that offers the largest savings.
 
 import {convertDollarAmountsInText, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";

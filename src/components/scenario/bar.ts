@@ -92,6 +92,19 @@ function formatShortPlatformName(scenario: Scenario): string {
   );
 }
 
+/** Returns one fleet for all positions of a slider, so that moving it does not recalculate its own marks. */
+function getSmallestEquivalentFleet(
+  {clusters, machines}: Scenario,
+  kind: FleetSizeSliderMode
+): Pick<Scenario, "clusters" | "machines"> {
+  if (kind === "clusters") return {clusters: 1, machines};
+  if (kind === "machines") return {clusters, machines: clusters};
+  const divisor = findGreatestCommonDivisor(clusters, machines);
+  return {clusters: clusters / divisor, machines: machines / divisor};
+}
+
+const findGreatestCommonDivisor = (a: number, b: number): number => (b ? findGreatestCommonDivisor(b, a % b) : a);
+
 /**
  * Creates the cluster count and machine count sliders. While they are locked together, changing the cluster count keeps
  * the number of machines per cluster constant.
@@ -159,7 +172,10 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
     const input = store.value;
     const update = async (slider: FleetSizeSlider, kind: FleetSizeSliderMode) => {
       const range = slider.range();
-      const zones = input.classes?.length ? [] : await requestManagementClusterCountRanges(input, kind, range);
+      const fleet = getSmallestEquivalentFleet(completeScenario(input, catalog), kind);
+      const zones = input.classes?.length
+        ? []
+        : await requestManagementClusterCountRanges({...input, ...fleet}, kind, range);
       if (input === store.value && range === slider.range()) slider.showZones(zones);
     };
     const markBudget = async () => {

@@ -17,6 +17,7 @@ import {
   formatDownloadFileName,
   readUploadedText
 } from "../files.js";
+import {printCompletePage} from "../print.js";
 import {loadCatalogWithPrices} from "../state/prices.js";
 import {readBrowserStorage} from "../state/storage.js";
 import type {ScenarioStore} from "../state/store.js";
@@ -49,7 +50,7 @@ export function createFileMenu(
     createButton("Save to file", () => saveFile(store)),
     createFilePickerButton("Open file", "Scenario file", openFile),
     ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
-    createButton("Print or save as PDF", () => print()),
+    createButton("Print or save as PDF", printCompletePage),
     createButton("Redo", () => store.redo()),
     createButton("Reset all settings", () => store.replace({}, "All settings were reset."))
   );
@@ -78,7 +79,7 @@ export function createShareButton(store: ScenarioStore): HTMLElement {
 
   return createCommandMenu(
     "Share",
-    createButton("Print or save as PDF", () => print()),
+    createButton("Print or save as PDF", printCompletePage),
     createButton("Save to file", () => saveFile(store)),
     createButton("Copy link (this computer only)", () => copyLink(store))
   );

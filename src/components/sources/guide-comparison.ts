@@ -24,11 +24,9 @@ import type {BackgroundCalculationResult, PlanRenderContext} from "../state/live
 import {getTodayIsoDate} from "../state/today.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {createWebWorkerRequestQueue} from "../workers.js";
+import {forecaster} from "../workers.js";
 
 type Forecasts = BackgroundCalculationResult<BySizingMethod<OverviewPageGrowthForecast>> | undefined;
-
-const queue = createWebWorkerRequestQueue();
 
 /**
  * Forecasts a scenario's growth in a Web Worker twice: with Headroom's calculated sizing and with the NKP scaling
@@ -38,7 +36,7 @@ export async function forecastGrowthPerSizingMethod(
   input: ScenarioInput
 ): Promise<BySizingMethod<OverviewPageGrowthForecast>> {
   const forecast = (basis: "guide" | "demand") =>
-    sendWebWorkerQuery(queue, basis, {...input, basis}, {type: "forecast", today: getTodayIsoDate()});
+    sendWebWorkerQuery(forecaster, basis, {...input, basis}, {type: "forecast", today: getTodayIsoDate()});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }

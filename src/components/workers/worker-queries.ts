@@ -1,5 +1,6 @@
 // Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
 
+import type {DesignCost} from "../../lib/analyses/offers/price-change.js";
 import type {
   PlannerQuery,
   PlannerQueryInputs,
@@ -7,7 +8,7 @@ import type {
   PlannerQueryResults
 } from "../../lib/analyses/queries/protocol.js";
 import type {SearchOptions} from "../../lib/analyses/search/search.js";
-import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import type {SliderRange} from "../../lib/inputs/scenario/slider-range.js";
 import type {FleetSizeSliderMode} from "../../lib/model/plan/design-zones.js";
@@ -56,7 +57,7 @@ export const requestOverviewPageDetails = (input: ScenarioInput): Promise<Planne
 
 /** Requests the fleet size at which each node pool is full. */
 export const requestPoolOutlook = (input: ScenarioInput): Promise<PlannerQueryResults["pools"]> =>
-  sendWebWorkerQuery(comparer, "pools", input, {type: "pools", today: getTodayIsoDate()});
+  sendWebWorkerQuery(forecaster, "pools", input, {type: "pools", today: getTodayIsoDate()});
 
 /** Requests the IDs of the overrides that make no difference to the plan. */
 export const requestIneffectiveOverrides = (input: ScenarioInput): Promise<readonly string[]> =>
@@ -70,15 +71,39 @@ export const requestLayoutComparison = (input: ScenarioInput): Promise<PlannerQu
 export const requestLayoutQuestions = (input: ScenarioInput): Promise<PlannerQueryResults["questions"]> =>
   sendWebWorkerQuery(forecaster, "questions", {...input, currency: {}}, {type: "questions", today: getTodayIsoDate()});
 
-/** Requests the prices of the BOM tiers that are off, and of a canary management cluster. */
-export const requestComponentOffers = (input: ScenarioInput): Promise<PlannerQueryResults["components"]> =>
-  sendWebWorkerQuery(comparer, "components", input, {type: "components", today: getTodayIsoDate()});
+/** The BOM tiers that are off, and the cost of the plan on screen to compare them with. */
+export interface BomTierOffers {
+  readonly tiers: PlannerQueryResults["tiers"];
+  readonly current: DesignCost | undefined;
+}
+
+/** Requests the cost of each BOM tier that is off. One worker forecasts those while another forecasts the current plan. */
+export async function requestBomTierOffers(input: ScenarioInput): Promise<BomTierOffers> {
+  const [tiers, money] = await Promise.all([
+    sendWebWorkerQuery(comparer, "tiers", input, {type: "tiers", today: getTodayIsoDate()}),
+    requestCostTotals(input)
+  ]);
+  const current = money && {upfront: money.atStart, monthly: money.eachMonth, tco: money.tco, months: money.months};
+  return {tiers, current};
+}
+
+/** Requests the price of a canary management cluster. */
+export const requestCanaryOffer = (input: ScenarioInput): Promise<PlannerQueryResults["canary"]> =>
+  sendWebWorkerQuery(forecaster, "canary", input, {type: "canary", today: getTodayIsoDate()});
+
+/** Requests the price of starting with enough management clusters to avoid an early scale-out. */
+export const requestLargerStart = (input: ScenarioInput): Promise<PlannerQueryResults["largerStart"]> =>
+  sendWebWorkerQuery(forecaster, "larger-start", input, {type: "largerStart", today: getTodayIsoDate()});
+
+/** Requests the cost of following the NKP scaling guide's clusters per management cluster. */
+export const requestNkpGuidance = (input: ScenarioInput): Promise<string> =>
+  sendWebWorkerQuery(comparer, "nkp-guidance", input, {type: "nkpGuidance", today: getTodayIsoDate()});
 
 /** Requests the ranked designs and ways to save. `onProgress` receives the fraction of the search that is done. */
 export function requestDesignReport(
   input: ScenarioInput,
   options: SearchOptions,
-  onProgress: (fraction: number) => void
+  onProgress?: (fraction: number) => void
 ): Promise<PlannerQueryResults["designs"]> {
   const question: PlannerQuery = {type: "designs", today: getTodayIsoDate(), ...options};
   const message = {question, setting: buildQueryContext(input, "")};
@@ -139,13 +164,12 @@ export async function requestP90TcoUsd(input: ScenarioInput): Promise<PlannerQue
   const uncertainty = readUncertaintyParameters();
 
   // The forecast worker usually has this forecast already, so the simulator need not repeat it.
-  const money = await sendWebWorkerQuery(forecaster, "budget-money", input, {type: "money", today});
+  const money = await requestCostTotals(input);
   return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today, money}, uncertainty);
 }
 
-/** Resolves once the results on the Overview's first screen have arrived, so that slower work can wait for them. */
-export const requestOverviewFirstScreen = (input: ScenarioInput): Promise<unknown> =>
-  Promise.all([requestP90TcoUsd(input), requestOverviewPageDetails(input)]);
+const requestCostTotals = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
+  sendWebWorkerQuery(forecaster, "budget-money", input, {type: "money", today: getTodayIsoDate()});
 
 /** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
 export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
@@ -170,5 +194,8 @@ export function readUncertaintyParameters(): string {
 function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryInputs {
   const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
   const customBook = text && input.ownBook ? {custom: {name: input.ownBook, text}} : {};
-  return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
+  // A link always names the sizing method and orders the settings, and its scenario must still find its cached results.
+  const settings = Object.entries({...input, basis: input.basis ?? scenarioFields.basis.default});
+  const sorted = Object.fromEntries(settings.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return {input: sorted, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
 }

@@ -1,5 +1,7 @@
 // Sends requests to a worker one at a time. It drops superseded requests and caches recent results.
 
+import {ResultCache} from "./result-cache.js";
+
 interface Job {
   readonly channel: string;
   readonly key: string;
@@ -18,8 +20,6 @@ export type WebWorkerResponse =
   | {readonly problem: string}
   | {readonly isCanceled: true};
 
-const MAX_CACHED_ANSWERS = 30;
-
 /**
  * How long a superseded request may keep running before its Web Worker is restarted. Restarting is slow, so it is
  * faster to let a short request finish.
@@ -33,7 +33,7 @@ export class WebWorkerRequestQueue {
   readonly #start: () => Worker;
   readonly #urgentChannels: readonly string[];
   readonly #waiting = new Map<string, Job>();
-  readonly #answers = new Map<string, unknown>();
+  readonly #answers: ResultCache;
   #worker: Worker | undefined;
   #running: Job | undefined;
   #abandonTimer: NodeJS.Timeout | undefined;
@@ -42,8 +42,10 @@ export class WebWorkerRequestQueue {
    * Creates an empty queue.
    * @param start creates the Web Worker
    * @param urgentChannels the names of the request channels to serve first, highest priority first
+   * @param answers the cache of results, which several queues can share
    */
-  constructor(start: () => Worker, urgentChannels: readonly string[] = []) {
+  constructor(start: () => Worker, urgentChannels: readonly string[] = [], answers = new ResultCache()) {
+    this.#answers = answers;
     this.#urgentChannels = urgentChannels;
     this.#start = start;
   }
@@ -117,8 +119,6 @@ export class WebWorkerRequestQueue {
     clearTimeout(this.#abandonTimer);
 
     if (job && "answer" in reply) {
-      const [oldest = ""] = this.#answers.keys();
-      if (this.#answers.size >= MAX_CACHED_ANSWERS) this.#answers.delete(oldest);
       this.#answers.set(job.key, reply.answer);
       job.resolve(reply.answer);
     } else if ("problem" in reply) {

@@ -66,7 +66,7 @@ describe("the table of BOM tiers", () => {
       onprem,
       "2026-11-22"
     );
-    expect(etcd?.text).toMatch(/^fits on the \d planned servers, using \d+ vCPU and \d+ GiB RAM/);
+    expect(etcd?.textIfFree).toMatch(/^fits on the \d planned servers, using \d+ vCPU and \d+ GiB RAM/);
   });
 
   test('says "saves $39/month" if enabling a tier lowers the cost by $39', () => {

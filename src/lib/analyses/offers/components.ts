@@ -9,7 +9,9 @@ import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../../not
 import {diffPlans} from "../../notices/tiers.js";
 import {buildBom} from "../bom/bom.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../bom/switches.js";
+import {applyChanges, assessDesign} from "../search/assess.js";
 import {priceOffer} from "./offer.js";
+import type {DesignCost} from "./price-change.js";
 
 /** A change of settings, with a text that includes its price. */
 export interface ComponentOffer {
@@ -17,8 +19,17 @@ export interface ComponentOffer {
   readonly text: string;
 }
 
-/** Prices the switch of each BOM tier that is off and can be turned on. The keys are BOM tier IDs. */
-export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: string): Record<string, ComponentOffer> {
+/** The switch that turns a BOM tier on. `describeBomTierPrice()` compares it with the plan on screen. */
+export interface BomTierOffer {
+  readonly changes: ScenarioInput;
+  /** The cost of the scenario with the tier. */
+  readonly cost: DesignCost;
+  /** The hardware that the tier uses, which is shown instead of a price of zero. */
+  readonly textIfFree: string;
+}
+
+/** Forecasts the scenario with each BOM tier that is off and can be turned on. The keys are BOM tier IDs. */
+export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: string): Record<string, BomTierOffer> {
   const planned = plan(input, catalog);
   if (!planned.cost) return {};
 
@@ -27,15 +38,13 @@ export function offerBomTiers(input: ScenarioInput, catalog: Catalog, today: str
     const {isOn, changes, lockedBecause} = getBomTierToggleState(id, planned, bom);
     if (isOn || lockedBecause) return [];
 
-    const {price, changesCost} = priceOffer(input, changes, catalog, today);
-    if (changesCost) return [[id, {changes, text: price}]];
-
+    const {upfront, monthly, tco, months} = assessDesign(applyChanges(input, changes), catalog, today);
     const added = diffPlans(planned, plan({...input, ...changes}, catalog));
-    const text = formatMessage(catalog, "added-using", {
+    const textIfFree = formatMessage(catalog, "added-using", {
       outcome: describeTierCostIfFreeOrCheaper(0, planned, catalog),
       hardware: describeHardwareChange({...added, nodes: 0}, catalog)
     });
-    return [[id, {changes, text}]];
+    return [[id, {changes, cost: {upfront, monthly, tco, months}, textIfFree}]];
   });
   return Object.fromEntries(entries);
 }

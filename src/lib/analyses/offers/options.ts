@@ -63,12 +63,18 @@ export function findDesignOptions(input: ScenarioInput, catalog: Catalog, today:
   return runSteps(findDesignOptionsInSteps(input, catalog, today));
 }
 
-export function* findDesignOptionsInSteps(input: ScenarioInput, catalog: Catalog, today: string): Steps<DesignOptions> {
+/** @param searched the scenario's search without trade-offs, if the caller already has it */
+export function* findDesignOptionsInSteps(
+  input: ScenarioInput,
+  catalog: Catalog,
+  today: string,
+  searched?: DesignSearchResult
+): Steps<DesignOptions> {
   const scenario = completeScenario(input, catalog);
   const search = (changes: ScenarioInput) =>
     searchDesignsInSteps(applyChanges(input, changes), catalog, today, {skipsTradeOffs: true});
 
-  const result = yield* runPart(search({}), 0, 0.5);
+  const result = searched ?? (yield* runPart(search({}), 0, 0.5));
   const recommended = result.designs.find(({isRecommended}) => isRecommended);
   const lowest = result.designs.find(({isLowestCost}) => isLowestCost);
 

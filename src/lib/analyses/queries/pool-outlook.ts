@@ -5,22 +5,18 @@ import type {GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {getRunway} from "../growth/runway.js";
 import {getPoolKey, listPoolRows} from "../hardware/pool-rows.js";
-import {describeNkpClusterGuidance} from "../offers/nkp-guidance.js";
 
 export interface PoolOutlook {
   /** The capacity of each pool, by `getPoolKey()`. */
   readonly capacities: Readonly<Record<string, PoolCapacity>>;
-  /** The NKP scaling guide's clusters per management cluster, with the cost of following it. It can be "". */
-  readonly nkpGuidance: string;
 }
 
 export function computePoolOutlook(forecast: GrowthForecast): PoolOutlook {
-  const {catalog, growth} = forecast;
+  const {catalog} = forecast;
   const planned = (forecast.months[0] as GrowthForecastMonth).plan;
   return {
     capacities: Object.fromEntries(
       listPoolRows(planned, catalog).map((row) => [getPoolKey(row), getRunway(forecast).initial.ofPool(row.lineIds)])
-    ),
-    nkpGuidance: describeNkpClusterGuidance(planned, catalog, growth.today)
+    )
   };
 }

@@ -7,7 +7,7 @@ import type {FleetSizeSliderMode, ManagementClusterCountBreakpoint} from "../../
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitUtilizationForecast} from "../growth/limits-forecast.js";
-import type {ComponentOffer} from "../offers/components.js";
+import type {BomTierOffer, ComponentOffer} from "../offers/components.js";
 import type {LayoutQuestionnaire} from "../offers/layout-advice.js";
 import type {DesignOptions} from "../offers/options.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
@@ -15,6 +15,7 @@ import type {LoadRanges} from "../risk/load-ranges.js";
 import type {MonteCarloReport} from "../risk/risk.js";
 import type {OutcomeSensitivity, SimulationOutcomeId} from "../risk/sensitivity.js";
 import type {DesignAssessment} from "../search/assess.js";
+import type {DesignOffer} from "../search/offers.js";
 import type {DesignReport} from "../search/report.js";
 import type {SearchOptions} from "../search/search.js";
 import type {FleetSizeWithClusterProfiles, ScaleMapPlanSummary} from "../sweep/fleet-summary.js";
@@ -52,7 +53,7 @@ export type PlannerQuery =
   | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
   | ({readonly type: "forecast" | "overview" | "money"} & DatedQuery)
   | ({readonly type: "layouts" | "assessment" | "options" | "questions"} & DatedQuery)
-  | ({readonly type: "components" | "metricsStore" | "hosting"} & DatedQuery)
+  | ({readonly type: "tiers" | "canary" | "largerStart" | "nkpGuidance" | "metricsStore" | "hosting"} & DatedQuery)
   | ({readonly type: "designs"} & DatedQuery & SearchOptions)
   | {readonly type: "budgetClusters"}
   | BudgetQuery;
@@ -86,10 +87,11 @@ export interface PlannerQueryResults {
   readonly budgetClusters: number | undefined;
   readonly options: DesignOptions;
   readonly questions: LayoutQuestionnaire;
-  readonly components: {
-    readonly tiers: Readonly<Record<string, ComponentOffer>>;
-    readonly canary: ComponentOffer | undefined;
-  };
+  readonly tiers: Readonly<Record<string, BomTierOffer>>;
+  readonly canary: ComponentOffer | undefined;
+  readonly largerStart: DesignOffer | null;
+  /** The NKP scaling guide's clusters per management cluster, with the cost of following it. It can be "". */
+  readonly nkpGuidance: string;
   readonly metricsStore: ComponentOffer | undefined;
   readonly hosting: HostingCost | undefined;
   readonly layouts: ClusterLayoutComparison;

@@ -9,7 +9,10 @@ import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {completeScenario, resolvePriceBookIds} from "../../inputs/scenario/scenario.js";
 import {resolveForecastInputs} from "../../model/fleet/projection.js";
 import {findManagementClusterCountBreakpoints} from "../../model/plan/design-zones.js";
+import {plan} from "../../model/plan/plan.js";
 import {forecastGrowth} from "../growth/forecast.js";
+import {findEarlyScaleOut} from "../growth/rebalancing.js";
+import type {DesignSearchResult} from "../search/search.js";
 import {type ProgressListener, runStepsAsync} from "../search/steps.js";
 import {planFleetSizesForScaleMap} from "../sweep/fleet-summary.js";
 import type {PlannerQuery, PlannerQueryInputs, PlannerQueryName, PlannerQueryResults} from "./protocol.js";
@@ -40,6 +43,8 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   const catalogFor = createCatalogCache(tables);
   let simulationKey: string | undefined;
   let simulation: CachedMonteCarloRun | undefined;
+  /** The search behind the latest ways to save, which the design options share. */
+  let lastSearch: {readonly key: string; readonly result: DesignSearchResult} | undefined;
 
   async function getSimulation(setting: PlannerQueryInputs): Promise<CachedMonteCarloRun> {
     const key = JSON.stringify(setting);
@@ -79,18 +84,32 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       return (await import("../search/budget.js")).countClustersWithinBudget(completeScenario(input, catalog), catalog);
     if (query.type === "designs") {
       const steps = (await import("../search/report.js")).buildDesignReportInSteps(input, catalog, query.today, query);
-      return runStepsAsync(steps, onProgress);
+      const report = await runStepsAsync(steps, onProgress);
+      if (query.skipsTradeOffs) lastSearch = {key: JSON.stringify([setting, query.today]), result: report};
+      return report;
     }
     if (query.type === "options") {
-      const steps = (await import("../offers/options.js")).findDesignOptionsInSteps(input, catalog, query.today);
+      const searched = lastSearch?.key === JSON.stringify([setting, query.today]) ? lastSearch.result : undefined;
+      const steps = (await import("../offers/options.js")).findDesignOptionsInSteps(
+        input,
+        catalog,
+        query.today,
+        searched
+      );
       return runStepsAsync(steps, onProgress);
     }
     if (query.type === "questions")
       return (await import("../offers/layout-advice.js")).answerLayoutQuestions(input, catalog, query.today);
-    if (query.type === "components") {
-      const {offerBomTiers, offerCanary} = await import("../offers/components.js");
-      return {tiers: offerBomTiers(input, catalog, query.today), canary: offerCanary(input, catalog, query.today)};
-    }
+    if (query.type === "tiers")
+      return (await import("../offers/components.js")).offerBomTiers(input, catalog, query.today);
+    if (query.type === "canary")
+      return (await import("../offers/components.js")).offerCanary(input, catalog, query.today);
+    if (query.type === "nkpGuidance")
+      return (await import("../offers/nkp-guidance.js")).describeNkpClusterGuidance(
+        plan(input, catalog),
+        catalog,
+        query.today
+      );
     if (query.type === "metricsStore")
       return (await import("../offers/components.js")).offerOtherMetricsStore(input, catalog, query.today);
     if (query.type === "budget") {
@@ -100,6 +119,11 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     }
 
     const forecast = getForecaster(catalog)(input, query.today);
+    if (query.type === "largerStart")
+      return (
+        findEarlyScaleOut(forecast) &&
+        (await import("../search/offers.js")).offerLargerStart(input, catalog, query.today)
+      );
     if (query.type === "pools") return (await import("./pool-outlook.js")).computePoolOutlook(forecast);
     if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
     if (query.type === "hosting") return (await import("./hosting-cost.js")).computeHostingCost(forecast);

@@ -8,10 +8,12 @@ import {offerBomTiers, offerCanary, offerOtherMetricsStore} from "../../../../sr
 import {answerLayoutQuestions, describeAdvisedLayout} from "../../../../src/lib/analyses/offers/layout-advice.js";
 import {describeNkpClusterGuidance} from "../../../../src/lib/analyses/offers/nkp-guidance.js";
 import {findDesignOptions} from "../../../../src/lib/analyses/offers/options.js";
+import {describeBomTierPrice} from "../../../../src/lib/analyses/offers/price-change.js";
 import {listHostingChoices} from "../../../../src/lib/analyses/offers/providers.js";
 import {compareClusterLayoutsOverForecast} from "../../../../src/lib/analyses/queries/layout-forecast.js";
 import {computePoolP90} from "../../../../src/lib/analyses/queries/ranges.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
+import {assessDesign} from "../../../../src/lib/analyses/search/assess.js";
 import {buildDesignReport} from "../../../../src/lib/analyses/search/report.js";
 import {memoize} from "../../../../src/lib/common/engine/memoize.js";
 import {withPriceBooks} from "../../../../src/lib/inputs/catalog/catalog-prices.js";
@@ -118,7 +120,10 @@ describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
   });
 
   test("tier switches, the canary and the other metrics store cost what is shown", () => {
-    const tiers = Object.values(offerBomTiers(input, priced, today));
+    const tiers = Object.values(offerBomTiers(input, priced, today)).map((tier) => ({
+      changes: tier.changes,
+      text: describeBomTierPrice(tier, assessDesign(input, priced, today), priced)
+    }));
     expect(tiers.length).toBeGreaterThan(0);
     for (const offer of [...tiers, offerCanary(input, priced, today), offerOtherMetricsStore(input, priced, today)])
       if (offer) expectPrice(offer.text, input, offer.changes);

@@ -1,0 +1,52 @@
+// Prints a page once all of its sections are calculated.
+
+import {el} from "./dom.js";
+import {getScenarioStore} from "./page-scenario.js";
+import {calculateAllSections, listUnfinishedElements, whenPageMatches} from "./sections-in-view.js";
+
+const INCOMPLETE_NOTE =
+  "This printout is incomplete, because some results were still being calculated. " +
+  "For a complete one, choose “Print or save as PDF” from the File menu.";
+
+let isPreparing = false;
+
+/** Calculates the sections that have not been in view, and then opens the print dialog. */
+export async function printCompletePage(): Promise<void> {
+  const store = await getScenarioStore();
+  if (isPreparing) return;
+
+  store.settle();
+  if (listUnfinishedElements().length) {
+    isPreparing = true;
+    store.notify("Preparing the page for printing…");
+    await new Promise<void>((resolve) =>
+      whenPageMatches(() => {
+        calculateAllSections(); // The scenario can change in the meantime.
+        return !listUnfinishedElements().length || document.querySelector(".unloaded, .observablehq--error") !== null;
+      }, resolve)
+    );
+    store.notify("");
+    isPreparing = false;
+  }
+  print();
+}
+
+/**
+ * Makes Ctrl+P print the complete page. The browser's own Print command cannot be delayed, so the returned note appears
+ * on its printout if any result is missing.
+ */
+export function listenForPrinting(): HTMLElement {
+  addEventListener("keydown", (event) => {
+    if (!(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey || event.key !== "p") return;
+    event.preventDefault();
+    printCompletePage();
+  });
+
+  const note = el("p", "warning print-only incomplete-printout");
+  addEventListener("beforeprint", () => {
+    note.textContent = listUnfinishedElements().length ? INCOMPLETE_NOTE : "";
+    calculateAllSections();
+  });
+  addEventListener("afterprint", () => note.replaceChildren());
+  return note;
+}
