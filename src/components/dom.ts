@@ -32,6 +32,12 @@ function appendChildren(parent: Element, children: readonly ElementChild[]): voi
   }
 }
 
+/** Creates a section that replaces its content with the result of `render` on each update. */
+export function createReplacedSection<State>(render: (state: State) => Node): UpdatablePageSection<State> {
+  const element = el("div", "");
+  return {element, show: (state) => element.replaceChildren(render(state))};
+}
+
 /**
  * Sets an element's text. Unlike assigning `textContent`, it does not invalidate the layout if the text is the same.
  */

@@ -66,6 +66,8 @@ const isDisplayed = (element: Element) =>
 
 /** Returns whether a section is in view, with nothing above it on screen that could still push it down. */
 function isNext(section: HTMLElement): boolean {
+  if (section.closest("[aria-busy=true]")) return false; // The page is still loading, so its layout is of no use.
+
   const isAbove = (element: Element) => section.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_PRECEDING;
   return (
     isInView(section, LOOKAHEAD_PX) && !listUnfinishedElements().some((other) => isAbove(other) && isInView(other, 0))

@@ -7,8 +7,8 @@ import {describeVmManagers} from "../../lib/analyses/bom/vm-managers.js";
 import {listPoolRows} from "../../lib/analyses/hardware/pool-rows.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/common/text/currency.js";
 import {describeRegionsUsingDefaultPrices} from "../../lib/notices/cost-notices.js";
+import {estimatesSeriesCount} from "../../lib/notices/demand-notices.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../../lib/notices/existing-host-fit.js";
-import {listNotices} from "../../lib/notices/plan-notices.js";
 import {type CurrentAndBaselinePlans, renderBomFootnote, renderBomTable} from "../bom-table.js";
 import {createSegmentedControl, dimElementWhenStale, el} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
@@ -60,14 +60,14 @@ export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
     reserve && el("p", "", el("b", "", `Reserve now (covers growth to ${reserve.until}): `), `${reserve.hardware}.`);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
-  const isSeriesCountEstimated = listNotices(plan).some(({code}) => code === "series-not-measured");
   const prerequisites = listPrerequisites(plan).map(({name}) => name);
   const notes = [
     `Not priced, per management cluster: ${prerequisites.join("; ")}.`,
     existingHosts &&
       convertDollarAmountsInText(describeExistingHostCapacityCheck(existingHosts, plan.scenario, catalog), currency),
     plan.cost && describeRegionsUsingDefaultPrices(plan.cost, catalog),
-    isSeriesCountEstimated && "Thanos sizing uses an estimated series count; measure yours before you order.",
+    estimatesSeriesCount(plan.scenario) &&
+      "Thanos sizing uses an estimated series count; measure yours before you order.",
     describeVmManagers(plan)
   ].flatMap((note) => note || []);
 

@@ -8,13 +8,16 @@ import {listNodeSizeOptions} from "../../lib/analyses/hardware/size-options.js";
 import type {PoolOutlook} from "../../lib/analyses/queries/pool-outlook.js";
 import type {PoolP90} from "../../lib/analyses/queries/ranges.js";
 import {memoize} from "../../lib/common/engine/memoize.js";
+import {isSameData} from "../../lib/common/engine/memoize-by-value.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {upperFirst} from "../../lib/common/text/format.js";
-import {scenarioFields} from "../../lib/inputs/scenario/fields.js";
+import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {type Scenario, scenarioFields} from "../../lib/inputs/scenario/fields.js";
 import {GLOBAL_REGION, parseFieldText} from "../../lib/inputs/scenario/parse.js";
 import {usesBareMetalNodes} from "../../lib/inputs/scenario/scenario.js";
 import {rateSettingKeys} from "../../lib/model/cost/pricing.js";
 import {findHardwareChoiceProblems} from "../../lib/model/nodes/choice-problems.js";
+import type {Plan} from "../../lib/model/plan/plan.js";
 import type {ElementChild, UpdatablePageSection} from "../dom.js";
 import {createButton, dimElementWhenStale, el, setText} from "../dom.js";
 import {registerDisplayedPlan} from "../explain.js";
@@ -69,10 +72,7 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
     registerDisplayedPlan(view.plan, catalog, POOL_PLAN_NAME);
 
     const allRows = listPoolRows(view.plan, catalog);
-    const automatic = index(
-      listPoolRows(view.isExisting ? view.plan : planAutomaticHardware(view.plan, catalog), catalog),
-      getPoolKey
-    );
+    const automatic = index(view.isExisting ? allRows : listAutomaticRows(view.plan, catalog), getPoolKey);
     const poolGroups = groupPoolRows(allRows, byRegion);
     const bodies = poolGroups.flatMap((poolGroup, position) => {
       const groupName = describeGroup(poolGroup);
@@ -108,6 +108,18 @@ export function createPoolTable(showsPool?: (row: PoolRow) => boolean): Updatabl
   }
 
   return {element, show};
+}
+
+let lastAutomatic:
+  | {readonly scenario: Scenario; readonly catalog: Catalog; readonly rows: readonly PoolRow[]}
+  | undefined;
+
+/** Lists the pools of the automatic design. Editing a pool does not change them, so the last list is reused. */
+function listAutomaticRows(planned: Plan, catalog: Catalog): readonly PoolRow[] {
+  const scenario = {...planned.scenario, pools: []};
+  if (lastAutomatic?.catalog !== catalog || !isSameData(scenario, lastAutomatic.scenario))
+    lastAutomatic = {scenario, catalog, rows: listPoolRows(planAutomaticHardware(planned, catalog), catalog)};
+  return lastAutomatic.rows;
 }
 
 /** Puts `children` in order without moving those that are in place, because a moved input loses the focus. */

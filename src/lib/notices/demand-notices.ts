@@ -373,9 +373,13 @@ function checkNodeMemory({bill}: PlanWithoutNotices, clusters: readonly SizedMan
   );
 }
 
+/** Returns whether the centralized metrics are sized from an estimated series count. */
+export const estimatesSeriesCount = ({centraliseMetrics, seriesPerCluster}: PlanWithoutNotices["scenario"]): boolean =>
+  centraliseMetrics && seriesPerCluster === "auto";
+
 /** Warns that the metric series per cluster are only an estimate, because fleets of equal size can differ tenfold. */
 function checkSeriesEstimate({scenario, totals, demand}: PlanWithoutNotices, catalog: Catalog) {
-  if (!scenario.centraliseMetrics || scenario.seriesPerCluster !== "auto") return undefined;
+  if (!estimatesSeriesCount(scenario)) return undefined;
   const formatLargest = (key: "prometheusMemoryGB" | "prometheusDiskGB") =>
     formatToAboutThreeDigits(
       Math.max(...demand.managementClusters.map((cluster) => toNumberBranchingOnSamples(cluster[key].likely)))
