@@ -42,7 +42,7 @@ export function listenForPrinting(): HTMLElement {
     printCompletePage();
   });
 
-  const note = el("p", "warning print-only incomplete-printout");
+  const note = el("p", "print-only incomplete-printout");
   addEventListener("beforeprint", () => {
     note.textContent = listUnfinishedElements().length ? INCOMPLETE_NOTE : "";
     calculateAllSections();

@@ -1,12 +1,13 @@
 // Runs the design search in a Web Worker after each scenario change, and shows its progress.
 
+import type {DesignOptions} from "../../lib/analyses/offers/options.js";
 import type {DesignReport} from "../../lib/analyses/search/report.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {el} from "../dom.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
 import {recomputeWhileInView} from "../sections-in-view.js";
 import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "../state/live-plan.js";
-import {cancelDesignSearch, requestDesignReport} from "../workers/worker-queries.js";
+import {cancelDesignSearch, requestDesignOptions, requestDesignReport} from "../workers/worker-queries.js";
 
 /** The latest search result with its plan, or `undefined` until the first search ends. */
 export type SearchResult = BackgroundCalculationResult<DesignReport> | undefined;
@@ -43,8 +44,16 @@ export function watchDesignSearch(
 /** Yields the best designs and the savings while the section with this ID is in view. */
 export function watchSavingsWhileInView(id: string): AsyncGenerator<SearchResult | Promise<never>> {
   cancelSearchOnChange();
-  return recomputeWhileInView([id], (input) => requestDesignReport(input, {skipsTradeOffs: true}));
+  return recomputeWhileInView([id], requestSavings);
 }
+
+/** Requests the design options once the savings have arrived, so that the worker searches only once for both. */
+export async function requestDesignOptionsAfterSavings(input: ScenarioInput): Promise<DesignOptions> {
+  await requestSavings(input);
+  return isCurrentScenario(input) ? requestDesignOptions(input) : new Promise<never>(() => {});
+}
+
+const requestSavings = (input: ScenarioInput) => requestDesignReport(input, {skipsTradeOffs: true});
 
 /** Cancels a running search as soon as the scenario changes, so that it does not compete with a slider for the CPU. */
 async function cancelSearchOnChange(): Promise<void> {
