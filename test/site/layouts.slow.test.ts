@@ -2,14 +2,14 @@ import type {Locator} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {enter, goTo, readHeadline, visit} from "./browser.js";
 import {waitForPageLoad} from "./page-load.js";
-import {waitForCurrentResults, waitUntilStable} from "./rendering.js";
+import {revealAllSections, revealSection, waitForCurrentResults, waitUntilStable} from "./rendering.js";
 
 const twoRegions = "clusters=140&provider=aws&regions=us-east-1,eu-west-1";
 
 describe("the Layouts page", () => {
   test("shows the layouts, failures and relevant questions for a one-region fleet priced in euros", async () => {
     const {page, problems} = await visit("pages/layouts?clusters=90&provider=aws&currency=EUR:0.92");
-    await page.getByRole("region", {name: "Layout comparison"}).waitFor();
+    await revealAllSections(page);
     await waitUntilStable(page);
 
     const sections = await page.locator("main > section[id]").evaluateAll((all) => all.map(({id}) => id));
@@ -30,6 +30,7 @@ describe("the Layouts page", () => {
       await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name, exact: true}).click();
       await waitForPageLoad(page);
     };
+    await revealSection(page, "layouts");
     await page.getByRole("button", {name: "Use layout: Regional"}).click();
     await expect.poll(() => readHeadline(page)).toMatch(/^Regional layout: 2 management clusters/);
 
@@ -66,6 +67,7 @@ describe("requirements on the Layouts page", () => {
     const tco = await readTco(recommended);
     await recommended.getByRole("button").click();
     await expect.poll(() => readHeadline(page), {timeout: 90_000}).toMatch(/^This plan meets your requirements/);
+    await revealSection(page, "layouts");
     expect(await readTco(page.locator(".layouts .chosen"))).toBe(tco);
 
     await page.getByRole("button", {name: "Undo", exact: true}).first().click();
@@ -88,6 +90,7 @@ describe("requirements on the Layouts page", () => {
     await combined.getByRole("button").click();
     await waitForCurrentResults(page);
 
+    await revealSection(page, "layouts");
     expect(await readTco(page.locator(".layouts .chosen"))).toBe(tco);
     expect(await page.locator("#requirements").textContent()).toContain("✓ Met in every month");
     expect(problems).toEqual([]);

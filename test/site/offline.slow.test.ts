@@ -1,6 +1,7 @@
 import {pathToFileURL} from "node:url";
 import {describe, expect, inject, test} from "vitest";
 import {downloadText, enter, openDrawer, readHeadline, visit} from "./browser.js";
+import {revealSection} from "./rendering.js";
 
 describe("page loading", () => {
   test("reports a price book that fails to load, and loads it on retry", async () => {
@@ -76,19 +77,23 @@ describe("recovery without a reload", () => {
     await page.context().unroute(/prices\/aws/);
     await enter(page, "Workload clusters", "310");
     await expect.poll(() => page.locator("main").textContent()).toContain("Cloud charges");
-    await expect.poll(() => page.locator(".unloaded, .observablehq--error, .savings[aria-busy=true]").count()).toBe(0);
+    await expect
+      .poll(() => page.locator(".unloaded, .observablehq--error, .key-figures [aria-busy=true]").count())
+      .toBe(0);
   });
 
-  test.each([/draws-worker/, /\/service[.-]/, /overview-details/])(
+  test.each([/draws-worker/, /\/service[.-]/, /\/components\.[^/]+\.js/])(
     "restarts a worker that could not load %s",
     async (file) => {
       const {page} = await visit("?clusters=15&provider=hetzner");
       await page.context().route(file, (route) => route.abort());
+      await page.addInitScript(() => sessionStorage.clear()); // The first visit's results would need no worker.
       await page.reload();
       await page.locator(".unloaded").waitFor();
 
       await page.context().unroute(file);
       await enter(page, "Workload clusters", "14");
+      await revealSection(page, "layouts");
       await expect.poll(() => page.locator(".savings").textContent()).toContain("Compact");
       expect(await page.locator(".unloaded, .observablehq--error").count()).toBe(0);
     }

@@ -2,7 +2,7 @@
 
 import {expect, test} from "vitest";
 import {visit} from "./browser.js";
-import {revealSection, waitForCurrentResults} from "./rendering.js";
+import {revealAllSections} from "./rendering.js";
 
 const fleet = "clusters=300&machines=6000&provider=vsphere&clustersPercent=60";
 const plans = {
@@ -29,8 +29,7 @@ function expectOneValue(valuesByPlace: Readonly<Record<string, string>>): void {
 test.each(Object.entries(plans))("the %s plan has one capacity, runway, next order and TCO", async (kind, query) => {
   const readPage = async (path: string, ...selectors: string[]) => {
     const {page, problems} = await visit(`${path}?${query}&basis=demand`);
-    if (!path) await revealSection(page, "layouts");
-    await waitForCurrentResults(page);
+    await revealAllSections(page);
     const texts = await Promise.all(selectors.map((selector) => page.locator(selector).first().allInnerTexts()));
     expect(problems).toEqual([]);
     await page.context().close();

@@ -21,7 +21,7 @@ describe("the Overview page", () => {
     const {page, problems} = await visit(
       "?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256&components=nkp-autoscaler:0"
     );
-    await waitForCurrentResults(page);
+    await revealSection(page, "details");
     const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
     const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
     const date = `${month}\\w* ${year}`;
@@ -39,10 +39,11 @@ describe("the Overview page", () => {
   test("leads with one sentence, and has no warning for the example or the default plan", async () => {
     for (const query of ["", "?clusters=60"]) {
       const {page} = await visit(query);
-      await page.locator(".risks").waitFor();
+      await revealSection(page, "details");
 
       expect(await textOf(page, ".lead")).toMatch(/^[^.]+(\.\d[^.]+)?\.$/);
-      expect(await page.locator(".warning, .level-warning").allTextContents()).toEqual([]);
+      // The design options state what the alternatives give up.
+      expect(await page.locator(".warning:not(#layouts *), .level-warning").allTextContents()).toEqual([]);
     }
   });
 
@@ -74,6 +75,7 @@ describe("the Overview page", () => {
 
   test("lowers the TCO by the stated amount when a lower-cost option is selected", async () => {
     const {page, problems} = await visit("?clusters=15&provider=hetzner");
+    await revealSection(page, "layouts");
     const [saving] = /−\$[\d,]+/.exec(await textOf(page, ".savings span:has-text('Compact')")) ?? ["a saving"];
     await page.locator(".savings").getByRole("button", {name: "Compact topology"}).click();
     await expect.poll(() => keyFigure(page, "3-year TCO"), {timeout: 10_000}).toContain(saving);
@@ -148,7 +150,7 @@ describe("the Overview page", () => {
     expect(await dragAndCompareTotals()).toBe(false);
     await waitForCurrentResults(page);
     expect(await textOf(page, `.bom ${total}`)).toBe(await textOf(page, `.key-figures ${total}`));
-    await expect.poll(() => page.locator("[aria-busy=true]").count()).toBe(0);
+    await expect.poll(() => page.locator("#bill [aria-busy=true]").count()).toBe(0);
 
     await page.locator(".bom").scrollIntoViewIfNeeded();
     await waitForCurrentResults(page);
@@ -159,6 +161,7 @@ describe("the Overview page", () => {
   test("shows changes in capacity runway and TCO as pending until the baseline plan's forecast is ready", async () => {
     const {page} = await visit("?clusters=300&p.baseline=clusters%3D111");
     await page.addInitScript(`
+      sessionStorage.clear(); // The first visit's results would make the forecast unnecessary.
       const gate = new Promise((resolve) => (window.releaseBaseline = resolve));
       const {postMessage} = Worker.prototype;
       Worker.prototype.postMessage = async function (message) {

@@ -19,7 +19,7 @@ import {
 import {findClippedElements} from "./clipped-elements.js";
 import {open} from "./page-load.js";
 import {pruneRepeatedElements} from "./prune-repeated-elements.js";
-import {revealSection, waitUntilStable} from "./rendering.js";
+import {revealAllSections, waitUntilStable} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 describe("every page", () => {
@@ -30,10 +30,8 @@ describe("every page", () => {
       expect.soft(scriptBytes(requests), "before the page is scrolled").toBeLessThan(400_000);
       await expandSections(page);
       await waitUntilStable(page);
-      for (const section of await page.locator("section:has(.pending)").all())
-        await revealSection(page, (await section.getAttribute("id")) ?? "");
+      await revealAllSections(page);
       await waitUntilStable(page);
-      await page.evaluate(() => scrollTo(0, 0));
 
       expect.soft((await readHeadline(page)).length).toBeGreaterThan(20);
       expect.soft(await page.locator(".observablehq--error").allTextContents()).toEqual([]);

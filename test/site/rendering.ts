@@ -6,29 +6,35 @@ import {expect} from "vitest";
 /** This interval exceeds the debounce delay between an input and updates to the URL, charts and simulations. */
 const POLL_INTERVAL_MS = 600;
 
+/**
+ * Returns whether the page is still calculating. Sections that are collapsed or have not been scrolled to stay busy
+ * until then, so they are ignored.
+ */
+function isCalculating(): boolean {
+  return [...document.querySelectorAll(".computing, [aria-busy=true], [data-pending]")].some((element) => {
+    const box = element.closest("[data-pending]")?.getBoundingClientRect();
+    return element.checkVisibility() && (!box || (box.top <= innerHeight && box.bottom >= 0));
+  });
+}
+
 /** Waits until nothing is computing and two consecutive polls find the same URL and HTML. */
 export async function waitUntilStable(page: Page): Promise<void> {
-  const isStill = () =>
+  const isUnchanged = () =>
     page.evaluate(() => {
       const seen = window as unknown as {last?: string};
       const now = location.search + document.body.innerHTML;
       const isSame = now === seen.last;
       seen.last = now;
-      const busy = [...document.querySelectorAll(".computing, [aria-busy=true]")];
-      // Collapsed sections stay busy until they are opened, so they are ignored.
-      return isSame && !busy.some((node) => node.checkVisibility());
+      return isSame;
     });
+  const isStill = async () => (await isUnchanged()) && !(await page.evaluate(isCalculating));
   await expect.poll(isStill, {timeout: 60_000, interval: POLL_INTERVAL_MS}).toBe(true);
 }
 
 /** Waits until no visible figure is dimmed, which means that every result from the workers is current. */
 export async function waitForCurrentResults(page: Page): Promise<void> {
   await waitForPaint(page);
-  await page.waitForFunction(
-    () => ![...document.querySelectorAll("[aria-busy=true]")].some((element) => element.checkVisibility()),
-    undefined,
-    {timeout: 60_000}
-  );
+  await expect.poll(() => page.evaluate(isCalculating), {timeout: 60_000}).toBe(false);
 }
 
 /** Presses keys in sequence, waiting for a paint after each. */
@@ -46,9 +52,23 @@ export function waitForPaint(page: Page): Promise<void> {
   );
 }
 
-/** Scrolls to a section that is calculated only once it is in view, and waits for its table. */
+/** Scrolls to a section that is calculated only while it is in view, and waits until it is current. */
 export async function revealSection(page: Page, id: string): Promise<void> {
   await waitForCurrentResults(page);
-  await page.locator(`#${id}`).scrollIntoViewIfNeeded();
-  await page.locator(`#${id} table`).first().waitFor({timeout: 90_000});
+  const section = page.locator(`#${id}`);
+  const isPending = () =>
+    section.evaluate((element) => {
+      element.scrollIntoView({block: "nearest"}); // The sections above it can still push it out of view.
+      return element.hasAttribute("data-pending");
+    });
+  await expect.poll(isPending, {timeout: 90_000}).toBe(false);
+  await waitForCurrentResults(page);
+}
+
+/** Reveals every section that has not been calculated, and scrolls back to the top. */
+export async function revealAllSections(page: Page): Promise<void> {
+  await waitForCurrentResults(page);
+  for (const id of await page.locator("[data-pending]").evaluateAll((all) => all.map((section) => section.id)))
+    await revealSection(page, id);
+  await page.evaluate(() => scrollTo(0, 0));
 }

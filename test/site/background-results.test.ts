@@ -1,0 +1,105 @@
+/** Tests when pages ask their workers for results: on screen, in print and after following a link. */
+
+import type {Page} from "playwright-core";
+import {describe, expect, test} from "vitest";
+import {chooseFromFileMenu, enter, goTo, visit} from "./browser.js";
+import {revealSection, waitForCurrentResults} from "./rendering.js";
+
+const FLEET = "?clusters=60&centraliseMetrics=true";
+const laptop = {viewport: {width: 1280, height: 720}, folded: true};
+
+/** Makes this page and the following ones list the types of their worker queries in `window.queries`. */
+async function recordQueries(page: Page): Promise<void> {
+  const script = `{
+    window.queries = [];
+    const {postMessage} = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (message.question) queries.push(message.question.type);
+      postMessage.call(this, message);
+    };
+  }`;
+  await page.addInitScript(script);
+  await page.evaluate(script);
+}
+
+const takeQueries = (page: Page) => page.evaluate<string[]>("queries.splice(0)");
+
+async function changeFleet(page: Page, clusters: number): Promise<void> {
+  await enter(page, "Workload clusters", String(clusters));
+  await page.waitForURL(new RegExp(`clusters=${clusters}&`));
+  await waitForCurrentResults(page);
+}
+
+describe("a section below the first screen", () => {
+  test("is calculated only while it is in view, and is dimmed until then", async () => {
+    const {page, problems} = await visit(FLEET, laptop);
+    await revealSection(page, "layouts");
+    const tco = page.locator(".design-options .tco .chosen");
+    const before = await tco.textContent();
+    await page.evaluate(() => scrollTo(0, 0));
+    await recordQueries(page);
+
+    await changeFleet(page, 400);
+    const queries = await takeQueries(page);
+    expect(queries).toContain("forecast");
+    expect(queries.filter((type) => ["designs", "options", "canary", "overview"].includes(type))).toEqual([]);
+    expect(await page.locator("[aria-busy=true] .design-options, .savings[aria-busy=true]").count()).toBe(2);
+
+    await revealSection(page, "layouts");
+    // The options reuse the search of the savings, so they must follow it.
+    expect((await takeQueries(page)).filter((type) => /designs|options/.test(type))).toEqual(["designs", "options"]);
+    expect(await tco.textContent()).not.toBe(before);
+    expect(await page.locator("#layouts [aria-busy=true]").count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+});
+
+describe("printing", () => {
+  test.each([
+    ["", ".design-options, .utilization, .risks", 3, (page: Page) => chooseFromFileMenu(page, "Print or save as PDF")],
+    ["pages/cost", "#books table", 2, (page: Page) => page.keyboard.press("Control+p")]
+  ])("waits for the sections of /%s that were never in view", async (path, selector, count, print) => {
+    const {page, problems} = await visit(path + FLEET, laptop);
+    await waitForCurrentResults(page);
+    expect(await page.locator(selector).count()).toBe(0);
+    await page.evaluate(`window.printed = new Promise((resolve) => {
+      window.print = () => {
+        dispatchEvent(new Event("beforeprint"));
+        resolve([document.querySelectorAll("${selector}").length, document.querySelector(".incomplete-printout").textContent]);
+      };
+    }); undefined`);
+
+    await print(page);
+    expect(await page.evaluate("printed")).toEqual([count, ""]);
+    expect(problems).toEqual([]);
+  });
+
+  test("says so if the browser prints before every section is calculated, and completes the page", async () => {
+    const {page} = await visit(FLEET, laptop);
+    await waitForCurrentResults(page);
+
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    expect(await page.locator(".incomplete-printout").textContent()).toContain("This printout is incomplete");
+    await page.locator(".design-options").waitFor();
+  });
+});
+
+describe("following a link to another page", () => {
+  test("keeps the results for the changed scenario and its baseline", async () => {
+    const {page, problems} = await visit("", laptop);
+    await waitForCurrentResults(page);
+    await changeFleet(page, 90);
+    const figures = await page.locator(".key-figures").textContent();
+    await recordQueries(page);
+
+    await goTo(page, "BOM");
+    await waitForCurrentResults(page);
+    expect(await takeQueries(page)).not.toContain("forecast");
+
+    await goTo(page, "Overview");
+    await waitForCurrentResults(page);
+    expect(await takeQueries(page)).toEqual([]);
+    expect(await page.locator(".key-figures").textContent()).toBe(figures);
+    expect(problems).toEqual([]);
+  });
+});
