@@ -11,21 +11,12 @@ import {buildBom} from "../bom/bom.js";
 import {getBomTierToggleState, switchableBomTierIds} from "../bom/switches.js";
 import {applyChanges, assessDesign} from "../search/assess.js";
 import {priceOffer} from "./offer.js";
-import type {DesignCost} from "./price-change.js";
+import type {BomTierOffer} from "./price-change.js";
 
 /** A change of settings, with a text that includes its price. */
 export interface ComponentOffer {
   readonly changes: ScenarioInput;
   readonly text: string;
-}
-
-/** The switch that turns a BOM tier on. `describeBomTierPrice()` compares it with the plan on screen. */
-export interface BomTierOffer {
-  readonly changes: ScenarioInput;
-  /** The cost of the scenario with the tier. */
-  readonly cost: DesignCost;
-  /** The hardware that the tier uses, which is shown instead of a price of zero. */
-  readonly textIfFree: string;
 }
 
 /** Forecasts the scenario with each BOM tier that is off and can be turned on. The keys are BOM tier IDs. */

@@ -4,9 +4,9 @@
 import {formatUsdDelta} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import type {DesignAssessment} from "../search/assess.js";
-import type {BomTierOffer} from "./components.js";
 
 export type DesignCost = Pick<DesignAssessment, "upfront" | "monthly" | "tco" | "months">;
 
@@ -33,6 +33,15 @@ export function describePriceChange(current: DesignCost, design: DesignCost, cat
   const price = payments || tco || formatMessage(catalog, "offer/free");
 
   return {price, priceWithTco: payments && tco ? `${payments}; ${tco}` : price, changesCost: Boolean(payments || tco)};
+}
+
+/** The switch that turns a BOM tier on. `describeBomTierPrice()` compares it with the plan on screen. */
+export interface BomTierOffer {
+  readonly changes: ScenarioInput;
+  /** The cost of the scenario with the tier. */
+  readonly cost: DesignCost;
+  /** The hardware that the tier uses, which is shown instead of a price of zero. */
+  readonly textIfFree: string;
 }
 
 /** Returns the price of turning a BOM tier on, or the hardware that the tier uses if it is free. */

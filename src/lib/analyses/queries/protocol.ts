@@ -7,9 +7,10 @@ import type {FleetSizeSliderMode, ManagementClusterCountBreakpoint} from "../../
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitUtilizationForecast} from "../growth/limits-forecast.js";
-import type {BomTierOffer, ComponentOffer} from "../offers/components.js";
+import type {ComponentOffer} from "../offers/components.js";
 import type {LayoutQuestionnaire} from "../offers/layout-advice.js";
 import type {DesignOptions} from "../offers/options.js";
+import type {BomTierOffer} from "../offers/price-change.js";
 import type {FleetGrowthMonteCarloResults} from "../risk/growth-risk.js";
 import type {LoadRanges} from "../risk/load-ranges.js";
 import type {MonteCarloReport} from "../risk/risk.js";
