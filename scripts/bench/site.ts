@@ -35,6 +35,9 @@ const plans = {
   "XL on Metal3": {...initialExampleScenario, provider: "metal3"}
 } as const;
 
+/** The status of a complete map is empty. At `BUDGET_COMMIT`, it starts with "Based on". */
+const readMapStatus = `document.querySelector(".map-status")?.textContent`;
+
 /** Each condition is a JavaScript expression that is evaluated in the page. */
 const conditions = {
   headline: `/[0-9]/.test(document.querySelector("h1")?.textContent) && document.querySelector(".key-figures")`,
@@ -43,8 +46,8 @@ const conditions = {
   current: `document.querySelector(".key-figures")?.textContent.includes("…") === false
     && document.querySelector("#steps svg")
     && isScreenCurrent()`,
-  coarseMap: `/^(Refining|Based on)/.test(document.querySelector(".map-status")?.textContent)`,
-  completeMap: `/^Based on/.test(document.querySelector(".map-status")?.textContent)`
+  coarseMap: `document.querySelector(".chart svg") && /^(Refining|Based on|$)/.test(${readMapStatus})`,
+  completeMap: `document.querySelector(".chart svg") && /^(Based on|$)/.test(${readMapStatus})`
 } as const;
 
 type Condition = keyof typeof conditions;
