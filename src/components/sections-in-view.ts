@@ -61,6 +61,13 @@ export function listUnfinishedElements(): Element[] {
   return [...document.querySelectorAll("[data-pending]"), ...[...busy].filter(isDisplayed)];
 }
 
+/** Resolves once every figure on screen is current, except for those that match `ignored`. */
+export function whenScreenIsCurrent(ignored: string): Promise<void> {
+  const isCurrent = () =>
+    !listUnfinishedElements().some((element) => !element.matches(ignored) && isInView(element, 0));
+  return new Promise((resolve) => whenPageMatches(isCurrent, resolve));
+}
+
 const isDisplayed = (element: Element) =>
   !element.closest("details:not([open])") && element.getClientRects().length > 0;
 

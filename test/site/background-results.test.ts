@@ -98,8 +98,23 @@ describe("following a link to another page", () => {
 
     await goTo(page, "Overview");
     await waitForCurrentResults(page);
-    expect(await takeQueries(page)).toEqual([]);
+    // The search for a cheaper design may not have ended before the page was left.
+    expect((await takeQueries(page)).filter((type) => type !== "cheaperDesign")).toEqual([]);
     expect(await page.locator(".key-figures").textContent()).toBe(figures);
+    expect(problems).toEqual([]);
+  });
+});
+
+describe("a much cheaper design", () => {
+  test("is offered under the headline without scrolling, until it is applied", async () => {
+    const {page, problems} = await visit("?clusters=300&basis=demand&managementClusters=4", laptop);
+    const offer = page.locator(".design-offer").first();
+    await offer.waitFor();
+    expect(await offer.textContent()).toMatch(/to save \$[\d,]+/);
+    expect((await offer.boundingBox())?.y).toBeLessThan(Number((await page.locator(".key-figures").boundingBox())?.y));
+
+    await offer.getByRole("button").click();
+    await expect.poll(() => page.locator(".design-offer").count()).toBe(0);
     expect(problems).toEqual([]);
   });
 });

@@ -1,13 +1,19 @@
 // Runs the design search in a Web Worker after each scenario change, and shows its progress.
 
 import type {DesignOptions} from "../../lib/analyses/offers/options.js";
+import type {DesignOffer} from "../../lib/analyses/search/offers.js";
 import type {DesignReport} from "../../lib/analyses/search/report.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {el} from "../dom.js";
 import {getScenarioStore, isCurrentScenario} from "../page-scenario.js";
-import {recomputeWhileInView} from "../sections-in-view.js";
+import {recomputeWhileInView, whenScreenIsCurrent} from "../sections-in-view.js";
 import {type BackgroundCalculationResult, recomputeOnScenarioChange} from "../state/live-plan.js";
-import {cancelDesignSearch, requestDesignOptions, requestDesignReport} from "../workers/worker-queries.js";
+import {
+  cancelDesignSearch,
+  requestCheaperDesign,
+  requestDesignOptions,
+  requestDesignReport
+} from "../workers/worker-queries.js";
 
 /** The latest search result with its plan, or `undefined` until the first search ends. */
 export type SearchResult = BackgroundCalculationResult<DesignReport> | undefined;
@@ -45,6 +51,18 @@ export function watchDesignSearch(
 export function watchSavingsWhileInView(id: string): AsyncGenerator<SearchResult | Promise<never>> {
   cancelSearchOnChange();
   return recomputeWhileInView([id], requestSavings);
+}
+
+/** Yields the offer of a cheaper design. Most plans have none, so the search waits for the figures on screen. */
+export function watchCheaperDesign(): AsyncGenerator<
+  BackgroundCalculationResult<DesignOffer | null> | undefined | Promise<never>
+> {
+  cancelSearchOnChange();
+  return recomputeOnScenarioChange(async (input) => {
+    // Sections in view wait for a stale offer above them, so it cannot wait for them in turn.
+    await whenScreenIsCurrent(".design-offer, [data-pending], [data-pending] *");
+    return isCurrentScenario(input) ? requestCheaperDesign(input) : new Promise<never>(() => {});
+  });
 }
 
 /** Requests the design options once the savings have arrived, so that the worker searches only once for both. */

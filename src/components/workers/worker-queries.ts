@@ -114,7 +114,12 @@ export function requestDesignReport(
 export const requestDesignOptions = (input: ScenarioInput): Promise<PlannerQueryResults["options"]> =>
   sendWebWorkerQuery(searcher, "options", input, {type: "options", today: getTodayIsoDate()});
 
+/** Requests the recommended design, if it costs clearly less than the plan. */
+export const requestCheaperDesign = (input: ScenarioInput): Promise<PlannerQueryResults["cheaperDesign"]> =>
+  sendWebWorkerQuery(searcher, "cheaper-design", input, {type: "cheaperDesign", today: getTodayIsoDate()});
+
 export function cancelDesignSearch(): void {
+  searcher.cancel("cheaper-design");
   searcher.cancel("designs");
   searcher.cancel("options");
 }

@@ -53,7 +53,7 @@ export type PlannerQuery =
   | ({readonly type: "growth"} & DatedQuery)
   | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
   | ({readonly type: "forecast" | "overview" | "money"} & DatedQuery)
-  | ({readonly type: "layouts" | "assessment" | "options" | "questions"} & DatedQuery)
+  | ({readonly type: "layouts" | "assessment" | "options" | "cheaperDesign" | "questions"} & DatedQuery)
   | ({readonly type: "tiers" | "canary" | "largerStart" | "nkpGuidance" | "metricsStore" | "hosting"} & DatedQuery)
   | ({readonly type: "designs"} & DatedQuery & SearchOptions)
   | {readonly type: "budgetClusters"}
@@ -90,6 +90,7 @@ export interface PlannerQueryResults {
   readonly questions: LayoutQuestionnaire;
   readonly tiers: Readonly<Record<string, BomTierOffer>>;
   readonly canary: ComponentOffer | undefined;
+  readonly cheaperDesign: DesignOffer | null;
   readonly largerStart: DesignOffer | null;
   /** The NKP scaling guide's clusters per management cluster, with the cost of following it. It can be "". */
   readonly nkpGuidance: string;

@@ -88,6 +88,10 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       if (query.skipsTradeOffs) lastSearch = {key: JSON.stringify([setting, query.today]), result: report};
       return report;
     }
+    if (query.type === "cheaperDesign") {
+      const steps = (await import("../search/offers.js")).findCheaperDesign(input, catalog, query.today);
+      return runStepsAsync(steps, onProgress);
+    }
     if (query.type === "options") {
       const searched = lastSearch?.key === JSON.stringify([setting, query.today]) ? lastSearch.result : undefined;
       const steps = (await import("../offers/options.js")).findDesignOptionsInSteps(
@@ -139,7 +143,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   return {answer: answer as PlannerQueryService["answer"]};
 }
 
-/** Returns a function that keeps its last forecasts, because pages alternate between a scenario and its baseline. */
+/** Keeps the forecasts of a scenario and its baseline, which the forecasts of their offers would otherwise displace. */
 const getForecaster = memoize((catalog: Catalog) =>
   memoizeByValue((input: PlannerQueryInputs["input"], today: string) => forecastGrowth(input, catalog, today), 2)
 );

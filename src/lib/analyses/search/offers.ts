@@ -6,10 +6,12 @@ import type {MessageParams} from "../../common/text/message-template.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
+import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
 import {applyChanges, assessDesign, type DesignAssessment} from "./assess.js";
-import type {DesignSearchResult} from "./search.js";
+import {type DesignSearchResult, screenForCheaperDesign, searchDesignsInSteps} from "./search.js";
+import type {Steps} from "./steps.js";
 
 /** A change of design, priced against the current plan. */
 export interface DesignOffer {
@@ -35,6 +37,14 @@ export function offerCheaperDesign({designs}: DesignSearchResult, catalog: Catal
 
   const params = {name: recommended.name, details: lowerFirst(recommended.details)};
   return createOffer("cheaper-design", params, recommended.changes, recommended, current, catalog);
+}
+
+/** Searches for the offer of `offerCheaperDesign()`, unless the screening shows that every candidate costs more. */
+export function* findCheaperDesign(input: ScenarioInput, catalog: Catalog, today: string): Steps<DesignOffer | null> {
+  // The screening's estimates are too coarse to compare servers, and its candidates keep the automatic one.
+  const isWorthSearching = usesNewOnPremServers(input) || (yield* screenForCheaperDesign(input, catalog, today));
+  if (!isWorthSearching) return null;
+  return offerCheaperDesign(yield* searchDesignsInSteps(input, catalog, today, {skipsTradeOffs: true}), catalog);
 }
 
 /**

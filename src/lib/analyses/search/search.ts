@@ -155,6 +155,18 @@ export function* searchDesignsInSteps(
   };
 }
 
+/**
+ * Returns whether the screening finds any design without a trade-off that is estimated to cost less than the current
+ * one. It forecasts no candidate, so it rules out a large saving in a fraction of the time of a search.
+ */
+export function* screenForCheaperDesign(input: ScenarioInput, catalog: Catalog, today: string): Steps<boolean> {
+  const fleet = sampleFleet(input, catalog, today);
+  const screen = createScreener(fleet);
+  const current = screen({});
+  const candidates = yield* screenSeries(listPlacements(listRequiredReserves(fleet.scenario), fleet), screen, fleet);
+  return candidates.some(({tco, fault, tradeOff}) => !fault && !tradeOff && tco < current.tco);
+}
+
 type Outcome = Pick<DesignAssessment, "tco" | "misses" | "fault" | "drawback" | "tradeOff">;
 type Comparator = (a: Outcome, b: Outcome, scenario: Scenario) => number;
 

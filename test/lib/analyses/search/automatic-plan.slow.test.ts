@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {assessDesign} from "../../../../src/lib/analyses/search/assess.js";
-import {offerCheaperDesign, offerLargerStart} from "../../../../src/lib/analyses/search/offers.js";
+import {findCheaperDesign, offerCheaperDesign, offerLargerStart} from "../../../../src/lib/analyses/search/offers.js";
 import {buildDesignReport, getCurrentDesign} from "../../../../src/lib/analyses/search/report.js";
 import {
   type DesignSearchResult,
@@ -103,6 +103,7 @@ describe("the offer of a cheaper design", () => {
   test("has the price of applying it, and then disappears", () => {
     const input = {clusters: 100, managementClusters: 4, horizon: 12};
     const offer = offerCheaperDesign(search(input), onprem);
+    expect(runSteps(findCheaperDesign(input, onprem, TODAY))).toEqual(offer);
     const applied = {...input, ...offer?.changes};
 
     expect(offer?.addedUsd).toBe(Math.round(getTco(applied) ?? 0) - Math.round(getTco(input) ?? 0));
