@@ -36,6 +36,7 @@ const movedSections: Readonly<Record<string, string>> = {
   "limits#chances": "growth#chances",
   "limits#limits": "growth#limits",
   "limits#quotas": "configuration#providers",
+  "limits#room": "limits#nodes",
   "measurements#beside": "bill#beside cost#bases",
   "measurements#figures":
     "configuration#measured configuration#setups measurements#as-measured measurements#compared measurements#sizes",
