@@ -130,3 +130,36 @@ describe("scenarios stored with defaults version 7", () => {
       });
   });
 });
+
+/** A link or a scenario file as a release wrote it, with the settings that the same release read from it. */
+interface StoredScenario {
+  readonly link?: string;
+  readonly file?: string;
+  readonly settings: ScenarioInput;
+}
+
+/** Replaces the defaults whose meaning has changed with the values that keep their earlier meaning. */
+function withEarlierMeaning(settings: ScenarioInput): Record<string, unknown> {
+  const {failoverReserve, minManagementClusters} = settings;
+  return {
+    ...settings,
+    ...(failoverReserve === "auto" && settings.survive === "management-cluster" && {failoverReserve: "spread"}),
+    ...(minManagementClusters === "none" && {minManagementClusters: expect.toBeOneOf(["none", 1])})
+  };
+}
+
+describe.each(["0.3.0", "0.4.0"])("links and scenario files from release %s", (release) => {
+  // The first line has the settings that all of the scenarios share.
+  const lines = readFileSync(`test/released/files/${release}.jsonl`, "utf8").trim().split("\n");
+  const shared: ScenarioInput = JSON.parse(lines[0] ?? "");
+  const scenarios: StoredScenario[] = lines.slice(1).map((line) => JSON.parse(line));
+
+  test("open with their original settings", () => {
+    expect(scenarios.length).toBeGreaterThan(20);
+    for (const {link, file = "", settings} of scenarios) {
+      const {input} = link ? parseScenarioQuery(link, catalog) : parseScenarioFile(file, catalog);
+      const expected = withEarlierMeaning({...shared, ...settings});
+      expect(completeScenario(input, catalog), link ?? file).toMatchObject(expected);
+    }
+  });
+});
