@@ -5,7 +5,7 @@ import {join, resolve} from "node:path";
 import {afterAll, describe, expect, test} from "vitest";
 import {listCsvColumns, listJsonFields} from "./support/output-fields.js";
 
-/** A command line, with the exit status and the JSON fields or CSV columns that commit 7e9a9775 gave for it. */
+/** A command line, with the exit status and the JSON fields or CSV columns that an earlier release gave for it. */
 interface RecordedCommand {
   readonly command: string;
   readonly status: number;
@@ -13,18 +13,22 @@ interface RecordedCommand {
   readonly columns?: readonly string[];
 }
 
-const recorded: RecordedCommand[] = readFileSync("test/released/commands-7.jsonl", "utf8")
-  .trim()
-  .split("\n")
-  .map((line) => JSON.parse(line));
+function readRecording(name: string): RecordedCommand[] {
+  const lines = readFileSync(`test/released/commands-${name}.jsonl`, "utf8").trim().split("\n");
+  return lines.map((line) => JSON.parse(line));
+}
 
 // The commands run in order in one directory, because `config --diff` reads what `config --out` wrote.
 const cwd = mkdtempSync(join(tmpdir(), "headroom-released-"));
 for (const folder of ["test/fixtures", "test/released/inputs"]) cpSync(folder, cwd, {recursive: true});
 afterAll(() => rmSync(cwd, {recursive: true}));
 
-describe("commands from the documentation of commit 7e9a9775", () => {
-  for (const {command, status, fields, columns} of recorded)
+describe.each([
+  ["7e9a9775", "7"],
+  ["07c93df5", "0.3.0"],
+  ["e51d69b3", "0.4.0"]
+])("commands from the documentation of commit %s", (_, recording) => {
+  for (const {command, status, fields, columns} of readRecording(recording))
     test(`keep their exit status, fields and columns: ${command}`, () => {
       const result = spawnSync(`"${process.execPath}" "${resolve("bin/headroom.js")}" ${command}`, {
         shell: true,
