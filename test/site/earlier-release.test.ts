@@ -1,10 +1,10 @@
-/** Tests the notice for links and files that an earlier release wrote. */
+/** Tests the links, files and browser storage that an earlier release wrote. */
 
 import {readFileSync} from "node:fs";
-import {describe, expect, test} from "vitest";
+import {describe, expect, inject, test} from "vitest";
 import {formatUsd} from "../../src/lib/common/text/format.js";
 import {EARLIER_RELEASE_NOTICE} from "../../src/lib/inputs/scenario/earlier-release.js";
-import {settingsInAddress, visit} from "./browser.js";
+import {chooseFromFileMenu, expandSections, settingsInAddress, visit} from "./browser.js";
 import {reload} from "./page-load.js";
 
 describe("a plan from an earlier release", () => {
@@ -25,6 +25,64 @@ describe("a plan from an earlier release", () => {
     await expect
       .poll(() => page.locator(".toast").textContent())
       .toContain(`was ${formatUsd(JSON.parse(text).cost.month.plan)} and is now $`);
+    expect(problems).toEqual([]);
+  });
+});
+
+/** A memo's share link and the local storage, as a release's site wrote them. */
+interface RecordedBrowser {
+  readonly link: string;
+  readonly storage: Readonly<Record<string, string>>;
+}
+
+// In each recording, the user imported a price book, completed every checklist step for 350 clusters, saved 700 clusters
+// for comparison, and shared a memo for 175 clusters.
+describe.each(["0.3.0", "0.4.0"])("a browser that used release %s", (release) => {
+  const {link, storage}: RecordedBrowser = JSON.parse(readFileSync(`test/released/site/${release}.json`, "utf8"));
+  const parameters = new URLSearchParams(link.slice(link.indexOf("?")));
+  const slow = {timeout: 60_000};
+
+  function visitWithStorage(path: string) {
+    const localStorage = Object.entries(storage).map(([name, value]) => ({name, value}));
+    const origins = [{origin: new URL(inject("site")).origin, localStorage}];
+    return visit(path, {folded: true, storageState: {cookies: [], origins}});
+  }
+
+  test("opens a shared memo with its baseline, options and text", async () => {
+    const {page, problems} = await visitWithStorage(link);
+    const options = page.getByRole("region", {name: "Options"});
+    const clusters = options.locator("tr", {
+      has: page.getByRole("rowheader", {name: "Workload clusters", exact: true})
+    });
+
+    await expect
+      .poll(() => clusters.locator("td").allTextContents(), slow)
+      .toEqual(["350", expect.stringMatching(/^700 /), expect.stringMatching(/^175 /)]);
+    expect(await page.getByLabel("Rationale").inputValue()).toBe(parameters.get("d.reason"));
+    if (parameters.has("d.decision"))
+      expect(await page.getByLabel("Decision requested").inputValue()).toBe(parameters.get("d.decision"));
+    expect(await page.getByRole("checkbox", {name: "Retail"}).isChecked()).toBe(true);
+    expect(await page.getByRole("button", {name: "Delete Retail"}).count()).toBe(1);
+    expect(problems).toEqual([]);
+  });
+
+  test("restores the last plan with its imported price book", async () => {
+    const {page, problems} = await visitWithStorage("pages/cost");
+    await chooseFromFileMenu(page, "Restore last plan");
+
+    await page.getByText('Prices are from "our-prices.csv"').first().waitFor(slow);
+    expect(settingsInAddress(page)).toMatchObject({name: "Retail", clusters: "175", ownBook: "our-prices.csv"});
+    expect(problems).toEqual([]);
+  });
+
+  test("keeps its checklist progress", async () => {
+    const {page, problems} = await visitWithStorage(`pages/configuration?${parameters.get("p.baseline")}`);
+    const [, completed = ""] = Object.entries(storage).find(([key]) => key.startsWith("headroom.ticks.")) ?? [];
+    await expandSections(page);
+
+    const listChecked = () =>
+      page.locator(".step-list :checked").evaluateAll((boxes) => boxes.map((box) => box.getAttribute("value")).sort());
+    await expect.poll(listChecked, slow).toEqual(JSON.parse(completed));
     expect(problems).toEqual([]);
   });
 });
