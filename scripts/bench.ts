@@ -9,7 +9,7 @@ import {benchmarkModel} from "./bench/model.js";
 import {benchmarkSite} from "./bench/site.js";
 import {checkOut, resolveCommit} from "./checkout.js";
 
-const TIME_LIMIT_MINUTES = 15;
+const TIME_LIMIT_MINUTES = 25;
 
 const suites: Readonly<Record<string, (run: BenchmarkRun) => AsyncIterable<BenchmarkResult>>> = {
   model: benchmarkModel,
