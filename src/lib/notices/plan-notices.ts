@@ -5,6 +5,7 @@ import {toNumberBranchingOnSamples, withEvaluator} from "../common/engine/value.
 import {getRowById} from "../inputs/catalog/lookup.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import type {Notice} from "../model/base/bill.js";
+import {isInfeasibleOnAnyHosts} from "../model/evaluation/violations.js";
 import type {PlanOrigin} from "../model/plan/plan.js";
 import {getPlanOrigin, plan} from "../model/plan/plan.js";
 import type {Plan, TraceablePlan} from "../model/plan/values.js";
@@ -13,7 +14,7 @@ import {buildOverriddenSettingNotices} from "./ignored-inputs.js";
 import {createNotice} from "./notice.js";
 import {buildUnusedHardwareNotices} from "./owned-notices.js";
 import {buildPoolNotices} from "./pool-notices.js";
-import {buildServerNotices} from "./server-notices.js";
+import {buildServerNotices, choosesServers} from "./server-notices.js";
 import {buildPlanNotices, sortWarningsFirst} from "./sizing-notices.js";
 
 type AnyPlan = Pick<TraceablePlan, "evaluation">;
@@ -85,5 +86,11 @@ export const listIgnoredInputWarnings = (plan: AnyPlan): Notice[] =>
 
 /** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
 export function listInfeasibilityReasons(plan: Plan): string[] {
-  return plan.evaluation.verdict === "infeasible" ? listWarnings(plan).flatMap(({obstacle}) => obstacle ?? []) : [];
+  // Checking automatic servers would mean choosing them, which takes longer than the rest of the plan.
+  const hasAutomaticHosts = !choosesServers(plan.scenario) && !plan.constraints.hosts;
+  const {evaluation} = plan;
+  const isInfeasible = hasAutomaticHosts
+    ? isInfeasibleOnAnyHosts(evaluation.violations)
+    : evaluation.verdict === "infeasible";
+  return isInfeasible ? listWarnings(plan).flatMap(({obstacle}) => obstacle ?? []) : [];
 }

@@ -6,7 +6,7 @@ import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {FieldKey, Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
-import {type Plan, plan} from "../../model/plan/plan.js";
+import {getPlanOrigin, type Plan, plan} from "../../model/plan/plan.js";
 import {countLargestShare} from "../failure/resilience.js";
 import type {CheckedMonth} from "./requirements.js";
 
@@ -27,8 +27,8 @@ const automaticManagement = {
 export const hasChosenPools = ({pools, lockHardware}: Scenario): boolean => lockHardware || pools.length > 0;
 
 /** Returns whether no management cluster of a plan has workers or dedicated nodes. */
-export const hasOnlyControlPlaneNodes = ({design}: Plan): boolean =>
-  design.subfleets.every(({clusters}) => clusters.every(({pools}) => pools.length === 1));
+export const hasOnlyControlPlaneNodes = (planned: Plan): boolean =>
+  getPlanOrigin(planned).sizing.sized.every(({rows}) => rows().length === 1); // The design would need prices.
 
 /** Says what a design gives up today or at the planning horizon, such as "Manages eu remotely". It can be "". */
 export function describeTradeOff(months: readonly CheckedMonth[], catalog: Catalog): string {

@@ -95,11 +95,15 @@ export const isBlockingPool = ({isChosen, oversizedPod}: PoolViolation): boolean
  */
 export type Verdict = "passes" | "tight" | "unsupported" | "infeasible";
 
+/** Returns whether a design cannot be built on any hosts. */
+export const isInfeasibleOnAnyHosts = (violations: Omit<Violations, "hosts">): boolean =>
+  violations.placement.some(isBlockingPlacement) ||
+  exceedsHardLimit(violations) ||
+  violations.pools.some(isBlockingPool);
+
 export function judge(violations: Violations): Verdict {
   const {placement, limits, pools} = violations;
-  if (placement.some(isBlockingPlacement) || exceedsHardLimit(violations) || pools.some(isBlockingPool))
-    return "infeasible";
-  if (violations.hosts.some(({isChosen}) => isChosen)) return "infeasible";
+  if (isInfeasibleOnAnyHosts(violations) || violations.hosts.some(({isChosen}) => isChosen)) return "infeasible";
 
   const exceedsSoftLimit = limits.some(
     (limit) => limit.code === "limit" && limit.isOver && limit.severity !== "policy"
