@@ -90,7 +90,7 @@ export async function measureEtcdDiskLatency(args: readonly string[], report: (l
 }
 
 /** Starts a new cluster with one disk latency, and applies each load in turn. */
-export async function measureDelay(
+async function measureDelay(
   workspace: LabWorkspace,
   program: string,
   delayMs: number,

@@ -65,7 +65,7 @@ const LINE_HEIGHT_PX = 12;
 const TICK_PX = 14;
 
 /** Returns the maximum width of y-axis labels in pixels. It is at most half the chart, so that bars fit on a phone. */
-export const getMaxAxisLabelWidth = (width: number): number => Math.min(370, width / 2);
+const getMaxAxisLabelWidth = (width: number): number => Math.min(370, width / 2);
 
 /** Creates a y-axis whose labels wrap to fit a chart of the given width. */
 export const createWrappingYAxis = (width: number): Plot.CompoundMark =>

@@ -217,10 +217,10 @@ export const computeMonthlyGrowthFraction = (
  * Returns whether `trend` clearly grows faster than `other` in percentage terms: its low estimate must exceed the
  * other's high estimate.
  */
-export const isClearlyGrowingFaster = (trend: MetricTrend, other: MetricTrend): boolean =>
+const isClearlyGrowingFaster = (trend: MetricTrend, other: MetricTrend): boolean =>
   computeMonthlyGrowthFraction(trend, "low") > computeMonthlyGrowthFraction(other, "high");
 
-export const getClusterAndMachineTrends = ({trends}: MetricTrendsAcrossSnapshots): (MetricTrend | undefined)[] =>
+const getClusterAndMachineTrends = ({trends}: MetricTrendsAcrossSnapshots): (MetricTrend | undefined)[] =>
   ["clusters", "machines"].map((name) => trends.find(({id}) => id === name));
 
 /**

@@ -82,7 +82,7 @@ export function buildCapacityAndAssumptionNotices(
 }
 
 /** Builds a warning for each capacity limit that the plan exceeds, with a remedy if there is one. */
-export function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
+function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits
     .filter(({status}) => status === "over")
     .map((limit) => {

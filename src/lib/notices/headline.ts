@@ -67,7 +67,7 @@ export function formatPlanHeadline(plan: Plan, catalog: Catalog): string {
  * - "over": the user's count or layout gives too few, so a limit is exceeded.
  * - "get": the user's count or layout applies, and may give more than the fleet needs.
  */
-export function chooseHeadlineVariant(plan: Plan): "need" | "get" | "over" {
+function chooseHeadlineVariant(plan: Plan): "need" | "get" | "over" {
   const {scenario, management, needed} = plan;
   if (scenario.layout === "auto" && scenario.managementClusters === "auto") return "need";
 
@@ -127,7 +127,7 @@ export function formatUpfrontAndMonthlyPayments(
 }
 
 /** Formats an amount in whole US dollars, adding the scenario's second currency if one is set: "$429 (395 EUR)". */
-export function formatInUsdAndScenarioCurrency(usd: number, scenario: Plan["scenario"]): string {
+function formatInUsdAndScenarioCurrency(usd: number, scenario: Plan["scenario"]): string {
   const converted = formatInScenarioCurrency(usd, scenario);
   return converted ? `${formatUsd(usd)} (${converted})` : formatUsd(usd);
 }
@@ -255,7 +255,7 @@ function getPlannedSizes({nodes, vcpu, memoryGiB}: Pick<Plan["totals"], "nodes" 
 }
 
 /** Formats the items to order, such as "3 × m6a.xlarge and 6 × m6a.2xlarge" or "4 servers". */
-export function formatItemsToOrder({orders}: Pick<ProvisionedHardware, "orders">): string {
+function formatItemsToOrder({orders}: Pick<ProvisionedHardware, "orders">): string {
   if (!orders.length) return "unpriced hardware";
   return formatTruncatedList(
     orders.map(({id, count}) =>

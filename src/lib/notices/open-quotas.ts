@@ -27,7 +27,7 @@ const countRunningClusters = ({clusters, ownNodes, measured}: Scenario) =>
   ownNodes.workloadClusters ?? (Object.keys({...ownNodes, ...measured}).length ? clusters : 0);
 
 /** Returns whether the running fleet already exceeds a default quota, which implies that the quota has been raised. */
-export const isQuotaAlreadyRaised = ({demand, capacity, isEntered}: QuotaUsage, scenario: Scenario): boolean =>
+const isQuotaAlreadyRaised = ({demand, capacity, isEntered}: QuotaUsage, scenario: Scenario): boolean =>
   !isEntered &&
   (toNumberBranchingOnSamples(demand) * countRunningClusters(scenario)) / scenario.clusters >
     toNumberBranchingOnSamples(capacity);

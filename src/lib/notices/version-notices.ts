@@ -20,7 +20,7 @@ export type DeprecatedCapiContractVersion = Catalog["capiContracts"][number] & {
 /**
  * Returns the scenario's provider release, or `undefined` if the provider is not versioned separately from Cluster API.
  */
-export function findInfrastructureProviderRelease(
+function findInfrastructureProviderRelease(
   scenario: CapiAndProviderVersions,
   {capiVersions}: Catalog
 ): InfrastructureProviderRelease | undefined {

@@ -7,7 +7,7 @@ import {formatTerminalTable} from "../common/text/terminal.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** Formats a row's added quantity. Only units of measure are stated, because the item names what is counted. */
-export function formatScheduleQuantity({quantity, unit}: OrderItem): string {
+function formatScheduleQuantity({quantity, unit}: OrderItem): string {
   return ["vCPU", "cores", "GiB", "TB"].includes(unit) ? `${formatDelta(quantity)} ${unit}` : formatDelta(quantity);
 }
 

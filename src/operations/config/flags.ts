@@ -171,7 +171,7 @@ export const formatFlagArgument = ({name, value}: Pick<ConfigSettingWithRational
 
 /** The newest Thanos version whose flags Headroom knows. A test checks that it is up to date. */
 export const LATEST_THANOS_VERSION = "v0.42";
-export const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
+const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
 
 /**
  * Returns the version of a component to generate configuration for. Returns `undefined` if there is none, as for the

@@ -1,6 +1,6 @@
 // Wraps the long lines of generated shell scripts. Line lengths depend on the plan, so templates cannot do this alone.
 
-export const MAX_SHELL_COLUMNS = 120;
+const MAX_SHELL_COLUMNS = 120;
 
 /**
  * A long shell command is wrapped at a natural point, such as before a flag, only if the resulting line has at least

@@ -203,7 +203,7 @@ function withDeltas(row: Omit<PlanComparisonRow, "deltas">): PlanComparisonRow {
 }
 
 /** Rounds the costs in comparison rows to whole USD, keeping the sum of the per-role costs equal to the total. */
-export function roundComparisonCostsToWholeUsd(rows: readonly PlanComparisonRow[]): PlanComparisonRow[] {
+function roundComparisonCostsToWholeUsd(rows: readonly PlanComparisonRow[]): PlanComparisonRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
   const exact = (figure: PlanComparisonMetricKey, index: number) =>
     rows.find((row) => row.figure === figure)?.values[index]?.plan ?? 0;

@@ -21,7 +21,7 @@ import {
  * The possible outcomes of a failure for the management plane, from best to worst. It keeps running, fails over on the
  * surviving hardware, fails over only if hardware is added, would exceed a hard limit, or needs a restore from backup.
  */
-export const failureOutcomes = ["goes-on", "taken-over", "taken-over-with-more", "beyond-limits", "restored"] as const;
+const failureOutcomes = ["goes-on", "taken-over", "taken-over-with-more", "beyond-limits", "restored"] as const;
 export type FailureOutcome = (typeof failureOutcomes)[number];
 
 /** The effect of one failure on the management plane. */
@@ -332,11 +332,7 @@ function findWorstInScope<L extends FailureBlastRadius>(
  * example, the result is "goes-on" (management continues) if none of them needs to fail over, and "restored" if their
  * hosted control planes must be restored from backup.
  */
-export function getFailureOutcomeForRunningClusters({
-  survived,
-  outcome,
-  unmanaged
-}: FailureAnalysisRow): FailureOutcome {
+function getFailureOutcomeForRunningClusters({survived, outcome, unmanaged}: FailureAnalysisRow): FailureOutcome {
   if (survived) return unmanaged.clusters ? outcome : "goes-on";
   const isFromBackups = outcome === "taken-over" || (outcome === "taken-over-with-more" && !unmanaged.clusters);
   return isFromBackups ? "restored" : outcome;

@@ -36,15 +36,7 @@ import {type CapacityShortage, getRunway} from "./runway.js";
 import {getServerModel} from "./steps.js";
 
 /** The kinds of action that an action plan can contain. "version" occurs only in files from earlier releases. */
-export const actionPlanStepKinds = [
-  "order",
-  "reserve",
-  "flags",
-  "quota",
-  "management-clusters",
-  "limit",
-  "version"
-] as const;
+const actionPlanStepKinds = ["order", "reserve", "flags", "quota", "management-clusters", "limit", "version"] as const;
 
 /** One step of the action plan, such as ordering servers or adding a management cluster. */
 export interface ActionPlanStep {

@@ -252,7 +252,7 @@ export type CashFlowRow = {
  * Returns cash flow rows for the upfront payment, each year and the total. Rounding differences go into the recurring
  * payments, so that rows and columns add up.
  */
-export function buildYearlyPaymentRows(payments: readonly PaymentTotalsForPeriod[]): CashFlowRow[] {
+function buildYearlyPaymentRows(payments: readonly PaymentTotalsForPeriod[]): CashFlowRow[] {
   const [start, ...rows] = buildPaymentScheduleRows(payments);
   const years = rows.slice(0, -1);
   const totalRow = rows.at(-1);

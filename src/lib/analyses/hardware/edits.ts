@@ -58,10 +58,7 @@ function listPlacesWithoutPool(choices: readonly PoolChoice[], rows: readonly Po
 }
 
 /** Returns what the user chose for a pool, as it was entered. */
-export function getChosenSettings(
-  {location: {pool, environment = "", region = ""}}: PoolRow,
-  {scenario}: Plan
-): PoolSettings {
+function getChosenSettings({location: {pool, environment = "", region = ""}}: PoolRow, {scenario}: Plan): PoolSettings {
   const parents = listEnvironmentsOfSubfleet(environment, scenario);
   return findPoolSettings(selectEnvironmentChoices(scenario.pools, parents), pool, region) ?? {};
 }

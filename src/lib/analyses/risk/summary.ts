@@ -80,7 +80,7 @@ export function describeLikeliestLimitBreach(
 /**
  * Formats a probability as a whole percentage, or as "under 1%" or "over 99%" if it is close to but not exactly 0 or 1.
  */
-export function formatChancePercent(chance: number): string {
+function formatChancePercent(chance: number): string {
   if (chance > 0 && chance < 0.01) return "under 1%";
   if (chance > 0.99 && chance < 1) return "over 99%";
   return `${Math.round(100 * chance)}%`;

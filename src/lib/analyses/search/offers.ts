@@ -27,7 +27,7 @@ export interface DesignOffer {
 }
 
 /** A plan is as good as the recommendation unless its TCO is more than this many times as high. */
-export const MAX_TCO_RATIO = 1.05;
+const MAX_TCO_RATIO = 1.05;
 
 /** Offers the recommended design if the current plan costs over 5% more, and otherwise returns `null`. */
 export function offerCheaperDesign({designs}: DesignSearchResult, catalog: Catalog): DesignOffer | null {

@@ -115,7 +115,7 @@ function byClass(name: string, getCell: (plan: Plan, limitClass: LimitSeverity) 
 const alwaysShown = ["clusters", "machines", "priceBook"] as const satisfies readonly FieldKey[];
 
 /** Lists the output column names of a sweep. All shards have the same columns. */
-export function listSweepColumns(grid: SweepGrid): string[] {
+function listSweepColumns(grid: SweepGrid): string[] {
   const inputs = [...grid.axes.map(({flag}) => flag), ...alwaysShown, ...listFixedSweepFields(grid)].map(toColumnName);
   return [...new Set(["row", ...inputs, ...Object.keys(resultColumns)])];
 }

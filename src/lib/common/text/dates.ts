@@ -182,7 +182,7 @@ function buildIsoDate(year: string, month: string, day?: string): string | undef
 }
 
 /** Returns the number of days in a month, where January is month 1. */
-export function daysInMonth(year: number, month: number): number {
+function daysInMonth(year: number, month: number): number {
   return new Date(Date.UTC(year, month, 0)).getUTCDate();
 }
 

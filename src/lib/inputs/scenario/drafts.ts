@@ -20,7 +20,7 @@ import {findConflictBetweenScenarioFields} from "./scenario.js";
 /** The unvalidated form text for one cluster profile, which is a group of same-size workload clusters. */
 export type ClusterProfileFormRow = Readonly<Record<keyof ClusterProfile, string>>;
 
-export const clusterProfileColumnLabels = {
+const clusterProfileColumnLabels = {
   name: "Name",
   clusters: "Clusters",
   controlPlaneMachines: "Control plane machines",

@@ -35,10 +35,10 @@ export const poolRoles: readonly BomComponentRole[] = bomTiers
   .flatMap(listBomTierRoles);
 
 /** Kubernetes supports no larger cluster. */
-export const MAX_POOL_NODES = 5_000;
+const MAX_POOL_NODES = 5_000;
 /** Each etcd member adds write latency, so etcd recommends at most seven. */
-export const MAX_QUORUM_NODES = 7;
-export const MAX_DISK_GIB = 65_536;
+const MAX_QUORUM_NODES = 7;
+const MAX_DISK_GIB = 65_536;
 
 const GB_PER_UNIT: Readonly<Record<string, number>> = {GB: 1, GiB: 2 ** 30 / 1e9, TB: 1_000, TiB: 2 ** 40 / 1e9};
 const DISK = /^(\d+(?:\.\d+)?) ?([GT]i?B)$/i;
@@ -130,7 +130,7 @@ export const listPoolChoices = memoize((pools: readonly string[]): readonly Pool
 );
 
 /** Combines choices for one pool. A later choice wins for each of the count, the size and the disk that it sets. */
-export function mergePoolSettings(choices: readonly PoolSettings[]): PoolSettings {
+function mergePoolSettings(choices: readonly PoolSettings[]): PoolSettings {
   const last = <Key extends keyof PoolSettings>(key: Key) => choices.findLast((choice) => choice[key])?.[key];
   return {count: last("count"), size: last("size"), disk: last("disk")};
 }

@@ -82,7 +82,7 @@ export function normalizeRegionProviders(input: ScenarioInput): ScenarioInput {
 }
 
 /** Returns the same fleet as seen by hardware that runs on `provider`. The platform stays that of the whole fleet. */
-export const viewFromProvider = memoize((scenario: Scenario, provider: Provider): Scenario => {
+const viewFromProvider = memoize((scenario: Scenario, provider: Provider): Scenario => {
   if (provider === scenario.provider) return scenario;
   const regionProviders = scenario.regions.flatMap(({name}) => {
     const other = getRegionProvider(name, scenario);

@@ -307,7 +307,7 @@ function withoutUnknownReferences(input: ScenarioInput): ScenarioInput {
  * Removes the fleet-wide size settings if cluster profiles replace them, and the provider version if it is
  * incompatible. References to unknown regions are kept, so that they survive while the user retypes a region's name.
  */
-export function omitFieldsSupersededByOthers(input: ScenarioInput): ScenarioInput {
+function omitFieldsSupersededByOthers(input: ScenarioInput): ScenarioInput {
   const remaining = input.classes?.length ? omitFields(input, uniformFleetFields) : input;
   return findProviderVersionProblem(remaining) ? omitFields(remaining, ["providerVersion"]) : remaining;
 }
@@ -380,7 +380,7 @@ export function findLatestCompatibleProviderVersion(
 }
 
 /** Returns the Cluster API version that a provider release was built with, or `undefined` if it is unknown. */
-export function findCapiVersionProviderWasBuiltWith(
+function findCapiVersionProviderWasBuiltWith(
   provider: InfrastructureProviderId,
   version: string
 ): CapiVersion | undefined {

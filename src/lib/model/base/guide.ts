@@ -326,7 +326,7 @@ export interface PublishedControlPlaneSizes {
   readonly source: string;
 }
 
-export const interpolateToOddNumberFormula = formula(
+const interpolateToOddNumberFormula = formula(
   "up to odd({low} + {position} × ({high} − {low}))",
   "position",
   "low",
@@ -401,7 +401,7 @@ export function interpolatePublishedControlPlaneSizes(
   };
 }
 
-export const minMaxNormalizationFormula = formula(
+const minMaxNormalizationFormula = formula(
   "max(0, min(1, ({value} − {lower bound}) / ({upper bound} − {lower bound})))"
 );
 

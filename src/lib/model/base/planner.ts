@@ -41,7 +41,7 @@ class SharedSettings<Key extends FieldKey> implements SettingsContext<Key> {
 }
 
 /** The caches of one catalog under one evaluator. */
-export class Planner {
+class Planner {
   readonly #settings = new Map<readonly FieldKey[], unknown[]>();
   readonly #caches = new WeakMap<object, unknown>();
 

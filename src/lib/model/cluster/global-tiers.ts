@@ -83,10 +83,7 @@ export function buildSharedServiceBomLines(
  * Returns the region whose bucket stores the metrics of a management cluster in `region`: the same region if it has
  * data residency, and otherwise the global tier, which is in the first region.
  */
-export function findMetricsRegion(
-  region: string,
-  {residency, regions}: Pick<Scenario, "residency" | "regions">
-): string {
+function findMetricsRegion(region: string, {residency, regions}: Pick<Scenario, "residency" | "regions">): string {
   return residency.includes(region) && region !== regions[0]?.name ? region : GLOBAL_REGION;
 }
 

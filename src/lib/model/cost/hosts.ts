@@ -279,7 +279,7 @@ function packAllEstimates(region: Packable): RegionPacking {
  * The formula for the hosts that a load requires: the maximum of ceil(load / host capacity) over all resources. It
  * takes two operands per resource: the load, then one host's capacity.
  */
-export const minHostCountForLoadFormula = defineVariadicFormula((...terms) => {
+const minHostCountForLoadFormula = defineVariadicFormula((...terms) => {
   const quotients = formatOperandsInChunks(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`);
   return quotients.length === 1 ? `${quotients[0]}` : `max(${quotients.join(", ")})`;
 });
@@ -290,7 +290,7 @@ export const minHostCountForLoadFormula = defineVariadicFormula((...terms) => {
  *
  * @param gaps the number of extra hosts that bin-packing needed because of fragmentation
  */
-export function createHostCountWithSparesFormula(gaps: number): Formula {
+function createHostCountWithSparesFormula(gaps: number): Formula {
   const gapsText = gaps ? ` + ${gaps} for gaps` : "";
   return {
     names: [],
@@ -527,7 +527,7 @@ function addSpareCost(month: ModelValue, pricing: RateContext): ModelValue {
 }
 
 /** Looks up the weights per vCPU, GiB of memory and GB of disk that are used to allocate host cost to VMs. */
-export function getHostCostAllocationWeights(pricing: RateContext): {
+function getHostCostAllocationWeights(pricing: RateContext): {
   readonly vcpu: ModelValue;
   readonly gib: ModelValue;
   readonly gb: ModelValue;

@@ -54,7 +54,7 @@ const afterHypervisor = formula("max(0, {total} − {hypervisor})");
 const afterStorageController = formula("max(0, {total} − {storage controller} − {hypervisor})");
 
 /** Returns whether each host runs a storage controller VM. Entering its size implies that it does. */
-export function hasStorageController(pricing: RateContext): boolean {
+function hasStorageController(pricing: RateContext): boolean {
   return (
     listFleetProviders(pricing.scenario).some((id) => getProviderMetadata(id).isHyperconverged) ||
     ["onprem/cvm-cores", "onprem/cvm-memory-gib"].some((id) => isUserSupplied(id, pricing))

@@ -215,7 +215,7 @@ function checkApiMemory({demand, rows, context}: CapacityLimitCheckInput): Capac
 }
 
 /** Returns the memory (GiB) of one API server, plus one etcd member if it runs on the same node. */
-export function estimateControlPlaneNodeMemoryGiB(
+function estimateControlPlaneNodeMemoryGiB(
   demand: TraceableManagementClusterDemand,
   hostsEtcd = true
 ): LowLikelyHigh<ModelValue> {

@@ -183,7 +183,7 @@ interface UtilizationPoint {
  * Returns the unrounded cluster count at which the line through two points reaches 100% utilization. The result is at
  * most `MAX_WORKLOAD_CLUSTERS`, which is also the result if utilization does not rise.
  */
-export function extrapolateToFullUtilization(from: UtilizationPoint, to: UtilizationPoint): number {
+function extrapolateToFullUtilization(from: UtilizationPoint, to: UtilizationPoint): number {
   const slope = (to.ratio - from.ratio) / (to.clusters - from.clusters);
   return slope > 0 ? Math.min(MAX_WORKLOAD_CLUSTERS, to.clusters + (1 - to.ratio) / slope) : MAX_WORKLOAD_CLUSTERS;
 }

@@ -47,7 +47,7 @@ export function sizeWithFewestManagementClusters(context: SizingContext): Subfle
 /**
  * Adds management clusters to an already sized fleet until it satisfies the capacity limits or no more can be added.
  */
-export function addManagementClustersToMeetLimits(planned: SubfleetSizingResult): SubfleetSizingResult {
+function addManagementClustersToMeetLimits(planned: SubfleetSizingResult): SubfleetSizingResult {
   const nextCount = nextClusterCount(planned);
   return nextCount === undefined
     ? planned
@@ -69,7 +69,7 @@ export interface SubfleetSizingResult {
  * Places a given number of management clusters in regions and sizes them, even if they exceed capacity limits.
  * @param solvedCount the number of management clusters. By default, the scenario and sizing method determine it.
  */
-export function sizeWithManagementClusterCount(context: SizingContext, solvedCount?: number): SubfleetSizingResult {
+function sizeWithManagementClusterCount(context: SizingContext, solvedCount?: number): SubfleetSizingResult {
   const basis = getSizingMethodImplementation(context);
   const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
   return sizeWithPlacement(placement, context);

@@ -136,7 +136,7 @@ function findEarliestStart(scenario: Scenario, today: string): string {
 }
 
 /** The longest planning horizon, in months. */
-export const MAX_HORIZON_MONTHS = scenarioFields.horizon.max;
+const MAX_HORIZON_MONTHS = scenarioFields.horizon.max;
 
 /** Returns the first growth field that the user changed from its default, or `undefined` if there is none. */
 export const findFieldThatSpecifiesGrowth = (

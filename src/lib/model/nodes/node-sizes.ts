@@ -134,7 +134,7 @@ export const withHeadroom = formula("{usage} / {target utilization}%");
  * Computes the memory (GiB) that a node needs: the memory of its main process, plus that of an optional colocated
  * process, divided by the target utilization.
  */
-export const requiredNodeMemoryGiBFormula = defineVariadicFormula(
+const requiredNodeMemoryGiBFormula = defineVariadicFormula(
   (share, gb, gib) => `${gib === undefined ? `${gb} GB in GiB` : `(${gb} GB in GiB + ${gib})`} / ${share}%`,
   ["target utilization", "memory", "colocated memory"]
 );
@@ -160,7 +160,7 @@ export const nPlusOneNodeCountFormula: Formula = {
 /**
  * Counts the maximum-size nodes needed to carry a load with one node down, rounded up to an odd number for etcd quorum.
  */
-export const oddNPlusOneNodeCountFormula: Formula = {
+const oddNPlusOneNodeCountFormula: Formula = {
   names: nPlusOneNodeCountFormula.names,
   format: (...terms) => `next odd(${nPlusOneNodeCountFormula.format(...terms)})`,
   apply: (...terms) => roundUpToOdd(nPlusOneNodeCountFormula.apply(...(terms as [number, number, number, number])))

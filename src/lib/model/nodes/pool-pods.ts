@@ -188,7 +188,7 @@ export function getControllerTargets(context: ClusterContext): CpuAndMemory {
 }
 
 /** Lists Cluster API's controller managers and the operators that the provider installs. */
-export function listControllerPods(demand: TraceableManagementClusterDemand, context: ClusterContext): PodGroup[] {
+function listControllerPods(demand: TraceableManagementClusterDemand, context: ClusterContext): PodGroup[] {
   const {measured} = context.scenario;
   const calibrate = (
     key: "controllerCores" | "controllerMemoryGiB",
@@ -230,7 +230,7 @@ export function estimateLargestPodMemoryGiB(
 }
 
 /** Lists the platform's components. Each consists of small pods, or shards itself as it grows. */
-export function listPlatformPods(demand: TraceableManagementClusterDemand, context: ClusterContext): PodGroup[] {
+function listPlatformPods(demand: TraceableManagementClusterDemand, context: ClusterContext): PodGroup[] {
   return getPlatformWithEnabledComponents(context).components.map((component) => ({
     id: component.row.id,
     name: component.row.label,

@@ -87,7 +87,7 @@ export function buildWorkerPool(
 }
 
 /** Returns the minimums of a calculated worker pool, and the node size beyond which it adds nodes. */
-export function getWorkerPoolRules(
+function getWorkerPoolRules(
   role: BomComponentRole,
   demand: TraceableManagementClusterDemand,
   context: ClusterContext

@@ -31,7 +31,7 @@ import {countHostedControlPlanes} from "../demand/hosted-control-planes.js";
 import {countMachineDeployments, getRolloutParameterEstimate, groupIdenticalWorkloadClusters} from "./groups.js";
 import {getTunedMetal3ScaleOutTimings, METAL3_SCALE_OUT_BENCHMARK_PATH} from "./scale-out.js";
 
-export const qpsLimitedCreationMinutesFormula = formula("{calls} / ({calls/s} × 60)");
+const qpsLimitedCreationMinutesFormula = formula("{calls} / ({calls/s} × 60)");
 
 /** The time to create all workload clusters when the controllers' Kubernetes API clients have a given QPS limit. */
 interface CreationAtQpsLimit {

@@ -18,7 +18,7 @@ import type {ManagedMachineCountsByRole, ManagementClusterFleetShare, SizingCont
  * Computes how many of a management cluster's workload clusters belong to one cluster profile (a user-defined group of
  * same-size clusters).
  */
-export const clusterCountPerSizeProfileFormula = formula("{clusters} × {profile clusters} / {fleet clusters}");
+const clusterCountPerSizeProfileFormula = formula("{clusters} × {profile clusters} / {fleet clusters}");
 
 /** A group of identical workload clusters. The machine and MachineDeployment counts are per cluster. */
 export type IdenticalWorkloadClusterGroup = Omit<ManagedMachineCountsByRole, "region" | "machines" | "pools">;

@@ -32,7 +32,7 @@ const MIN_CONTROL_PLANE_SIZE = {Vcpu: 2, GiB: 2};
  * Returns the machine sizes of workload clusters, with the plan's defaults for any that the scenario omits. Returns
  * `undefined` if the scenario sets no machine size, in which case the templates keep the provider's sizes.
  */
-export function findWorkloadMachineSizes({
+function findWorkloadMachineSizes({
   plan,
   catalog
 }: ConfigGenerationInputs): Record<"controlPlane" | "worker", MachineCpuAndMemory> | undefined {

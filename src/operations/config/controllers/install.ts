@@ -207,7 +207,7 @@ export function generateControllerPatchScriptIfNeeded(context: ConfigGenerationI
 }
 
 /** Generates the script that patches the planned flags and resources into controllers that are already installed. */
-export function generateControllerPatchScript(context: ConfigGenerationInputs): ConfigFile {
+function generateControllerPatchScript(context: ConfigGenerationInputs): ConfigFile {
   const managers = listControllersWithPlannedSettings(context);
   return renderScriptFile("controllers/patch-controllers.sh", context, {
     params: {calls: managers.map((manager) => formatPatchCommand(manager, context))},

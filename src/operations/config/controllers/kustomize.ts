@@ -51,7 +51,7 @@ const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
  * Builds a JSON patch that appends flags to a controller's container, because a strategic merge patch would replace the
  * existing flags. The patch fails if a different container, such as a proxy, is at the controller's usual index.
  */
-export function buildAppendArgsPatch(
+function buildAppendArgsPatch(
   {row}: Pick<ControllerWithPlannedSettings, "row">,
   values: readonly ConfigSettingWithRationale[]
 ): {op: string; path: string; value: string}[] {
@@ -89,7 +89,7 @@ function formatMergePatch(
 /**
  * Builds a Kustomize patch that deletes objects. Kustomize selects them by `target`, and ignores the name in the patch.
  */
-export function buildKustomizeDeletePatch(
+function buildKustomizeDeletePatch(
   kind: string,
   name?: string
 ): {target: {kind: string; name: string | undefined}; patch: string} {
