@@ -28,15 +28,19 @@ export function renderCommitmentComparisonSection(
     const initialAmounts = [money.atStart, money.eachMonth, money.amortizedMonthly].map((usd) =>
       Math.round(usd * currency.rate)
     );
+    // A prepayment is in the TCO in full, so a commitment that is billed monthly must count in full too.
+    const owed = Math.round((money.owedAfterward ?? 0) * currency.rate);
     return {
       commitment,
       name: upperFirst(cloudCommitmentTermLabels[commitment]),
       amounts: [...initialAmounts, ...tco.years, tco.total],
-      savings: onDemandTco - tco.total
+      owed,
+      savings: onDemandTco - tco.total - owed
     };
   });
+  const showsOwed = lines.some(({owed}) => owed > 0);
 
-  const rows = lines.map(({commitment, name, amounts, savings}): MoneyTableRow => {
+  const rows = lines.map(({commitment, name, amounts, owed, savings}): MoneyTableRow => {
     const isSelected = commitment === plan.scenario.commitment;
     const select = createScenarioChangeButton(
       "Select",
@@ -47,7 +51,7 @@ export function renderCommitmentComparisonSection(
     return {
       label: name,
       cells: [
-        ...amounts.map((amount) => formatMoneyOrDash(amount, currency)),
+        ...[...amounts, ...(showsOwed ? [owed] : [])].map((amount) => formatMoneyOrDash(amount, currency)),
         savings ? `${formatCurrencyAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
         isSelected ? el("span", "tag", "This plan") : select
       ],
@@ -61,10 +65,16 @@ export function renderCommitmentComparisonSection(
     "Monthly",
     "Amortized monthly",
     ...onDemand.years.map(({name}) => `${name} total`),
-    formatTcoLabel(onDemand.money.months),
-    "Savings"
+    formatTcoLabel(onDemand.money.months)
   ];
-  const csvRows = lines.map(({name, amounts, savings}) => [name, ...amounts, savings]);
+  const owedHeading = showsOwed ? ["Owed afterward"] : [];
+  const csvHeadings = [...headings, "Savings", ...owedHeading];
+  const csvRows = lines.map(({name, amounts, owed, savings}) => [
+    name,
+    ...amounts,
+    savings,
+    ...(showsOwed ? [owed] : [])
+  ]);
   return el(
     "div",
     "",
@@ -73,9 +83,9 @@ export function renderCommitmentComparisonSection(
       "section-head",
       el("h2", "", "On demand vs. commitments"),
       el("small", "", describeCommitmentKind(result)),
-      el("span", "actions", createTableCsvExportButton(result, "commitments", headings, csvRows))
+      el("span", "actions", createTableCsvExportButton(result, "commitments", csvHeadings, csvRows))
     ),
-    renderMoneyTable("On demand vs. commitments", [...headings, ""], rows),
+    renderMoneyTable("On demand vs. commitments", [...headings, ...owedHeading, "Savings", ""], rows),
     el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))
   );
 }

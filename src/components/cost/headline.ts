@@ -9,7 +9,7 @@ import {
 } from "../../lib/common/text/currency.js";
 import {formatCount, formatUpToTenDecimals, splitSentences} from "../../lib/common/text/format.js";
 import {getProviderPriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
-import {describeHybridHosting} from "../../lib/inputs/scenario/region-providers.js";
+import {describeHybridHosting, getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
 import {describePlanCost} from "../../lib/notices/headline.js";
 import {describeProblemForLead} from "../../lib/notices/summary.js";
@@ -23,9 +23,10 @@ import {buildCurrentAndBaselineCostBoms, type CostPagePlansAndForecasts} from ".
 export function renderCostPageHeading(view: CostPagePlansAndForecasts): HTMLElement | string {
   const {live, forecast} = view;
   const {cost, scenario} = live.plan;
-  const isOnPremises = scenario.priceBook === "onprem";
+  const isOnPremises = getHostingPriceBookId(scenario) === "onprem";
   const hosting =
-    describeHybridHosting(scenario) || (isOnPremises ? "on-premises" : `on ${priceBookLabels[scenario.priceBook]}`);
+    describeHybridHosting(scenario) ||
+    (isOnPremises ? "on-premises" : `on ${priceBookLabels[getHostingPriceBookId(scenario)]}`);
   if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan could not be priced ${hosting}`;
 
   const {upfront, monthly} = sumBomLines(buildCurrentAndBaselineCostBoms(view).bom.lines);

@@ -6,8 +6,9 @@ import {sumBomLines} from "../../lib/analyses/bom/groups.js";
 import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js";
 import {formatCurrencyAmount, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/common/text/format.js";
+import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
 import {formatForecastDate} from "../../lib/model/base/forecast-dates.js";
-import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
+import {formatTcoLabel, getHostingTermMonths, sumOneTimeCosts} from "../../lib/model/cost/cost.js";
 import {describeOnPremisesCharges} from "../../lib/notices/headline.js";
 import {mayPrepurchaseHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
@@ -68,7 +69,7 @@ function describeUpfront(
 ): string {
   const servers = provisioned?.orders.find(({id}) => id === "host")?.count.plan;
   const oneTime = cost ? sumOneTimeCosts(cost) : 0;
-  const isCloud = scenario.priceBook !== "onprem";
+  const isCloud = getHostingPriceBookId(scenario) !== "onprem";
   const items = [
     servers ? formatCount(servers, "new servers") : "",
     addedPurchase?.toLowerCase() ?? "",
@@ -81,7 +82,8 @@ function describeUpfront(
 function describeMonthly({plan}: PlanRenderContext): string {
   const {cost, scenario} = plan;
   const discount = scenario.discountPercent ? ` after a ${formatNumber(scenario.discountPercent)}% discount` : "";
-  const charges = scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : `Cloud charges${discount}`;
+  const charges =
+    getHostingPriceBookId(scenario) === "onprem" ? describeOnPremisesCharges(plan) : `Cloud charges${discount}`;
   const hasOwnCosts = cost?.lines.some(({kind, month}) => kind === "own" && month.plan > 0);
   return hasOwnCosts ? `${charges}, plus costs that you entered` : charges;
 }
@@ -91,8 +93,8 @@ function describeAmortized(
   amortizedExtra: number
 ): string {
   if (!amortizedExtra || !prices) return "Same as OpEx, because nothing is prepaid";
-  const costName = scenario.priceBook === "onprem" ? "hardware depreciation" : "prepayments";
-  const term = formatCount(getPrepaidTermMonths(scenario, prices), "months");
+  const costName = getHostingPriceBookId(scenario) === "onprem" ? "hardware depreciation" : "prepayments";
+  const term = formatCount(getHostingTermMonths(scenario, prices), "months");
   return `OpEx plus ${formatCurrencyAmount(amortizedExtra, currency)}/month in ${costName} (over ${term})`;
 }
 
@@ -104,7 +106,9 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostPagePlansAn
   const hasBaseline = baselineForecast?.input === baseline.input && baseline.input !== live.input;
   const before = hasBaseline && baselineForecast.value?.money;
   const change =
-    before && renderMoneyDeltaFromBaseline(money.tco * currency.rate, before.tco * currency.rate, currency);
+    before &&
+    before.months === money.months &&
+    renderMoneyDeltaFromBaseline(money.tco * currency.rate, before.tco * currency.rate, currency);
   const value = formatUsdInCurrency(money.tco, currency);
 
   const until = formatForecastDate(money.until);

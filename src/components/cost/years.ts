@@ -89,6 +89,8 @@ function describeForecast(
       `Monthly OpEx reaches ${formatUsdInCurrency(money.lastMonth, currency)} in ${until}.`,
     money.depreciation > 0 && `Depreciation is a non-cash cost. Excluding it, total payments are ${payments}.`,
     residualValue > 1 && residualNote,
+    money.owedAfterward !== undefined &&
+      `Commitments that are billed monthly cost another ${formatUsdInCurrency(money.owedAfterward, currency)} after ${until}.`,
     money.lacksNetwork && "Networking for the new servers is not included."
   ];
   return notes.filter(Boolean).join(" ");

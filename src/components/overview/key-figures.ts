@@ -5,6 +5,7 @@ import {computeDepreciationInWholeUsd} from "../../lib/analyses/growth/money.js"
 import type {OverviewPageGrowthForecast} from "../../lib/analyses/queries/overview.js";
 import {formatCurrencyAmount, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/common/text/format.js";
+import {getHostingPriceBookId} from "../../lib/inputs/scenario/region-providers.js";
 import {countMonthsUntil, formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {estimateWorkloadControlPlaneFees} from "../../lib/model/cost/workload-fees.js";
@@ -76,7 +77,7 @@ export function renderOverviewKeyFigures(
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", money),
       renderMoneyDeltaFromBaseline(total.monthly, totalBefore.monthly, currency)
     ],
-    plan.scenario.priceBook === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges",
+    getHostingPriceBookId(plan.scenario) === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges",
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
     describeWorkloadClusterCost(live),
     describeWorkloadLicenses(plan, currency)
@@ -131,7 +132,8 @@ function describeUpfront({cost, scenario, provisioned}: Plan, addedPurchase: str
   if (servers)
     return formatCount(servers, "new servers") + (addedPurchase ? `, plus ${addedPurchase.toLowerCase()}` : "");
   if (addedPurchase) return addedPurchase;
-  if (scenario.priceBook === "onprem") return cost?.upfront.plan ? "One-time costs" : "Runs on existing hosts";
+  if (getHostingPriceBookId(scenario) === "onprem")
+    return cost?.upfront.plan ? "One-time costs" : "Runs on existing hosts";
   return cost?.upfront.plan ? "Prepayments and one-time costs" : "No prepayment";
 }
 
@@ -163,9 +165,13 @@ function renderRunwayFigure(view: CurrentAndBaselinePlans): HTMLElement {
   const {months, shortages, enough} = forecast.value;
   const runway = computeRunwayMonths(forecast.value);
   const horizon = months.length - 1;
-  const change = renderForecastDelta(view, (before) =>
-    renderDeltaFromBaseline(runway ?? horizon, computeRunwayMonths(before) ?? before.months.length - 1, " mo")
-  );
+  const change = renderForecastDelta(view, (before) => {
+    const runwayBefore = computeRunwayMonths(before);
+    const horizonBefore = before.months.length - 1;
+    // A runway that outlasts the shorter of two forecasts cannot be compared.
+    const isComparable = horizon === horizonBefore || (runway !== undefined && runwayBefore !== undefined);
+    return isComparable && renderDeltaFromBaseline(runway ?? horizon, runwayBefore ?? horizonBefore, " mo");
+  });
   const capacity = enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`;
 
   const [shortage] = shortages;
@@ -186,7 +192,8 @@ function renderTcoFigure(
   const change = renderForecastDelta(
     view,
     ({money: before}) =>
-      before && renderMoneyDeltaFromBaseline(money.tco * currency.rate, before.tco * currency.rate, currency)
+      before?.months === money.months &&
+      renderMoneyDeltaFromBaseline(money.tco * currency.rate, before.tco * currency.rate, currency)
   );
   const value = el(
     "a",

@@ -13,7 +13,7 @@ import {formatTruncatedList} from "../common/text/message-template.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import {cloudCommitmentTermLabels, priceBookLabels} from "../inputs/catalog/price-books.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
-import {describeHybridHosting} from "../inputs/scenario/region-providers.js";
+import {describeHybridHosting, getHostingPriceBookId} from "../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../model/base/basis-traits.js";
 import {summarizeMostUtilizedLimit} from "../model/base/limits.js";
 import {getCloudRegionToDeployIn} from "../model/base/price-regions.js";
@@ -21,7 +21,7 @@ import {getFleetControllerKind} from "../model/cluster/shared-services.js";
 import {
   describeMonthlyReservationBilling,
   formatInScenarioCurrency,
-  getPrepaidTermMonths,
+  getHostingTermMonths,
   lacksLicenseCosts,
   type PlanCostBreakdown,
   prorateCostByServerUtilization,
@@ -138,9 +138,9 @@ export function describePlanCost(plan: Pick<Plan, "cost" | "scenario">, catalog:
   if (!cost) return formatMessage(catalog, "cost-loading");
 
   const params = {
-    book: priceBookLabels[cost.priceBook],
+    book: priceBookLabels[getHostingPriceBookId(plan.scenario)],
     hybrid: describeHybridHosting(plan.scenario),
-    isOnHosts: cost.priceBook === "onprem",
+    isOnHosts: getHostingPriceBookId(plan.scenario) === "onprem",
     paid: formatUpfrontAndMonthlyPayments(plan, catalog)
   };
   const sentences = [
@@ -179,8 +179,8 @@ export function describeAmortizedCost({cost, scenario}: Pick<Plan, "cost" | "sce
 
   const sentences = [
     formatMessage(catalog, "cost-spread", {
-      isOnHosts: cost.priceBook === "onprem",
-      months: hasAmortizedCost(cost) && getPrepaidTermMonths(scenario, catalog.prices),
+      isOnHosts: getHostingPriceBookId(scenario) === "onprem",
+      months: hasAmortizedCost(cost) && getHostingTermMonths(scenario, catalog.prices),
       usd: Math.round(month.plan),
       each: perCluster.plan < 10 ? formatTwoDecimals(perCluster.plan) : Math.round(perCluster.plan)
     }),

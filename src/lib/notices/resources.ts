@@ -78,7 +78,8 @@ export const nameResource = ({wording, params}: ResourceReading, catalog: Catalo
 export function namePoolResource({role, resource}: PoolUtilization, catalog: Catalog): MessageParams {
   return {
     machines: formatMessage(catalog, `machines/${getBomTierContainingRole(role).id}`),
-    resource: formatMessage(catalog, `own-hosts/${resource}`)
+    resource: formatMessage(catalog, `own-hosts/${resource}`),
+    isPlural: resource === "pods"
   };
 }
 

@@ -1,7 +1,7 @@
 // Builds the order list of a plan: the first order of the schedule with full specifications, the later orders, the other
 // costs and the total. `plan --format order` and the request for quote use these rows.
 
-import {group, min, range, sum} from "d3-array";
+import {group, max, min, range, sum} from "d3-array";
 import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import {getEtcdDiskTargets, listPrerequisites} from "../analyses/bom/prerequisites.js";
 import {
@@ -561,7 +561,10 @@ function buildServerParams({region, servers}: HardwarePurchase, plan: Plan, cata
     hasSupport: !findLine("support")?.unitPrice.plan,
     watts: Math.round((1_000 * (findLine("space")?.quantity.plan ?? 0)) / (findLine("server")?.quantity.plan ?? 1)),
     ...getEtcdDiskTargets(plan.bill, plan),
-    iops: findNumericPerformanceTarget(plan.targets, "iops"),
+    // A disk that etcd shares with other pods needs more than etcd alone.
+    iops:
+      max(plan.bill, (line) => (line.hostsEtcd ? line.iops : undefined)) ??
+      findNumericPerformanceTarget(plan.targets, "iops"),
     ms: findNumericPerformanceTarget(plan.targets, "fsync-p99")
   };
 }

@@ -56,7 +56,8 @@ import {
   countHeldHardware,
   listExtraHostsToBuy,
   listServersAndCloudCommitments,
-  type MonthlyServerAndCommitmentCost
+  type MonthlyServerAndCommitmentCost,
+  sumOwedAfterHorizon
 } from "./prepayments.js";
 import {MIN_STEP_MONTHS} from "./steps.js";
 
@@ -163,6 +164,8 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
   const months = addCosts(designs, prepayments, orders, fill, ownedUsd);
   const payments = groupPaymentsByYear(months, orders);
 
+  const owedAfterward = sumOwedAfterHorizon(prepayments.at(-1)?.lots ?? [], last);
+
   const ledger = {
     growth,
     catalog,
@@ -171,7 +174,7 @@ export function forecastThroughMonth(last: number, growth: GrowthForecastInputs,
     orders,
     payments,
     firstLots: prepayments[0]?.lots ?? [],
-    money: summarizeForecastCosts({months, orders, installed}, payments, ownedUsd)
+    money: summarizeForecastCosts({months, orders, installed}, payments, ownedUsd, owedAfterward)
   };
   const scaleOuts = lazy(() => listRegionScaleOuts(ledger));
   const quotaWarnings = lazy(() => collectQuotaRequests(months, catalog));

@@ -7,7 +7,7 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import {priceBookLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../inputs/catalog/vocabulary.js";
-import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
+import {getHostingPriceBookId, getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
@@ -231,7 +231,7 @@ function describeHybridNeeds(plan: Plan, catalog: Catalog): string {
 function getInfrastructureKind(plan: Plan): string {
   const {scenario, cost} = plan;
   if (hasOwnedPools(plan)) return "nodes";
-  if (cost?.priceBook !== "onprem") return "cloud";
+  if (!cost || getHostingPriceBookId(scenario) !== "onprem") return "cloud";
   return hasExistingHostInventory(scenario) ? "hosts" : scenario.hosts;
 }
 

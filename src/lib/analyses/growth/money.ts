@@ -6,6 +6,7 @@ import {roundToCents} from "../../common/engine/formula-compiler.js";
 import {formatCount, formatList, upperFirst} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
+import {getHostingPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal} from "../../model/cost/cost.js";
 import {isChargebackLine} from "../../model/cost/hosts.js";
@@ -50,6 +51,8 @@ export interface ForecastCostTotals {
   readonly depreciation: number;
   /** The part of `depreciation` that is the remaining value of earlier purchases. It is present if there are any. */
   readonly earlierPurchases?: number;
+  /** What commitments that are billed monthly still cost after the horizon. It is not in the TCO, and absent if 0. */
+  readonly owedAfterward?: number;
   /** The total cost of ownership: `total` plus `depreciation`. */
   readonly tco: number;
   /** The ISO date of the planning horizon. */
@@ -86,11 +89,13 @@ export interface ForecastCostTotals {
  *
  * @param payments the upfront payment, followed by the payments of each fiscal year
  * @param ownedUsd the remaining value of what is already paid for
+ * @param owedAfterward the payments that commitments require after the planning horizon
  */
 export function summarizeForecastCosts(
   {months, orders, installed}: Omit<Ledger, "growth">,
   payments: readonly PaymentTotalsForPeriod[],
-  ownedUsd: number
+  ownedUsd: number,
+  owedAfterward = 0
 ): ForecastCostTotals | undefined {
   const [start, ...years] = payments;
   const first = months[0];
@@ -104,6 +109,7 @@ export function summarizeForecastCosts(
   const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
   const forGrowth = listHardwareBoughtForGrowth({months, orders});
   const ownedServers = sum(installed, ({product, quantity}) => (product.unit === "servers" ? quantity : 0));
+  const isOnHosts = getHostingPriceBookId(first.plan.scenario) === "onprem";
   const alreadyPaid = roundToNearestCent(
     first.plan.cost.upfront.plan + sum(forGrowth, ({upfront}) => upfront) - start.total
   );
@@ -122,6 +128,7 @@ export function summarizeForecastCosts(
     total,
     depreciation,
     ...(ownedUsd > 0 && {earlierPurchases: roundToNearestCent(ownedUsd)}),
+    ...(owedAfterward >= 1 && {owedAfterward}),
     tco: roundToNearestCent(total + depreciation),
     until: last.fleet.date,
     months: months.length - 1,
@@ -131,8 +138,8 @@ export function summarizeForecastCosts(
       "server"
     ),
     ...(ownedServers > 0 && {ownedServers}),
-    isOnHosts: first.plan.scenario.priceBook === "onprem",
-    ...(first.plan.scenario.priceBook === "onprem" && first.plan.cost.priceBooks && {isHybrid: true}),
+    isOnHosts,
+    ...(isOnHosts && first.plan.cost.priceBooks && {isHybrid: true}),
     ...(first.plan.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
     ...(paysForLicenses(first.plan) && {hasLicenses: true}),
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
@@ -209,6 +216,7 @@ export function buildCostSummaryRows(
     own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
     alreadyPaid: Math.round(money.alreadyPaid ?? 0),
+    owedAfterward: Math.round(money.owedAfterward ?? 0),
     hasTerms: !money.isOnHosts && buysUpfront,
     lastMonth: lastMonth !== monthly && lastMonth,
     running: money.forGrowth && (money.ownedServers ?? 0) + money.servers - money.forGrowth,

@@ -97,6 +97,12 @@ export function computeServerAndCommitmentCosts(
   });
 }
 
+/** Returns the USD that commitments with monthly billing still cost from month `horizon` until they expire. */
+export function sumOwedAfterHorizon(lots: readonly Lot[], horizon: number): number {
+  const billed = lots.filter((lot) => !isHardwareAsset(lot) && !lot.upfrontPerUnit && lot.starts < horizon);
+  return roundToNearestCent(sum(billed, (lot) => lot.units * lot.monthlyPerUnit * Math.max(0, lot.ends - horizon)));
+}
+
 function computeRoundingCorrection(lots: readonly Lot[]): number {
   const shares = sum(lots, (lot) => lot.termMonths * sumUsd([lot], "monthlyPerUnit"));
   return roundToNearestCent(sumUsd(lots, "upfrontPerUnit") - shares);

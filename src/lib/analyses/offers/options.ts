@@ -9,6 +9,7 @@ import {cloudCommitmentTermLabels} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {commitmentTermMonths} from "../../model/cost/cost.js";
 import {plan} from "../../model/plan/plan.js";
 import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
@@ -121,7 +122,7 @@ function findSurvivingDesign(result: DesignSearchResult | undefined) {
   );
 }
 
-/** Adds the commitment that lowers the TCO most, if the scenario pays on demand and the saving is significant. */
+/** Adds the commitment that lowers the TCO most and ends within the forecast, if the scenario pays on demand and the saving is significant. */
 function addCheapestCommitment(
   input: ScenarioInput,
   changes: ScenarioInput,
@@ -133,6 +134,7 @@ function addCheapestCommitment(
   const assess = (candidate: ScenarioInput) => assessDesign(applyChanges(input, candidate), catalog, today);
   const threshold = assess(changes).tco * (1 - getModelParameterRow(catalog, "costs-alike").value / 100);
   const committed = (["1yr", "3yr"] as const)
+    .filter((term) => (commitmentTermMonths[term] ?? 0) <= assess(changes).months)
     .filter((term) => listLoadedPriceBooks(catalog).some(({instances}) => instances.some((row) => row.term === term)))
     .map((commitment) => ({...changes, commitment}))
     .filter((candidate) => assess(candidate).meetsRequirements && assess(candidate).tco < threshold);

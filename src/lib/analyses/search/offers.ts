@@ -35,7 +35,9 @@ export function offerCheaperDesign({designs}: DesignSearchResult, catalog: Catal
   const recommended = designs.find(({isRecommended}) => isRecommended);
   if (!current || !recommended || recommended.tradeOff || current.tco <= MAX_TCO_RATIO * recommended.tco) return null;
 
-  const params = {name: recommended.name, details: lowerFirst(recommended.details)};
+  const keepsLayout = recommended.name === current.name && recommended.details !== "";
+  const details = lowerFirst(recommended.details);
+  const params = keepsLayout && "server" in recommended.changes ? {name: details} : {name: recommended.name, details};
   return createOffer("cheaper-design", params, recommended.changes, recommended, current, catalog);
 }
 

@@ -10,6 +10,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {findProviderMetadata} from "../../inputs/catalog/vocabulary.js";
 import type {FieldKey, ScenarioInput} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
+import {commitmentTermMonths} from "../../model/cost/cost.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {applyChanges, assessDesign, type DesignAssessment} from "./assess.js";
 import {formatMinutes} from "./requirements.js";
@@ -77,7 +78,7 @@ export function* findWaysToSave(
   const current = assess({});
   const planned = planSample({}, fleet.samples[0], fleet);
   const options = [
-    ...listPurchaseOptions(planned, catalog),
+    ...listPurchaseOptions(planned, current.months, catalog),
     ...listMetricsOptions(planned, catalog),
     ...listNodeOptions(planned, catalog)
   ];
@@ -181,9 +182,13 @@ function describeDesignOption(design: RankedDesign, current: DesignAssessment): 
 const offerIf = (applies: unknown, id: string, changes: ScenarioInput, params: MessageParams = {}): SavingOption[] =>
   applies ? [{id, changes, params}] : [];
 
-function listPurchaseOptions({scenario, platform}: Plan, {prices}: Catalog): SavingOption[] {
+/** A commitment that outlasts the `months` of the forecast is not offered, because the TCO need not have all of its cost. */
+function listPurchaseOptions({scenario, platform}: Plan, months: number, {prices}: Catalog): SavingOption[] {
   const {commitment, architecture, priceBook, managedControlPlane, bareMetal} = scenario;
-  const isOffered = (term: string) => commitment !== term && prices?.instances.some((row) => row.term === term);
+  const isOffered = (term: "1yr" | "3yr") =>
+    commitment !== term &&
+    (commitmentTermMonths[term] ?? 0) <= months &&
+    prices?.instances.some((row) => row.term === term);
   const service = findProviderMetadata(priceBook)?.managedService;
   const assumesArgoCd = scenario.platform === "auto" && platform?.id === "argo-cd";
 

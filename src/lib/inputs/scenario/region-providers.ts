@@ -113,10 +113,17 @@ export function selectRegions({regions}: Pick<Scenario, "regions">, test: (name:
 export const listManagedProviders = (scenario: ProviderSettings & Pick<Scenario, "hybridManagement">): Provider[] =>
   scenario.hybridManagement === "hub" ? listFleetProviders(scenario) : [scenario.provider];
 
-/** Names where a fleet with several price books runs, such as "on-premises and on AWS". Returns "" for one book. */
+/** Returns the price book of the provider that hosts the management plane: the hub's, or else the main provider's. */
+export const getHostingPriceBookId = (scenario: Scenario): PriceBookId =>
+  usesHybridHub(scenario) ? getRegionPriceBookId(scenario.regions[0]?.name ?? "", scenario) : scenario.priceBook;
+
+/**
+ * Names where a fleet with several price books runs, such as "on-premises and on AWS". Returns "" for one book, and for
+ * a hub outside the main provider.
+ */
 export function describeHybridHosting(scenario: Scenario): string {
   const ids = listFleetPriceBookIds(scenario);
-  return ids.length < 2
+  return ids.length < 2 || getHostingPriceBookId(scenario) !== scenario.priceBook
     ? ""
     : formatList(ids.map((id) => (id === "onprem" ? "on-premises" : `on ${priceBookLabels[id]}`)));
 }

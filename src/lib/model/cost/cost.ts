@@ -38,7 +38,7 @@ import {
 } from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {GLOBAL_REGION} from "../../inputs/scenario/parse.js";
-import {listFleetProviders} from "../../inputs/scenario/region-providers.js";
+import {getHostingPriceBookId, listFleetProviders} from "../../inputs/scenario/region-providers.js";
 import {usesBareMetalNodes} from "../../inputs/scenario/scenario.js";
 import {pricesVmManagers} from "../../inputs/scenario/vm-managers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
@@ -631,6 +631,10 @@ export function getCostLineTermMonths(
   const term = kind === "compute" ? book.instances.find(({id}) => id === priceId)?.term : null;
   return term ? commitmentTermMonths[term] : undefined;
 }
+
+/** Returns `getPrepaidTermMonths()` for the provider that hosts the management plane, given the main provider's book. */
+export const getHostingTermMonths = (scenario: Scenario, book: PriceBook): number =>
+  getPrepaidTermMonths(scenario, {...book, id: getHostingPriceBookId(scenario)});
 
 /** Returns how many months an upfront payment covers: the cloud commitment term or the server depreciation period. */
 export function getPrepaidTermMonths(scenario: Scenario, book: PriceBook): number {

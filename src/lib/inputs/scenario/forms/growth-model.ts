@@ -34,7 +34,7 @@ function describeOrganicGrowth(scenario: Scenario): string {
   const model = getGrowthModel(scenario);
 
   if (scenario.profileGrowth.length && to === "none") return "Growth by profile";
-  if (to !== "none") return `Grows to ${formatNumber(to)}`;
+  if (to !== "none") return `${to < scenario.clusters ? "Shrinks" : "Grows"} to ${formatNumber(to)}`;
   if (model === "linear") return `${formatSigned(clustersNumber)} clusters/${per}`;
   if (model === "milestones") return "Milestones";
   if (growthPercent !== "auto") return `${formatSigned(growthPercent)}%/year`;
