@@ -13,7 +13,7 @@ import {
 import {formatCount, formatList, formatNumber, lowerFirst, upperFirst} from "../../lib/common/text/format.js";
 import {cloudCommitmentTermLabels, type PriceBookId, priceBookLabels} from "../../lib/inputs/catalog/price-books.js";
 import {isHybridFleet, listFleetPriceBookIds} from "../../lib/inputs/scenario/region-providers.js";
-import {formatTcoLabel} from "../../lib/model/cost/cost.js";
+import {commitmentTermMonths, formatTcoLabel} from "../../lib/model/cost/cost.js";
 import {listNotices} from "../../lib/notices/plan-notices.js";
 import {renderChart} from "../chart.js";
 import {renderMoneyDeltaFromBaseline} from "../delta.js";
@@ -152,7 +152,12 @@ function compareCloudWithOnPremises(
   current: ProviderCostForecast,
   {plan, currency}: ProviderComparison
 ): string {
-  const comparable = options.filter((option) => isUsable(option) && option.money.months === current.money.months);
+  const {months} = current.money;
+  const endsInTime = ({commitment = "on-demand"}: ProviderCostForecast) =>
+    (commitmentTermMonths[commitment] ?? 0) <= months;
+  const comparable = options.filter(
+    (option) => isUsable(option) && option.money.months === months && (option.isCurrent || endsInTime(option))
+  );
   const ownClouds: readonly PriceBookId[] = listFleetPriceBookIds(plan.scenario).filter((id) => id !== "onprem");
   const onPremises = comparable.find(({book}) => book === "onprem");
   const cloud = least(
