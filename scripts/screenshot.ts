@@ -4,6 +4,10 @@ import {launchBrowser, serveSite} from "./browser.js";
 
 const TIMEOUT_MS = 120_000;
 
+/** Sections below the screen stay busy until they are scrolled into view. */
+const isScreenCurrent = `[...document.querySelectorAll("[aria-busy=true], observablehq-loading")]
+  .every((element) => !element.checkVisibility() || element.getBoundingClientRect().top >= innerHeight)`;
+
 const screenshots = [
   {path: "docs/home.png", address: ""},
   {path: "docs/scale-map.png", address: "pages/scale.html"}
@@ -19,7 +23,7 @@ for (const {path, address} of screenshots) {
 
   // Wait for a chart first, because nothing is marked as busy until the page's code runs.
   await page.locator("figure.chart svg").first().waitFor();
-  await page.locator("[aria-busy=true], observablehq-loading").first().waitFor({state: "detached"});
+  await page.waitForFunction(isScreenCurrent);
 
   await page.screenshot({path});
   await page.close();
