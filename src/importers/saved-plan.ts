@@ -45,7 +45,10 @@ const planSchema = z.object({
       vcpu: amount,
       memoryGiB: amount,
       storageGB: amount,
-      objectTB: amount.optional()
+      objectTB: amount.optional(),
+      choice: z
+        .object({size: z.object({instanceType: text.optional()}).optional(), isOwned: z.boolean().optional()})
+        .optional()
     })
   ),
   bought: z.object({
@@ -164,6 +167,7 @@ function recordPool(line: SavedPlan["bill"][number], {bought}: SavedPlan): Owned
   const vcpu = line.vcpu.plan;
   const memoryGiB = line.memoryGiB.plan;
   const machine = bought.lines.find(({lineId}) => lineId === line.id);
+  const chosen = line.choice?.isOwned ? undefined : line.choice?.size;
   const isLarger = machine && (machine.vcpu.plan > vcpu || machine.memoryGiB.plan > memoryGiB);
   return {
     role: line.role as OwnedPool["role"],
@@ -172,7 +176,9 @@ function recordPool(line: SavedPlan["bill"][number], {bought}: SavedPlan): Owned
     vcpu,
     memoryGiB,
     diskGB: line.storageGB.plan,
-    ...(isLarger && {provisioned: [machine.vcpu.plan, machine.memoryGiB.plan]})
+    ...(isLarger && {provisioned: [machine.vcpu.plan, machine.memoryGiB.plan]}),
+    ...(chosen && {isChosenSize: true}),
+    ...(chosen?.instanceType && {instanceType: chosen.instanceType})
   };
 }
 

@@ -96,6 +96,11 @@ describe("today's plan", () => {
     expect((await run("grow --fail-on hard", saved)).over).toBe("");
   });
 
+  test("keeps a chosen instance type, even without a forecast", async () => {
+    const saved = await save("--clusters 300 --provider aws --pool control-plane=3:m6i.2xlarge");
+    expect((await run("plan --fail-on hard", saved)).over).toBe("");
+  });
+
   test("supplies the settings unless --scenario does", async () => {
     const saved = await save();
     expect((await reopen("--clusters 320", saved)).scenario).toMatchObject({clusters: 320, hosts: "new"});
