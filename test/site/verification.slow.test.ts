@@ -10,6 +10,7 @@ import {catalog} from "../support/library.js";
 import {tempDirForTest} from "../support/temporary.js";
 import {readHeadline, visit} from "./browser.js";
 import {open, reload} from "./page-load.js";
+import {revealSection} from "./rendering.js";
 import {findAxeViolations} from "./violations.js";
 
 function loadSnapshot(page: Page, text: string): Promise<void> {
@@ -72,6 +73,7 @@ describe("the Health check page", () => {
     expect(healthCheckTexts).toContain(`${/They can support (\d+)/.exec(await readHeadline(page))?.[1]} clusters`);
     for (const path of ["", "pages/limits"]) {
       await open(page, address.replace("pages/verification", path));
+      if (!path) await revealSection(page, "details");
       for (const capacity of healthCheckTexts)
         await expect.poll(() => page.locator("#observablehq-main").textContent(), {message: path}).toContain(capacity);
     }
