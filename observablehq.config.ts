@@ -1,5 +1,7 @@
 // Configures Observable Framework: the site's pages, header, footer and heading layout.
 
+import {basename} from "node:path";
+import {importFromBundle} from "./scripts/page-imports.js";
 import {type RewriteStep, replaceOrThrow} from "./scripts/rewrite.js";
 import {movedPages} from "./src/components/redirects.js";
 import {findPageByUrl, type SitePage, sitePages} from "./src/components/site-pages.js";
@@ -37,9 +39,10 @@ export default {
 <link rel="icon" href="${icon}">
 <script>document.documentElement.lang = "en"; document.querySelector("meta[name=viewport]").content = "width=device-width, initial-scale=1";</script>
 <script>${fileProtocolScript}</script>
-<script type="module" src="/components/site.js"></script>`,
+<link rel="preload" as="fetch" href="/data/catalog.json" crossorigin>
+<script type="module" src="/bundle/site.js"></script>`,
   header: ({path}: {path: string}) => renderHeader(findPageByUrl(path)),
-  markdownIt: groupPageHeading,
+  markdownIt: (markdown: MarkdownIt) => groupPageHeading(useBundles(markdown)),
   footer: `<a href="/pages/measurements">Sources and methodology</a>. Headroom is an independent project, not affiliated with or endorsed by Nutanix, Inc. Nutanix, NKP, Prism and AHV are trademarks of Nutanix, Inc., used only to identify its products.`
 };
 
@@ -73,7 +76,18 @@ const headingPlaceholder: RewriteStep = {purpose: "label a heading that is loadi
 const CELL_MARKER = "<!--:";
 
 interface MarkdownIt {
+  parse(source: string, page: {readonly path: string}): unknown;
   readonly renderer: {render(tokens: unknown, options: unknown, page: {readonly path: string}): string};
+}
+
+/** Extends the Markdown parser to load each page's imports from its bundle. */
+function useBundles(markdown: MarkdownIt): MarkdownIt {
+  const parse = markdown.parse.bind(markdown);
+  markdown.parse = (source, page) => {
+    const isMoved = Object.hasOwn(movedPages, basename(page.path));
+    return parse(importFromBundle(source, isMoved ? "[old]" : page.path), page);
+  };
+  return markdown;
 }
 
 /**

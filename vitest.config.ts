@@ -3,6 +3,7 @@
 import {freemem} from "node:os";
 import {fileURLToPath} from "node:url";
 import {defineConfig} from "vitest/config";
+import {v8Flags} from "./scripts/v8-flags.js";
 
 // A test's folder and suffix decide its suite; CONTRIBUTING.md lists the suites.
 const programTests = "test/**/*.programs.test.ts";
@@ -15,7 +16,7 @@ const clusterTests = "test/cluster/**";
  * slows numeric code. Watch mode still needs that runner to detect changes.
  */
 const nativeModel = process.argv.includes("run") && {
-  execArgv: ["--import", fileURLToPath(new URL("scripts/register-typescript.js", import.meta.url))],
+  execArgv: [...v8Flags, "--import", fileURLToPath(new URL("scripts/register-typescript.js", import.meta.url))],
   server: {deps: {external: [/\/src\/(lib|cli|operations|importers|evidence|data|system)\/.*\.ts$/]}}
 };
 

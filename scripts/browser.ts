@@ -4,21 +4,20 @@ import {once} from "node:events";
 import {existsSync} from "node:fs";
 import {createServer} from "node:http";
 import type {AddressInfo} from "node:net";
+import {homedir} from "node:os";
+import {delimiter, join} from "node:path";
 import {type Browser, chromium} from "playwright-core";
 import sirv from "sirv";
 
-const HEADLESS_SHELL_PATH = "/usr/bin/chromium-headless-shell";
-const candidatePaths = [
-  process.env.CHROME_PATH,
-  HEADLESS_SHELL_PATH,
-  "/usr/bin/chromium",
-  "/usr/bin/chromium-browser",
-  "/usr/bin/google-chrome",
-  "/usr/bin/google-chrome-stable",
-  "/opt/google/chrome/chrome",
-  "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-  "/Applications/Chromium.app/Contents/MacOS/Chromium"
+/** Debian's headless shell is first, because it opens a page in less than half the CPU time. */
+const programNames = [
+  "chromium-headless-shell",
+  "chromium",
+  "chromium-browser",
+  "google-chrome",
+  "google-chrome-stable"
 ];
+const macApps = ["Google Chrome", "Chromium"].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`);
 
 /** These flags turn off background network traffic, because the browser only opens local pages. */
 const args = [
@@ -30,25 +29,33 @@ const args = [
   "--disable-sync"
 ];
 
+/** Returns CHROME_PATH, or else the path of the system's or Playwright's browser, or `undefined` if there is none. */
+function findBrowser(): string | undefined {
+  const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/bin"];
+  const candidates = [
+    ...programNames.flatMap((name) => folders.map((folder) => join(folder, name))),
+    "/opt/google/chrome/chrome",
+    ...macApps.flatMap((path) => [path, join(homedir(), path)]),
+    chromium.executablePath()
+  ];
+  return process.env.CHROME_PATH || candidates.find(existsSync);
+}
+
 /**
- * Returns the path of an installed Chrome or Chromium, or `undefined` if there is none. It prefers CHROME_PATH, and
- * then Debian's headless shell, which opens a page in less than half the CPU time.
+ * Launches an installed browser. Its sandbox is on where the system supports it, which excludes the root user and many
+ * containers. The browser only opens the built site.
  */
-export function findBrowserExecutable(): string | undefined {
-  return candidatePaths.find((path) => path && existsSync(path));
-}
-
-/** Returns whether CHROME_PATH is set or the fast Chromium headless shell is installed. */
-export function hasPreferredBrowser(): boolean {
-  return Boolean(process.env.CHROME_PATH) || existsSync(HEADLESS_SHELL_PATH);
-}
-
-/** Launches an installed browser. The sandbox is on except for the root user, for whom Chromium does not support it. */
 export async function launchBrowser(): Promise<Browser> {
-  const executablePath = findBrowserExecutable();
+  const executablePath = findBrowser();
   if (!executablePath) throw new Error("no browser found: install Chrome or Chromium, or set CHROME_PATH to one");
+
   const env = {...process.env, PATH: `${process.env.PATH}:/usr/bin:/bin`}; // Debian's launcher is a shell script.
-  return chromium.launch({executablePath, args, env, chromiumSandbox: process.getuid?.() !== 0});
+  const launch = (chromiumSandbox: boolean) => chromium.launch({executablePath, args, env, chromiumSandbox});
+  return launch(process.getuid?.() !== 0).catch((error: Error) => {
+    if (!/sandboxing failed|No usable sandbox/.test(error.message)) throw error;
+    console.warn("This system does not support Chromium's sandbox, so the browser runs without it.");
+    return launch(false);
+  });
 }
 
 /** Serves dist/ on 127.0.0.1 until this process exits, and returns its URL. */

@@ -4,8 +4,9 @@
 import {mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {build} from "esbuild";
-import {bundleCli, bundleLibrary, formatThirdPartyNotices} from "./bundle.js";
+import {bundleCli, bundleLibrary} from "./bundle.js";
 import {generateLibraryDeclarations} from "./library-types.js";
+import {formatThirdPartyNotices} from "./licenses.js";
 
 const out = "build";
 const DAY_MS = 86_400_000;

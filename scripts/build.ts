@@ -5,14 +5,19 @@ import {spawn, spawnSync} from "node:child_process";
 import {createHash} from "node:crypto";
 import {copyFileSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {bundleSiteModules, formatThirdPartyNotices} from "./bundle.js";
+import {recordBuild} from "./build-stamp.js";
+import {bundleSite, watchSite} from "./bundle-site.js";
+import {computeFingerprint} from "./fingerprint.js";
 import {prepareFrameworkCache, runDataLoaders, watchDataTables} from "./framework.js";
+import {formatThirdPartyNotices} from "./licenses.js";
+import {makeImportsRetryable} from "./retry-imports.js";
 import {assertPatternMatches, type RewriteStep} from "./rewrite.js";
-import {findStaleData, summarizeStaleData} from "./stale-data.js";
+import {v8Flags} from "./v8-flags.js";
 
 const out = "dist";
 /** Framework includes these packages in every site, in addition to those that the pages import. */
 const frameworkPackages = ["@observablehq/framework", "@observablehq/runtime", "@observablehq/inspector"];
+const frameworkCli = "node_modules/@observablehq/framework/dist/bin/observable.js";
 const env = {...process.env, OBSERVABLE_TELEMETRY_DISABLE: "1"};
 
 const timestamps: RewriteStep = {purpose: "remove the data loader timestamps", pattern: /"lastModified":\d+(\.\d+)?,/g};
@@ -24,18 +29,25 @@ const inlineScripts: RewriteStep = {
 prepareFrameworkCache();
 if (process.argv.includes("--watch")) {
   watchDataTables(["data", "src/lib/inputs/catalog"], "src/data");
+  await watchSite();
   spawn("observable", ["preview"], {stdio: "inherit", env}).on("exit", (code) => process.exit(code ?? 0));
 } else {
+  const fingerprint = computeFingerprint(".");
+  console.log("Bundling the code…");
+  const bundledPackages = await bundleSite();
+  console.log("Checking the data tables…");
   await runDataLoaders();
-  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --import ${new URL("framework-hooks.js", import.meta.url)}`;
-  const {status, stdout, stderr} = spawnSync("observable", ["build"], {encoding: "utf8", env: {...env, NODE_OPTIONS}});
+  console.log("Building the pages…");
+  const {status, stdout, stderr} = spawnSync(process.execPath, [...v8Flags, frameworkCli, "build"], {
+    encoding: "utf8",
+    env
+  });
   if (status !== 0) {
     console.error(stdout + stderr);
     process.exit(status ?? 1);
   }
 
-  const bundledPackages = await bundleSiteModules(out);
-  const pages = removeTimestamps();
+  const pages = finishFiles();
   writeFileSync(join(out, ".nojekyll"), ""); // Otherwise GitHub Pages drops directories that start with an underscore.
   copyFileSync("data/verify/headroom-cluster.sh", join(out, "headroom-cluster.sh"));
   writeFileSync(
@@ -44,13 +56,12 @@ if (process.argv.includes("--watch")) {
   );
   writeFileSync(join(out, "content-security-policy.txt"), `${buildContentSecurityPolicy(pages)}\n`);
 
-  const staleData = summarizeStaleData(await findStaleData());
-  if (staleData) console.warn(staleData);
+  recordBuild(fingerprint);
   console.log("Built the site in dist/.");
 }
 
-/** Removes the data loader timestamps that Framework writes into the built files, and returns each page's HTML. */
-function removeTimestamps(): string[] {
+/** Removes Framework's timestamps from the built files, makes imports retryable, and returns each page's HTML. */
+function finishFiles(): string[] {
   const files = readdirSync(out, {recursive: true, encoding: "utf8"});
   const sources = new Map(
     files
@@ -61,7 +72,7 @@ function removeTimestamps(): string[] {
 
   return [...sources].flatMap(([file, source]) => {
     const text = source.replace(timestamps.pattern, "");
-    writeFileSync(join(out, file), text);
+    writeFileSync(join(out, file), file.endsWith(".js") ? makeImportsRetryable(text) : text);
     return file.endsWith(".html") ? [text] : [];
   });
 }

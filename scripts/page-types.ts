@@ -42,7 +42,10 @@ export function findTypeErrors(sources: Readonly<Record<string, string>>): strin
     const config = {extends: "../../../tsconfig.json", compilerOptions, files, include: ["../../types.d.ts"]};
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
 
-    const {status, stdout, stderr, error} = spawnSync("tsc", ["--pretty", "false"], {cwd: folder, encoding: "utf8"});
+    const {status, stdout, stderr, error} = spawnSync("tsc", ["--pretty", "false", "--checkers", "1"], {
+      cwd: folder,
+      encoding: "utf8"
+    });
     if (error) throw error;
     return status === 0 ? "" : stdout + stderr || "The type checker was interrupted.";
   } finally {

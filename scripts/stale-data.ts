@@ -1,4 +1,4 @@
-// Finds the prices and data rows that are due for review. The build prints a summary, and `npm run stale` the details.
+// Finds the prices and data rows that are due for review. `npm run stale` lists them.
 
 import {rollups, sort, sum} from "d3-array";
 import {loadBuiltInPriceBook, loadBuiltInTables} from "../src/data/tables.js";
@@ -29,14 +29,14 @@ export async function findStaleData(today = new Date().toISOString().slice(0, 10
   return {prices: prices.flat(), rows: findRowsDueForReview(await loadBuiltInTables(), today)};
 }
 
-/** Summarizes the stale prices and data rows in one line. Returns `undefined` if nothing is stale. */
-export function summarizeStaleData({prices, rows}: StaleData): string | undefined {
+/** Summarizes the stale prices and data rows in one line. */
+export function summarizeStaleData({prices, rows}: StaleData): string {
   const priceCount = sum(prices, ({count}) => count);
   const findings = [
     priceCount > 0 && `${formatCount(priceCount, "prices")} undated or over a year old`,
     rows.length > 0 && `${formatCount(rows.length, "data rows")} due for review`
   ].filter(Boolean);
-  return findings.length ? `Note: ${findings.join(", ")}. Run "npm run stale" for details.` : undefined;
+  return findings.length ? `Total: ${findings.join(", ")}.` : "All prices and data rows are up to date.";
 }
 
 /** Lists the stale data, with one line per price book and date, and one line per data row. */

@@ -4,24 +4,25 @@ import {spawnSync} from "node:child_process";
 import {mkdtempSync, readFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
+import {ensureBrowser} from "./ensure-browser.js";
 
 interface Suite {
   /** These commands run before the tests. They are either checks or installation steps. */
   readonly steps?: readonly string[];
   /** The suite runs these projects from vitest.config.ts. */
   readonly projects?: readonly string[];
+  readonly usesBrowser?: boolean;
 }
 
-const installBrowser = "tsx scripts/ensure-programs.ts browser";
 const installPrograms = "tsx scripts/ensure-programs.ts";
 
 /** Maps each suite name, as in `npm test -- slow programs`, to what it runs. */
 const suites: Readonly<Record<string, Suite>> = {
-  code: {steps: ["biome ci --error-on-warnings", "tsc", "tsx scripts/check-pages.ts"]},
+  code: {steps: ["biome ci --error-on-warnings", "tsc --checkers 1", "tsx scripts/check-pages.ts"]},
   model: {projects: ["model"]},
-  site: {steps: [installBrowser], projects: ["site"]},
-  slow: {steps: [installBrowser], projects: ["slow", "slow-site"]},
-  programs: {steps: [installBrowser, installPrograms], projects: ["programs"]},
+  site: {usesBrowser: true, projects: ["site"]},
+  slow: {usesBrowser: true, projects: ["slow", "slow-site"]},
+  programs: {usesBrowser: true, steps: [installPrograms], projects: ["programs"]},
   cluster: {steps: [installPrograms], projects: ["cluster"]}
 };
 const defaultSuites = ["code", "model", "site"];
@@ -43,7 +44,15 @@ const steps = [...new Set(selectedSuites.flatMap((suite) => suite.steps ?? []))]
 const projects = selectedSuites.flatMap((suite) => suite.projects ?? []).map((name) => `--project=${name}`);
 if (projects.length) steps.push(`vitest run ${projects.join(" ")} --reporter=default --reporter=json`);
 
+const browserProblem = selectedSuites.some((suite) => suite.usesBrowser) ? await ensureBrowser() : undefined;
+process.env.HEADROOM_NO_BROWSER = browserProblem ? "1" : "";
+
 const results = steps.flatMap(runStep);
+if (browserProblem) {
+  console.log(`The browser tests were skipped: ${browserProblem}`);
+  console.log('To get a browser, install Google Chrome or run "npx playwright-core install --with-deps chromium".');
+  if (process.env.CI) results.push({name: "browser", status: "failed", message: "CI must run the browser tests"});
+}
 for (const {name, message} of results.filter(({status}) => status === "failed"))
   console.log(`failed: ${name}\n  ${message}`);
 

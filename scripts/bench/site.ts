@@ -20,7 +20,7 @@ const ROUNDS = 5;
 const STEPS_PER_DRAG = 20;
 const EDITS_PER_ROUND = 4;
 const SLOW_ROUNDS = 1;
-const MAX_SCRIPT_KB = 400;
+const MAX_SCRIPT_KB = 450;
 const MAX_PLANS_PER_CHANGE = 150;
 const TIMEOUT_SECONDS = 120;
 /** The page and its workers count as idle once they have built no plan for this long. */

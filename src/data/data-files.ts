@@ -3,7 +3,6 @@
 
 import type {InventoryImportLookupTables} from "../importers/list.js";
 import type {MeasuredVsPredictedValue} from "../lib/analyses/compare/evidence.js";
-import type {PrecomputedScaleMap} from "../lib/analyses/sweep/fleet-summary.js";
 import type {selectOperationsPageTables} from "../lib/inputs/catalog/load.js";
 import type {PriceBook, PriceBookId} from "../lib/inputs/catalog/price-books.js";
 import type {recomputeScalingGuideTotals} from "../lib/inputs/catalog/stated-totals.js";
@@ -23,7 +22,6 @@ export interface DataFiles extends Record<`prices/${PriceBookId}`, PriceBook> {
   operations: ReturnType<typeof selectOperationsPageTables>;
   orders: OperationsTables["orders"];
   reference: ReferenceTables;
-  "scale-map": PrecomputedScaleMap;
   "scale-tiers": ReturnType<typeof buildScaleTierTable>;
   search: SearchIndex;
   stated: ReturnType<typeof recomputeScalingGuideTotals>;

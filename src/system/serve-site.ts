@@ -1,4 +1,4 @@
-// Serves the built site over HTTP for `headroom serve`.
+// Serves the built site over HTTP for `headroom serve` and `npm start`.
 
 import {createReadStream, existsSync, readFileSync, statSync} from "node:fs";
 import {createServer, type IncomingMessage, type ServerResponse} from "node:http";
@@ -22,13 +22,16 @@ const POLICY_FILE = "content-security-policy.txt";
  *
  * @throws Error with a one-line message if the site is not built or the address cannot be used.
  */
-export async function serveSite({port, host}: {port: number; host: string}): Promise<string> {
-  const folder = findSiteFolder(dirname(fileURLToPath(import.meta.url)));
-  const policy = readFileSync(join(folder, POLICY_FILE), "utf8").trim();
-  const server = createServer((request, response) => handleRequest(request, response, folder, policy));
+export async function serveSite(
+  {port, host}: {port: number; host: string},
+  folder = findSiteFolder(dirname(fileURLToPath(import.meta.url)))
+): Promise<string> {
+  const server = createServer((request, response) => handleRequest(request, response, folder));
 
   await new Promise<void>((resolve, reject) => {
-    server.once("error", (error: NodeJS.ErrnoException) => reject(new Error(describeListenError(error, port, host))));
+    server.once("error", (error: NodeJS.ErrnoException) =>
+      reject(new Error(describeListenError(error, port, host), {cause: error}))
+    );
     server.listen(port, host, resolve);
   });
 
@@ -53,22 +56,18 @@ function describeListenError({code, message}: NodeJS.ErrnoException, port: numbe
   return message;
 }
 
-function handleRequest(
-  {method, url = "/"}: IncomingMessage,
-  response: ServerResponse,
-  folder: string,
-  policy: string
-): void {
+function handleRequest({method, url = "/"}: IncomingMessage, response: ServerResponse, folder: string): void {
   if (method !== "GET" && method !== "HEAD") return void response.writeHead(405, {Allow: "GET, HEAD"}).end();
   const path = parseRequestPath(url);
   const file = path === undefined ? undefined : resolveFile(folder, path);
-  if (path === undefined || !file)
+  const policyFile = join(folder, POLICY_FILE); // A rebuild deletes the policy, and then changes it.
+  if (path === undefined || !file || !existsSync(policyFile))
     return void response.writeHead(404, {"Content-Type": "text/plain"}).end("not found\n");
 
   response.writeHead(200, {
     "Content-Type": contentTypes[extname(file)] ?? "application/octet-stream",
     "Content-Length": statSync(file).size,
-    "Content-Security-Policy": policy,
+    "Content-Security-Policy": readFileSync(policyFile, "utf8").trim(),
     "X-Content-Type-Options": "nosniff",
     "Cache-Control": HASHED_PATH.test(path) ? "public, max-age=31536000, immutable" : "no-cache"
   });

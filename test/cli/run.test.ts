@@ -66,7 +66,8 @@ describe("headroom plan", () => {
   });
 
   test("documents a flag for every scenario field", () => {
-    for (const key of fieldKeys) expect(helpText()).toContain(`--${modernizeLegacyFlagName(toFlagName(key))} `);
+    const help = helpText();
+    for (const key of fieldKeys) expect(help).toContain(`--${modernizeLegacyFlagName(toFlagName(key))} `);
   });
 
   test("rescales a saved plan's machine count when --clusters changes", async () => {

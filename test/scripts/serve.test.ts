@@ -1,35 +1,55 @@
-import {spawn} from "node:child_process";
-import {once} from "node:events";
-import {readFileSync, rmSync, writeFileSync} from "node:fs";
-import {join} from "node:path";
+import {mkdirSync, rmSync, writeFileSync} from "node:fs";
+import {dirname, join} from "node:path";
 import {describe, expect, test} from "vitest";
+import {isBuildCurrent, recordBuild} from "../../scripts/build-stamp.js";
+import {computeFingerprint} from "../../scripts/fingerprint.js";
+import {serveSite} from "../../src/system/serve-site.js";
 import {tempDirForTest} from "../support/temporary.js";
+
+const POLICY = "dist/content-security-policy.txt";
+
+function write(root: string, path: string, text: string): void {
+  mkdirSync(dirname(join(root, path)), {recursive: true});
+  writeFileSync(join(root, path), text);
+}
+
+function build(root: string, text: string): void {
+  for (const path of ["dist/index.html", POLICY]) write(root, path, text);
+  recordBuild(computeFingerprint(root), root);
+}
 
 describe("npm start", () => {
   test("keeps serving while a build deletes and rewrites files", async () => {
-    const {scripts} = JSON.parse(readFileSync("package.json", "utf8"));
-    const options = scripts.start
-      .replace(/^.*sirv dist --port \d+/, "")
-      .split(" ")
-      .filter(Boolean);
-    const folder = tempDirForTest();
-    const page = join(folder, "index.html");
-    writeFileSync(page, "before");
-    const server = spawn("node_modules/.bin/sirv", [folder, "--port", "0", "--host", "127.0.0.1", ...options]);
-    try {
-      let output = "";
-      server.stdout.on("data", (text) => (output += text));
-      await expect.poll(() => output, {timeout: 30_000}).toMatch(/http:\/\/[\d.]+:\d+/);
-      const [address = ""] = /http:\/\/[\d.]+:\d+/.exec(output) ?? [];
-      expect(await (await fetch(address)).text()).toBe("before");
-      rmSync(page);
-      expect((await fetch(address)).status).toBe(404);
-      writeFileSync(page, "after");
-      expect(await (await fetch(address)).text()).toBe("after");
-    } finally {
-      const ended = once(server, "exit");
-      server.kill();
-      await ended;
+    const root = tempDirForTest();
+    build(root, "before");
+    const address = await serveSite({port: 0, host: "127.0.0.1"}, join(root, "dist"));
+    expect(await (await fetch(address)).text()).toBe("before");
+
+    rmSync(join(root, "dist"), {recursive: true});
+    expect((await fetch(address)).status).toBe(404);
+
+    build(root, "after");
+    const response = await fetch(address);
+    expect([await response.text(), response.headers.get("content-security-policy")]).toEqual(["after", "after"]);
+  });
+
+  test.each(["src/index.md", "data/rules.csv", "scripts/build.ts", "package-lock.json"])(
+    "rebuilds after a change to %s",
+    (path) => {
+      const root = tempDirForTest();
+      build(root, "");
+      expect(isBuildCurrent(root)).toBe(true);
+      write(root, path, "changed");
+      expect(isBuildCurrent(root)).toBe(false);
     }
+  );
+
+  test("ignores generated files, and rebuilds after an interrupted build", () => {
+    const root = tempDirForTest();
+    build(root, "");
+    write(root, "src/bundle/site.js", "generated");
+    expect(isBuildCurrent(root)).toBe(true);
+    rmSync(join(root, POLICY));
+    expect(isBuildCurrent(root)).toBe(false);
   });
 });

@@ -2,7 +2,7 @@
 
 import {readFileSync} from "node:fs";
 import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playwright-core";
-import {inject, onTestFinished} from "vitest";
+import {inject, onTestFinished, TestRunner} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
 import {sitePages} from "../../src/components/site-pages.js";
 import {formatNumber, formatToAboutThreeDigits} from "../../src/lib/common/text/format.js";
@@ -26,7 +26,9 @@ export async function resize(page: Page, size: {readonly width: number; readonly
 let launched: Promise<Browser> | undefined;
 
 /** Returns the browser that all test files in this process share. It closes when the process exits. */
-function openBrowser(): Promise<Browser> {
+export function openBrowser(): Promise<Browser> {
+  // scripts/test.ts sets this variable after it has tried to install a browser.
+  if (process.env.HEADROOM_NO_BROWSER) TestRunner.getCurrentTest()?.context.skip("no browser is installed");
   launched ??= launchBrowser();
   return launched;
 }

@@ -8,6 +8,7 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import sirv from "sirv";
 import type {TestProject} from "vitest/node";
+import {isBuildCurrent} from "../../scripts/build-stamp.js";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -23,9 +24,7 @@ declare module "vitest" {
 
 /** Builds the site and serves a copy under /headroom/. A copy is needed because one test rebuilds the site. */
 export default async function setup({provide}: TestProject): Promise<() => void> {
-  // Vitest runs this once for each project, in the same process.
-  if (process.env.SITE_BUILT_BY !== String(process.pid)) execFileSync("npm", ["run", "build"], {stdio: "pipe"});
-  process.env.SITE_BUILT_BY = String(process.pid);
+  if (!isBuildCurrent()) execFileSync("npm", ["run", "build"], {stdio: "pipe"});
   const copy = mkdtempSync(join(tmpdir(), "headroom-site-"));
   cpSync("dist", copy, {recursive: true});
   const serve = sirv(copy, {extensions: ["html"]});

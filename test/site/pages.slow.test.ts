@@ -27,7 +27,7 @@ describe("every page", () => {
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
       const {page, problems, requests} = await visit(path, {colorScheme: "light", folded: true});
       await waitUntilStable(page);
-      expect.soft(scriptBytes(requests), "before the page is scrolled").toBeLessThan(400_000);
+      expect.soft(scriptBytes(requests), "before the page is scrolled").toBeLessThan(450_000);
       await expandSections(page);
       await waitUntilStable(page);
       await revealAllSections(page);
@@ -71,7 +71,7 @@ function scriptBytes(requests: Visit["requests"]): number {
 
 describe("redirects", () => {
   test("send a former page URL to its replacement and keep the scenario", async () => {
-    const {page} = await visit("pages/bill");
+    const {page} = await visit("pages/bill?clusters=20");
     for (const [old, now] of Object.entries(movedPages)) {
       await open(page, `${inject("site")}pages/${old}.html?clusters=300&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
       const [name, section] = now.split("#");

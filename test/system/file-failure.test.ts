@@ -31,7 +31,9 @@ describe("file error messages", () => {
       status: 2,
       stderr: [`headroom: --out ${missingPath}: ${writeFailure}`]
     });
-    expect(headroom("config", "--out", "/proc/xx").stderr).toEqual([`headroom: --out /proc/xx: ${writeFailure}`]);
+    expect(headroom("config", "--out", "package.json/xx").stderr).toEqual([
+      expect.stringMatching(/^headroom: --out package\.json\/xx: .*not a directory$/)
+    ]);
     expect(headroom("config", "--check", ".").stderr).toEqual([
       "headroom: --check .: cannot be read: it is a directory, not a file"
     ]);

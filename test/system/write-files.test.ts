@@ -80,7 +80,9 @@ describe("writing generated files", () => {
     expect(readdirSync(join(absent, ".."))).toEqual([]);
   });
 
-  test("fails immediately if the target directory cannot be created, such as under /proc", () => {
-    expect(() => writeFilesToDirectory("/proc/headroom", files)).toThrow("ENOENT");
+  test("fails immediately if the target directory cannot be created", () => {
+    const link = join(tempDirForTest(), "link");
+    symlinkSync("missing", link);
+    expect(() => writeFilesToDirectory(join(link, "headroom"), files)).toThrow("EEXIST");
   });
 });

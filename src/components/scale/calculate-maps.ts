@@ -1,11 +1,7 @@
 // Calculates the whole map and its close-up, coarse first and then with more detail in each step.
 
 import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
-import type {
-  PrecomputedScaleMap,
-  ScaleMapFleetSize,
-  ScaleMapPlanSummary
-} from "../../lib/analyses/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize, ScaleMapPlanSummary} from "../../lib/analyses/sweep/fleet-summary.js";
 import {
   createCostBandClassifier,
   createManagementClusterCountClassifier,
@@ -51,17 +47,6 @@ export function createEmptyScaleMaps({plan}: PlanRenderContext, baseline: ScaleM
 }
 
 /**
- * Returns whether a low-resolution scale map can be drawn immediately, without computing more plans. As a side effect,
- * it caches the build-time results in `precomputed` if they match the scenario.
- */
-export function canDrawScaleMapFromCache(live: PlanRenderContext, precomputed: PrecomputedScaleMap): boolean {
-  const planner = getPlanSummaryCache(live);
-  planner.addPrecomputed(precomputed, live.catalog);
-  const axes = computeFullMapAxes(projectMonthlyFleets(live.plan.scenario, getTodayIsoDate()));
-  return listCoarseGridFleetSizes(axes).every((fleet) => planner.lookUp(fleet, false));
-}
-
-/**
  * Calculates the full and zoomed-in scale maps progressively, and yields both after each refinement. It stops when they
  * are complete or the signal aborts.
  */
@@ -69,12 +54,10 @@ export async function* calculateScaleMaps(
   live: PlanRenderContext,
   baseline: ScaleMapFleetSize,
   mode: ScaleMapColorMode,
-  precomputed: PrecomputedScaleMap,
   signal: AbortSignal
 ): AsyncGenerator<CalculatedScaleMaps> {
   const {whole, closeUp} = createEmptyScaleMaps(live, baseline);
   const planner = getPlanSummaryCache(live);
-  planner.addPrecomputed(precomputed, live.catalog);
   const options = {channel: "map", isPriced: mode === "cost", signal};
 
   const usedFleets = new Map<string, ScaleMapFleetSize>();

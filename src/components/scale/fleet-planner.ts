@@ -2,8 +2,6 @@
 
 import {type MonthlyManagementPlaneSize, projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
 import {
-  getScenarioKeyIgnoringFleetSize,
-  type PrecomputedScaleMap,
   type ScaleMapFleetSize,
   type ScaleMapPlanSummary,
   withoutFleetSize
@@ -70,11 +68,6 @@ export class PlanSummaryCacheByFleetSize {
       }
     });
     await Promise.all(running);
-  }
-
-  /** Seeds the cache with results from the site's build, unless they were computed for different settings. */
-  addPrecomputed({settingsKey, summaries}: PrecomputedScaleMap, catalog: Catalog): void {
-    if (settingsKey === getScenarioKeyIgnoringFleetSize(this.#settings, catalog)) this.#remember(summaries);
   }
 
   #remember(summaries: readonly ScaleMapPlanSummary[]): void {

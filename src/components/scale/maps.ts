@@ -2,7 +2,7 @@
 // moves the fleet across them. The areas are recalculated once the scenario has stopped changing.
 
 import {projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
-import type {PrecomputedScaleMap, ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
+import type {ScaleMapFleetSize} from "../../lib/analyses/sweep/fleet-summary.js";
 import type {ScaleMapColorMode} from "../../lib/analyses/sweep/map-areas.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {formatPlansByFleetSizeCsv} from "../../lib/outputs/scale-map.js";
@@ -11,12 +11,7 @@ import {downloadFile, formatDownloadFileName} from "../files.js";
 import {changeScenario, waitUntilScenarioSettles} from "../page-scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
-import {
-  type CalculatedScaleMaps,
-  calculateScaleMaps,
-  canDrawScaleMapFromCache,
-  createEmptyScaleMaps
-} from "./calculate-maps.js";
+import {type CalculatedScaleMaps, calculateScaleMaps, createEmptyScaleMaps} from "./calculate-maps.js";
 import {getPlanSummaryCache, type PlanSummaryCacheByFleetSize} from "./fleet-planner.js";
 import {listGrowthTimelineMarkers, type MonthlySizingForecastResult} from "./growth-events.js";
 import {createScaleMapPalette, renderScaleMapLegend} from "./legend.js";
@@ -26,7 +21,6 @@ import {formatClusterAndMachineCounts, renderFleetSummaryPanel} from "./readout.
 export interface ScalePageState {
   readonly live: PlanRenderContext;
   readonly baseline: PlanRenderContext;
-  readonly precomputed: PrecomputedScaleMap;
   readonly path: MonthlySizingForecastResult | undefined;
 }
 
@@ -79,8 +73,7 @@ export class ScaleMapController {
 
     this.readout.replaceChildren(renderFleetSummaryPanel(live, this.#pointed));
     // Empty maps reserve the space while the workers calculate the areas.
-    if (!this.#drawn && !canDrawScaleMapFromCache(live, state.precomputed))
-      this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
+    if (!this.#drawn) this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
     if (this.#drawn?.planner !== getPlanSummaryCache(live) || this.#drawn.mode !== this.#mode) {
       this.#calculation.abort();
       this.#showProgress("stale", "Calculating…");
@@ -93,13 +86,13 @@ export class ScaleMapController {
 
   async #calculate(): Promise<void> {
     if (!this.#state) return;
-    const {live, baseline, precomputed} = this.#state;
+    const {live, baseline} = this.#state;
     this.#calculation.abort();
     this.#calculation = new AbortController();
     const {signal} = this.#calculation;
 
     try {
-      for await (const maps of calculateScaleMaps(live, baseline.plan.scenario, this.#mode, precomputed, signal)) {
+      for await (const maps of calculateScaleMaps(live, baseline.plan.scenario, this.#mode, signal)) {
         if (signal.aborted) return;
         this.#draw(this.#state, maps, getPlanSummaryCache(live));
         if (maps.isComplete) this.#showProgress("complete", "");

@@ -3,7 +3,6 @@
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
-import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
 import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
 import {buildBom} from "../bom/bom.js";
@@ -66,18 +65,4 @@ export function planFleetSizesForScaleMap(
   isPriced: boolean
 ): ScaleMapPlanSummary[] {
   return fleets.map((fleet) => summarizePlanForScaleMap(plan({...settings, ...fleet}, catalog), catalog, isPriced));
-}
-
-/**
- * Sizing results for a grid of fleet sizes, computed at build time so that the scale map appears immediately.
- * `settingsKey` identifies the scenario settings for which they are valid.
- */
-export interface PrecomputedScaleMap {
-  readonly settingsKey: string;
-  readonly summaries: readonly ScaleMapPlanSummary[];
-}
-
-/** Returns a key that is equal for scenarios that differ only in fleet size, whether or not they spell out defaults. */
-export function getScenarioKeyIgnoringFleetSize(input: ScenarioInput, catalog: Catalog): string {
-  return JSON.stringify(completeScenario(withoutFleetSize(input), catalog));
 }

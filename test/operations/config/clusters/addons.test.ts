@@ -5,6 +5,7 @@ import {RoleBinding} from "kubernetes-models/rbac.authorization.k8s.io/v1/RoleBi
 import {ServiceAccount} from "kubernetes-models/v1/ServiceAccount";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
+import {memoize} from "../../../../src/lib/common/engine/memoize.js";
 import {providers} from "../../../../src/lib/inputs/scenario/fields.js";
 import {generateAddonFiles, listRequiredAddons} from "../../../../src/operations/config/clusters/addons.js";
 import {
@@ -18,10 +19,11 @@ import {everyCase, fleetContextFor, knownProviders} from "../../../support/fleet
 
 /** Substitutes variables as clusterctl would. */
 const substituteVariables = (text: string) => text.replace(/\$\{([A-Z_]+)\}/g, (_, name: string) => name.toLowerCase());
+const parseObjects = memoize((text: string) =>
+  parseAllDocuments(substituteVariables(text)).map((document) => document.toJS())
+);
 const parseChartProxies = (context: ConfigAndAlertGenerationInputs) =>
-  generateAddonFiles(context).flatMap(({text}) =>
-    parseAllDocuments(substituteVariables(text)).map((document) => document.toJS())
-  );
+  generateAddonFiles(context).flatMap(({text}) => parseObjects(text));
 /** Reports whether a chart only installs the CRDs for another chart. */
 const isCrdChart = ({spec}: {spec: {releaseName: string}}) => spec.releaseName.endsWith("-definitions");
 const createContext = (provider: (typeof providers)[number], versions = {}) =>
@@ -48,11 +50,12 @@ describe("cluster add-ons", () => {
   });
 
   test("are valid HelmChartProxies that select the generated clusters by label", () => {
+    // Many cases generate the same text, and parsing it takes most of the time.
+    const readLabels = memoize((cluster: string) => parse(substituteVariables(cluster)).metadata.labels ?? {});
+
     for (const {name, context} of everyCase()) {
       const proxies = parseChartProxies(context);
-      const labels = generateClusterTemplates(context).map(
-        ({text}) => parseAllDocuments(substituteVariables(text))[0]?.toJS().metadata.labels ?? {}
-      );
+      const labels = generateClusterTemplates(context).map(({text}) => readLabels(text.split("\n---\n")[0] ?? ""));
       for (const proxy of proxies) {
         expect(clusterObjectProblem(proxy), name).toBeUndefined();
         for (const clusterLabels of labels) expect(clusterLabels).toMatchObject(proxy.spec.clusterSelector.matchLabels);

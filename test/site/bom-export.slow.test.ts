@@ -1,7 +1,8 @@
-import {csvParse, sum} from "d3";
+import {csvParse} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {commandOutput} from "../support/cli-files.js";
+import {totalsInFile, totalsOnScreen} from "./bom-totals.js";
 import {exportBom, goTo, visit} from "./browser.js";
 
 const xlFlags = [
@@ -11,19 +12,6 @@ const xlFlags = [
 
 const cliBom = (flags: string) =>
   commandOutput(`plan --format bom --today ${new Date().toISOString().slice(0, 10)} ${flags}`);
-
-/** Returns the sums of the columns that the table also totals, in whole units. The table omits a column whose total is zero. */
-function totalsInFile(csv: string, currency = "USD"): number[] {
-  const rows = csvParse(csv.slice(1));
-  const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${currency})`);
-  const columns = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)", ...costs];
-  return columns.map((column) => Math.round(sum(rows, (row) => Number(row[column])))).filter(Boolean);
-}
-
-async function totalsOnScreen(page: Page): Promise<number[]> {
-  const cells = await page.locator("#lines tfoot td.figure").allTextContents();
-  return cells.map((text) => Number(text.replace(/\D/g, "")));
-}
 
 /** Returns the number of rows whose text is more than one line high. */
 function countWrappedRows(page: Page): Promise<number> {

@@ -1,0 +1,92 @@
+// Bundles the site's modules into src/bundle before Framework runs. Framework would otherwise parse, hash and serve
+// each of about 750 modules separately.
+
+import {readdirSync, readFileSync} from "node:fs";
+import {type BuildOptions, build, type Plugin, watch} from "rolldown";
+import {listPackages} from "./licenses.js";
+import {generateEntry, getBundleName} from "./page-imports.js";
+
+/** This directory is next to src/components, so that the relative paths of file attachments stay valid. */
+const outdir = "src/bundle";
+
+/** A module that this many pages or lazy modules import goes into a common chunk, which saves requests. */
+const MIN_IMPORTERS = 10;
+
+/** Bundles the site, and returns the names of the bundled packages. */
+export async function bundleSite(): Promise<string[]> {
+  const {output} = await build(getOptions(true));
+  return listPackages(output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : [])));
+}
+
+/** Bundles the site whenever a page or module changes. Resolves when the first bundle is written. */
+export function watchSite(): Promise<void> {
+  return new Promise((resolve) => {
+    watch(getOptions(false)).on("event", (event) => {
+      if (event.code === "ERROR") console.error(event.error.message);
+      if (event.code === "BUNDLE_END") resolve();
+    });
+  });
+}
+
+function getOptions(isRelease: boolean): BuildOptions {
+  const pages = ["src/index.md", ...readdirSync("src/pages").map((file) => `src/pages/${file}`)];
+  return {
+    input: {
+      ...Object.fromEntries(pages.filter((file) => file.endsWith(".md")).map((page) => [getBundleName(page), page])),
+      site: "src/components/site.ts",
+      "start-workers": "src/components/workers/start-workers.ts",
+      "workers/draws-worker": "src/components/workers/draws-worker.ts"
+    },
+    external: /^observablehq:/,
+    preserveEntrySignatures: "allow-extension",
+    transform: {target: "es2022"},
+    checks: {ineffectiveDynamicImport: false, pluginTimings: false},
+    plugins: [pagePlugin, plotPlugin],
+    output: {
+      dir: outdir,
+      cleanDir: isRelease,
+      chunkFileNames: "[name].js", // Framework adds the hashes.
+      comments: false,
+      minify: isRelease,
+      codeSplitting: {
+        // The scripts that set up the header and start the workers must not wait for the model.
+        groups: [
+          {name: "model", test: /src.lib./, minShareCount: MIN_IMPORTERS},
+          {name: "startup", test: /(components.(workers|load-failure|patch|menu)|text.unbroken)\.ts/, priority: 1},
+          // Plot loads after the first results.
+          {name: "components", test: /src.components.(?!chart)/, minShareCount: MIN_IMPORTERS}
+        ]
+      }
+    }
+  };
+}
+
+const pagePlugin: Plugin = {
+  name: "pages",
+  load: {
+    filter: {id: /\.md$/},
+    handler: (path) => ({code: generateEntry(readFileSync(path, "utf8")), moduleType: "js"})
+  }
+};
+
+const UNUSED_PACKAGE = /(d3-geo|d3-scale-chromatic).src.index\.js$/;
+
+/**
+ * Leaves out D3's map projections and color schemes. Plot refers to all of them, so the bundler would keep them, although
+ * the site draws no geographic maps and takes its colors from the style sheets. A chart that uses one gets an error.
+ */
+const plotPlugin: Plugin = {
+  name: "unused-packages",
+  load: {
+    filter: {id: UNUSED_PACKAGE},
+    async handler(path) {
+      const [, name = ""] = UNUSED_PACKAGE.exec(path) ?? [];
+      const ids = Object.keys(await import(name));
+      // Plot creates one transform while it loads, but uses it only for projections.
+      return `
+        function fail() { throw new Error("${name} is not part of the built site. See scripts/bundle-site.ts."); }
+        const transform = () => ({stream: fail});
+        export {${ids.map((id) => `${id === "geoTransform" ? "transform" : "fail"} as ${id}`)}};`;
+    }
+  }
+};
