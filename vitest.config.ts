@@ -22,6 +22,7 @@ const nativeModel = process.argv.includes("run") && {
 
 /** The timeouts only catch a hang: a busy machine can take ten times as long and should still pass. */
 const modelOptions = {
+  chaiConfig: {truncateThreshold: 300},
   ...nativeModel,
   setupFiles: "test/support/fixed-seed.ts",
   isolate: false, // the model is pure, so files share the parsed tables

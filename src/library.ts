@@ -26,12 +26,21 @@ import {
 } from "./lib/inputs/scenario/scenario.js";
 import type {Explanation} from "./lib/model/base/explanation.js";
 import {getOverridablePriceIds} from "./lib/model/cost/pricing.js";
+import {withDate} from "./lib/model/fleet/calendar.js";
 import {findFieldThatSpecifiesGrowth} from "./lib/model/fleet/projection.js";
 import {plan as planFleet} from "./lib/model/plan/plan.js";
 import {findUnusableHardwareChoice} from "./lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "./lib/notices/open-quotas.js";
-import type {BomRow, DesignRow, ForecastRow, SweepRow} from "./lib/outputs/notebook-rows.js";
-import {toBomRows, toDesignRows, toForecastRows, toSweepRow} from "./lib/outputs/notebook-rows.js";
+import {
+  type BomRow,
+  type DesignRow,
+  type ForecastRow,
+  type SweepRow,
+  toBomRows,
+  toDesignRows,
+  toForecastRows,
+  toSweepRow
+} from "./lib/outputs/notebook-rows.js";
 import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/outputs/plan.js";
 
 /** Options for the functions that forecast. */
@@ -84,8 +93,9 @@ export interface PlanRisk {
  * cost.month.plan; // The amortized monthly cost in USD.
  */
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
-  const {input, priced} = prepareScenario(scenario);
+  const {input, priced: undated} = prepareScenario(scenario);
   validateToday(input, options.today);
+  const priced = withDate(undated, input, options.today);
   const file = buildPlanFile(planFleet(input, priced), priced, undefined, options.today);
   // Price the plan now, so that an error comes from this call and not from a later read.
   void file.cost;
@@ -104,8 +114,9 @@ export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): P
  * planJson({clusters: 300, to: 500, by: "2028-12-01"}, {today: "2027-01-15"});
  */
 export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}): string {
-  const {input, priced} = prepareScenario(scenario);
+  const {input, priced: undated} = prepareScenario(scenario);
   validateToday(input, options.today);
+  const priced = withDate(undated, input, options.today);
   const planned = planFleet(input, priced);
   return formatPlanJson(planned, priced, simulateCostPercentiles(planned, priced), options.today);
 }

@@ -4,7 +4,7 @@ import {describe, expect, test} from "vitest";
 import {comparePlansOnAllMetrics, comparePlanTotals} from "../src/lib/analyses/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/analyses/compare/memo.js";
 import {analyzeZoneClusterAndRegionOutages} from "../src/lib/analyses/failure/failure.js";
-import {forecastGrowth, forecastThroughMonth} from "../src/lib/analyses/growth/forecast.js";
+import {forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/analyses/layout/layouts.js";
 import {convertPlanToSweepRow} from "../src/lib/analyses/sweep/rows.js";
 import {formatCount, formatNumber, formatUsd} from "../src/lib/common/text/format.js";

@@ -35,7 +35,7 @@ const formatChange = (change: number): string => `${change > 0 ? "+" : ""}${(100
 /** Reads today's nodes and amortized monthly cost, and the TCO, from the JSON of `headroom grow`. */
 function readFigures(output: string): Figures {
   const {months, money} = JSON.parse(output);
-  return {nodes: months[0].bought.instances.plan, cost: months[0].cost.plan, TCO: money.tco};
+  return {nodes: months.at(-1).bought.instances.plan, cost: money.amortizedMonthly, TCO: money.tco};
 }
 
 /** Lists a scenario's settings, except for its size. A list or a record is named without its contents. */

@@ -5,17 +5,14 @@ import {forecastGrowth} from "../lib/analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../lib/analyses/growth/forecast-month.js";
 import {describeNextOrder} from "../lib/analyses/growth/next-order.js";
 import {capacityKinds, type OrderItemKind} from "../lib/analyses/growth/orders/item.js";
-import {findRequirementMisses, hasRequirements} from "../lib/analyses/search/requirements.js";
-import type {LowPlanHigh} from "../lib/common/engine/estimates.js";
+import {type CheckedMonth, findRequirementMisses, hasRequirements} from "../lib/analyses/search/requirements.js";
 import {escapeMarkdown, formatCount, formatUsd, lowerFirst} from "../lib/common/text/format.js";
 import {formatMessage} from "../lib/inputs/catalog/messages.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
-import type {LimitSeverity} from "../lib/inputs/catalog/vocabulary.js";
-import {capacityLimitSeverities} from "../lib/inputs/catalog/vocabulary.js";
+import {capacityLimitSeverities, type LimitSeverity} from "../lib/inputs/catalog/vocabulary.js";
 import {toFlagName} from "../lib/inputs/scenario/fields.js";
 import {listFleetProviders} from "../lib/inputs/scenario/region-providers.js";
-import type {EvaluatedCapacityLimit} from "../lib/model/base/limits.js";
-import {formatLimitUsage} from "../lib/model/base/limits.js";
+import {type EvaluatedCapacityLimit, formatLimitUsage} from "../lib/model/base/limits.js";
 import type {PlanCostBreakdown} from "../lib/model/cost/cost.js";
 import {getPlanOrigin, type Plan} from "../lib/model/plan/plan.js";
 import {buildQuotaTableRows} from "../lib/notices/open-quotas.js";
@@ -52,16 +49,6 @@ export function describeCostLimitFailure(
   return `cannot check the limit of ${formatUsd(maxUsdPerMonth)}/month because ${itemCount} ${unpriced.length === 1 ? "has" : "have"} no price: ${first.message.replace(/\.$/, "")}`;
 }
 
-/**
- * A plan to check against --fail-on. For a month of a growth forecast, it also has the date and that month's cost,
- * which includes hardware bought earlier.
- */
-interface CheckedPlan {
-  readonly plan: Plan;
-  readonly fleet?: {readonly date: string};
-  readonly cost?: LowPlanHigh | undefined;
-}
-
 interface CheckContext {
   readonly command: {readonly failOn?: FailOnConditions | undefined};
   readonly files: {readonly log: (message: string) => void};
@@ -75,7 +62,7 @@ const FAILURE_PREFIX = "check failed: ";
  * first month in which each check fails.
  */
 export function describeTriggeredFailOnConditions(
-  months: readonly CheckedPlan[],
+  months: readonly CheckedMonth[],
   catalog: Catalog,
   {command, files, today}: CheckContext
 ): string {
@@ -83,12 +70,12 @@ export function describeTriggeredFailOnConditions(
   const largest = quota && greatest(months, ({plan}) => plan.scenario.clusters);
   if (largest) files.log(describeCheckedQuotas(largest.plan, catalog));
 
-  const firstFailure = (name: string, listProblems: (month: CheckedPlan) => readonly string[]) => {
+  const firstFailure = (name: string, listProblems: (month: CheckedMonth) => readonly string[]) => {
     const month = months.find((candidate) => listProblems(candidate).length);
     const subject = [name, month?.fleet && `from ${month.fleet.date}`].filter(Boolean).join(" ");
     return month ? listProblems(month).map((problem) => (subject ? `${subject}: ${problem}` : problem)) : [];
   };
-  const exceededLimits = ({plan}: CheckedPlan) =>
+  const exceededLimits = ({plan}: CheckedMonth) =>
     limitClass
       ? plan.limits.filter((limit) => limit.status === "over" && isLimitAtLeastAsSevereAs(limit, limitClass))
       : [];
@@ -119,7 +106,7 @@ export function formatFailOnResultMarkdown(failure: string): string {
 
 /** Lists the missed requirements, each as "flag: miss". It warns if the scenario has none to check. */
 function listMissedRequirements(
-  months: readonly CheckedPlan[],
+  months: readonly CheckedMonth[],
   catalog: Catalog,
   log: (message: string) => void
 ): string[] {
@@ -155,14 +142,16 @@ const hardwareKinds: readonly OrderItemKind[] = [
  * Reports a fleet that needs more than the hardware of its approved plan. The later orders of a forecast are expected,
  * so they fail only once they are overdue.
  */
-function listOutgrownApproval(months: readonly CheckedPlan[], today: string): string[] {
+function listOutgrownApproval(months: readonly CheckedMonth[], today: string): string[] {
   const [first] = months;
   if (!first?.plan.scenario.approved) return [];
 
   const forecast = forecastGrowth(first.plan.scenario, getPlanOrigin(first.plan).catalog, today);
   const missing = forecast.orders.find(
     ({kind, quantity, month, late}) =>
-      quantity > 0 && hardwareKinds.includes(kind) && (month === 0 || (late && months.length > 1))
+      quantity > 0 &&
+      hardwareKinds.includes(kind) &&
+      ((month === 0 && forecast.stock.isShort) || (late && months.length > 1))
   );
   if (!missing) return [];
 

@@ -3,23 +3,21 @@
 import {forecastRemainingCapacity} from "../lib/analyses/growth/capacity-table.js";
 import {forecastGrowth, type GrowthForecast} from "../lib/analyses/growth/forecast.js";
 import {addIdleCostToPercentiles} from "../lib/analyses/growth/limit-timelines.js";
-import {buildOrderSchedule} from "../lib/analyses/growth/orders/schedule.js";
-import {findEarlyScaleOut} from "../lib/analyses/growth/rebalancing.js";
+import {buildOrderSchedule} from "../lib/analyses/growth/orders/table.js";
 import {simulateP90Budget} from "../lib/analyses/risk/budget.js";
 import {listGrowthRateParameters, simulateGrowthRisk} from "../lib/analyses/risk/growth-risk.js";
 import {listUncertainModelParameters} from "../lib/analyses/risk/parameters.js";
-import {offerLargerStart} from "../lib/analyses/search/offers.js";
-import {findRequirementMisses} from "../lib/analyses/search/requirements.js";
+import {findForecastMisses} from "../lib/analyses/search/requirements.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatList} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
-import {type ScenarioInput, toFlagName} from "../lib/inputs/scenario/fields.js";
+import {toFlagName} from "../lib/inputs/scenario/fields.js";
 import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.js";
 import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {type GrowthForecastInputs, specifiesGrowth} from "../lib/model/fleet/projection.js";
 import {listExistingNodeGroups} from "../lib/model/nodes/existing-nodes.js";
 import {type Plan, plan} from "../lib/model/plan/plan.js";
-import {formatLargerStart, formatMissedRequirements} from "../lib/outputs/designs.js";
+import {formatMissedRequirements} from "../lib/outputs/designs.js";
 import {
   buildForecastJson,
   formatForecastCsv,
@@ -44,24 +42,18 @@ export async function runGrowCommand(call: CliInvocation): Promise<PartialComman
 
   const forecast = forecastGrowth(input, catalog, today);
   for (const sentence of describeUnusedFlags(command, forecast.growth)) files.log(sentence);
-  const [firstMonth] = forecast.months;
-  if (firstMonth && command.format === "csv") printIgnoredInputs(firstMonth.plan, files);
-  if (firstMonth) await printWhetherExistingNodesSuffice(firstMonth.plan, catalog, files, forecast);
+  if (command.format === "csv") printIgnoredInputs(forecast.current, files);
+  await printWhetherExistingNodesSuffice(forecast.current, catalog, files, forecast);
 
   const link = formatScenarioQuery(input, catalog);
   return {
-    output: formatGrowOutput(command, input, forecast, link),
+    output: formatGrowOutput(command, forecast, link),
     over: describeTriggeredFailOnConditions(forecast.months, catalog, call)
   };
 }
 
 /** Formats the output of `headroom grow`, with Monte Carlo results if --uncertain, --draws or --seed is set. */
-function formatGrowOutput(
-  command: ParsedCommand,
-  input: ScenarioInput,
-  forecast: GrowthForecast,
-  link: string
-): string {
+function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link: string): string {
   const {format, rows, uncertain, draws, seed} = command;
   const {growth, months, catalog} = forecast;
   const parameters = () => [
@@ -71,18 +63,16 @@ function formatGrowOutput(
   const uncertainty =
     (uncertain ?? draws ?? seed) === undefined ? undefined : resolveMonteCarloSettings(command, parameters());
   const simulation = uncertainty && simulateGrowthRisk(growth, catalog, uncertainty);
-  const risk = simulation && {...simulation, bands: addIdleCostToPercentiles(simulation.bands, months)};
+  const risk = simulation && {...simulation, bands: addIdleCostToPercentiles(simulation.bands, months, catalog)};
 
-  const missedRequirements = findRequirementMisses(months, catalog);
+  const missedRequirements = findForecastMisses(forecast);
   const missed = formatMissedRequirements(missedRequirements, getDisplayCurrency(growth.scenario));
 
   if (format === "json") return formatJsonOutput({...buildForecastJson(forecast, catalog), risk, missedRequirements});
   if (format === "table") {
-    const offer = forecast.money && findEarlyScaleOut(forecast) ? offerLargerStart(input, catalog, growth.today) : null;
     const sections = [
       missed,
       formatForecastReport(forecast, catalog, simulateP90Budget(forecast, uncertainty)),
-      formatLargerStart(offer, getDisplayCurrency(growth.scenario), command.input),
       risk && formatForecastRiskReport(risk, forecast, catalog)
     ];
     return `${sections.filter(Boolean).join("\n\n")}\n`;
@@ -94,12 +84,12 @@ function formatGrowOutput(
 
 /** Returns warnings about flags that have no effect, each with the reason. */
 function describeUnusedFlags(
-  {input, step}: ParsedCommand,
+  {input}: ParsedCommand,
   {settings: {mode, milestones}, scenario, start}: GrowthForecastInputs
 ): string[] {
   const [first] = milestones;
   const findFlags = (isUnused: (key: string) => boolean) =>
-    Object.keys({...input, ...(step && {step})}).flatMap((key) => (isUnused(key) ? `--${toFlagName(key)}` : []));
+    Object.keys(input).flatMap((key) => (isUnused(key) ? `--${toFlagName(key)}` : []));
   const warnNoEffect = (flags: string[], reason: string) =>
     flags.length ? [`${formatList(flags)} ${flags.length === 1 ? "has" : "have"} no effect ${reason}`] : [];
 
@@ -109,7 +99,7 @@ function describeUnusedFlags(
     (key) => isFieldSpecificToGrowthMode(key) && !fieldsByGrowthMode[mode].includes(key)
   );
   const leadTimeFlags = findFlags(
-    (key) => scenario.priceBook !== "onprem" && ["leadMonths", "leadDays", "startsOnDelivery", "step"].includes(key)
+    (key) => scenario.priceBook !== "onprem" && ["leadMonths", "leadDays", "startsOnDelivery"].includes(key)
   );
 
   const overrideReason = `the first milestone (${first?.date}) is on or before the start date (${start})`;

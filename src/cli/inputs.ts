@@ -33,6 +33,7 @@ import {
 import {loadCustomPriceBook} from "../lib/model/cost/custom-price-book.js";
 import {findSuspiciousPrices} from "../lib/model/cost/price-table.js";
 import {getOverridablePriceIds} from "../lib/model/cost/pricing.js";
+import {withDate} from "../lib/model/fleet/calendar.js";
 import {findUnusableHardwareChoice} from "../lib/model/plan/unusable-hardware.js";
 import {findUnknownQuotaName} from "../lib/notices/open-quotas.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
@@ -108,7 +109,11 @@ export async function createCliInvocation(
     loadPriceBook: book,
     snapshots: command.cluster ? (await import("./cluster.js")).readClusterSnapshotFiles(command.cluster, files) : [],
     loadPricedCatalog: async (input: ScenarioInput) =>
-      applyOverrides(withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), input),
+      withDate(
+        applyOverrides(withPriceBooks(catalog, await loadBooks(resolvePriceBookIds(input))), input),
+        input,
+        today
+      ),
     withFlags(saved: ScenarioInput): ScenarioInput {
       // Region counts from flags replace a saved fleet size. Saved counts scale with --clusters.
       const {clusters: _clusters, machines: _machines, ...unsized} = saved;

@@ -41,7 +41,7 @@ export interface CurrentAndBaselinePlans {
   readonly baseline: PlanRenderContext;
   readonly forecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
   readonly baselineForecast?: BackgroundCalculationResult<OverviewPageGrowthForecast> | undefined;
-  /** The text beside the BOM's total, such as "Reserve now". Defaults to "Required today" or "First order". */
+  /** The text beside the BOM's total, such as "First order". Defaults to "Required today" or "First order". */
   readonly totalNote?: string;
 }
 
@@ -51,7 +51,7 @@ export interface CurrentAndBaselinePlans {
  */
 export function mayPrepurchaseHardwareForGrowth({plan}: PlanRenderContext): boolean {
   const {cost, scenario} = plan;
-  return Boolean(cost?.hosts.length || getOwnedHardware(scenario)) || hasExistingHostInventory(scenario);
+  return Boolean(cost?.upfront.plan || getOwnedHardware(scenario)) || hasExistingHostInventory(scenario);
 }
 
 /**
@@ -331,7 +331,7 @@ function createEmptyCells(count: number): HTMLElement[] {
 
 function renderReserveRow({reserve}: OverviewPageGrowthForecast, columns: number): HTMLElement | undefined {
   if (!reserve) return undefined;
-  const text = `Reserve now (covers growth to ${reserve.until}): ${reserve.hardware}`;
+  const text = `First order (covers growth to ${reserve.until}): ${reserve.hardware}`;
   return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
 }
 

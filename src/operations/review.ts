@@ -376,9 +376,9 @@ function scheduleSteps(
 }
 
 /** Returns the provider upgrade that a Cluster API release within the forecast requires, if any. */
-function listProviderUpgrades({growth, months, catalog}: GrowthForecast): {date: string; what: string}[] {
+function listProviderUpgrades({current, growth, months, catalog}: GrowthForecast): {date: string; what: string}[] {
   const endsOn = findDeprecatedCapiContractInUse(growth.scenario, catalog)?.endsOn;
-  const notice = months[0] && listNotices(months[0].plan).find(({code}) => code === "contract-ends");
+  const notice = listNotices(current).find(({code}) => code === "contract-ends");
   return endsOn && notice && endsOn <= (months.at(-1)?.fleet.date ?? "")
     ? [{date: `${endsOn}-01`, what: notice.message.replace(/\.$/, "")}]
     : [];

@@ -152,10 +152,10 @@ describe("BOM page downloads", () => {
     expect(upfront).toBeGreaterThan(0);
     expectRoundedSum(await readUpfront("#lines table"), upfront);
 
-    await page.getByRole("button", {name: /^Reserve now/}).click();
+    await page.getByRole("button", {name: /^First order/}).click();
     await page
       .locator(".lead")
-      .getByText(/Reserve now/)
+      .getByText(/First order/)
       .waitFor();
     expectRoundedSum(await readUpfront("#lines table"), upfront);
   });

@@ -45,8 +45,8 @@ describe("the BOM page", () => {
     expect(csv).toBe(await cliBom(xlFlags));
     expect(await countWrappedRows(page)).toBe(0);
 
-    await page.getByRole("button", {name: /^Reserve now \(covers growth to/}).click();
-    await page.getByRole("heading", {level: 1, name: /^Reserve now/}).waitFor();
+    await page.getByRole("button", {name: /^First order \(covers growth to/}).click();
+    await page.getByRole("heading", {level: 1, name: /^First order/}).waitFor();
     const reserved = totalsInFile(await exportBom(page));
 
     expect(await totalsOnScreen(page)).toEqual(reserved);

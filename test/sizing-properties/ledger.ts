@@ -2,11 +2,10 @@
 
 import {pairs, sum} from "d3-array";
 import {forecastRemainingCapacity} from "../../src/lib/analyses/growth/capacity-table.js";
-import type {GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
-import {forecastGrowth} from "../../src/lib/analyses/growth/forecast.js";
+import {forecastGrowth, type GrowthForecast} from "../../src/lib/analyses/growth/forecast.js";
 import type {GrowthForecastMonth} from "../../src/lib/analyses/growth/forecast-month.js";
 import {sumQuantity} from "../../src/lib/analyses/growth/orders/describe.js";
-import {buildOrderSchedule} from "../../src/lib/analyses/growth/orders/schedule.js";
+import {buildOrderSchedule} from "../../src/lib/analyses/growth/orders/table.js";
 import {getRunway} from "../../src/lib/analyses/growth/runway.js";
 import {computePoolOutlook} from "../../src/lib/analyses/queries/pool-outlook.js";
 import {memoize} from "../../src/lib/common/engine/memoize.js";

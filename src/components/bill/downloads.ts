@@ -25,7 +25,7 @@ export function createDisplayedBomExportButton({scope, today: live}: DisplayedBo
 }
 
 /**
- * Downloads the "Reserve now" BOM (hardware that also covers growth) as CSV. It requests a fresh growth forecast,
+ * Downloads the "First order" BOM (hardware that also covers growth) as CSV. It requests a fresh growth forecast,
  * because the forecast on screen may be outdated.
  */
 async function exportReservedBom(live: PlanRenderContext): Promise<void> {
@@ -34,6 +34,7 @@ async function exportReservedBom(live: PlanRenderContext): Promise<void> {
 
   const reserved = computePlanWithGrowthReserve({...live, value: forecast});
   const bom = buildBomInCurrency(reserved, live.currency, reserved.value.addedPurchase);
+  // Filters on the Scope column rely on this released label.
   const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
   downloadFile(
     formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"),

@@ -57,7 +57,7 @@ export function renderRestOfBom(view: CurrentAndBaselinePlans): HTMLElement {
     .map(({name, amortized}) => `${name}, ${formatCurrencyAmount(amortized, currency)}`);
   const reserve = forecast?.value.reserve;
   const reserveText =
-    reserve && el("p", "", el("b", "", `Reserve now (covers growth to ${reserve.until}): `), `${reserve.hardware}.`);
+    reserve && el("p", "", el("b", "", `First order (covers growth to ${reserve.until}): `), `${reserve.hardware}.`);
 
   const existingHosts = checkExistingHostCapacity(plan, catalog);
   const prerequisites = listPrerequisites(plan).map(({name}) => name);

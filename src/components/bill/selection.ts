@@ -39,10 +39,10 @@ export interface DisplayedBom extends BomDisplayOptions {
   /** The plan for today's fleet, even if the user is viewing the BOM that includes growth. */
   readonly today: PlanRenderContext;
   readonly view: CurrentAndBaselinePlans;
-  /** The title of the displayed BOM, such as "Required today" or "Reserve now (covers growth to July 2028)". */
+  /** The title of the displayed BOM, such as "Required today" or "First order (covers growth to July 2028)". */
   readonly label: string;
   /**
-   * The label of the "Reserve now" button, or `undefined` if the plan reserves no hardware for growth (as in a cloud).
+   * The label of the "First order" button, or `undefined` if the plan reserves no hardware for growth.
    */
   readonly reserveLabel: string | undefined;
   /** Whether the BOM reflects the latest inputs. A BOM that includes growth lags until its forecast finishes. */
@@ -53,7 +53,7 @@ export interface DisplayedBom extends BomDisplayOptions {
 export function resolveDisplayedBom(view: CurrentAndBaselinePlans, {scope, grouping}: BomDisplayOptions): DisplayedBom {
   const {live, baseline, forecast, baselineForecast} = view;
   const reserve = forecast?.value.reserve;
-  const reserveLabel = reserve && `Reserve now (covers growth to ${reserve.until})`;
+  const reserveLabel = reserve && `First order (covers growth to ${reserve.until})`;
   const common = {grouping, today: live, reserveLabel};
   if (scope === "today" || !forecast || !reserveLabel)
     return {...common, scope: "today", view, label: "Required today", isCurrent: true};
@@ -69,7 +69,7 @@ export function resolveDisplayedBom(view: CurrentAndBaselinePlans, {scope, group
       baseline: reservedBaseline,
       forecast: reserved,
       baselineForecast: reservedBaseline,
-      totalNote: "Reserve now"
+      totalNote: "First order"
     },
     label: reserveLabel,
     isCurrent: forecast.input === live.input
@@ -77,7 +77,7 @@ export function resolveDisplayedBom(view: CurrentAndBaselinePlans, {scope, group
 }
 
 /**
- * Plans the future fleet that the first hardware order must support, for the "Reserve now" BOM.
+ * Plans the future fleet that the first hardware order must support, for the "First order" BOM.
  *
  * If that fleet needs only some of the ordered servers or capacity, the rest becomes an extra line item, so that the BOM
  * adds up to the whole order.

@@ -28,19 +28,18 @@ export function renderCommitmentComparisonSection(
     const initialAmounts = [money.atStart, money.eachMonth, money.amortizedMonthly].map((usd) =>
       Math.round(usd * currency.rate)
     );
-    // A prepayment is in the TCO in full, so a commitment that is billed monthly must count in full too.
     const owed = Math.round((money.owedAfterward ?? 0) * currency.rate);
     return {
       commitment,
       name: upperFirst(cloudCommitmentTermLabels[commitment]),
       amounts: [...initialAmounts, ...tco.years, tco.total],
       owed,
-      savings: onDemandTco - tco.total - owed
+      savings: onDemandTco - tco.total
     };
   });
   const showsOwed = lines.some(({owed}) => owed > 0);
 
-  const rows = lines.map(({commitment, name, amounts, owed, savings}): MoneyTableRow => {
+  const rows = lines.map(({commitment, name, amounts, savings}): MoneyTableRow => {
     const isSelected = commitment === plan.scenario.commitment;
     const select = createScenarioChangeButton(
       "Select",
@@ -51,7 +50,7 @@ export function renderCommitmentComparisonSection(
     return {
       label: name,
       cells: [
-        ...[...amounts, ...(showsOwed ? [owed] : [])].map((amount) => formatMoneyOrDash(amount, currency)),
+        ...amounts.map((amount) => formatMoneyOrDash(amount, currency)),
         savings ? `${formatCurrencyAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
         isSelected ? el("span", "tag", "This plan") : select
       ],
@@ -85,7 +84,7 @@ export function renderCommitmentComparisonSection(
       el("small", "", describeCommitmentKind(result)),
       el("span", "actions", createTableCsvExportButton(result, "commitments", csvHeadings, csvRows))
     ),
-    renderMoneyTable("On demand vs. commitments", [...headings, ...owedHeading, "Savings", ""], rows),
+    renderMoneyTable("On demand vs. commitments", [...headings, "Savings", ""], rows),
     el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))
   );
 }

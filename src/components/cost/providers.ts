@@ -130,11 +130,6 @@ function describeAssumptions({plan: {scenario}, currency, value}: ProviderCompar
     !isHybridFleet(scenario) && "Traffic is priced as if the whole fleet moved with the management plane.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
-    ...value.map(
-      (option) =>
-        option.money.owedAfterward !== undefined &&
-        `“${getProviderName(option)}” costs another ${formatUsdInCurrency(option.money.owedAfterward, currency)} in commitments after the planning horizon.`
-    ),
     value.some(({unpriced}) => unpriced) && "An amount that ends in + is a minimum, because some items are not priced."
   ];
   return notes.filter(Boolean).join(" ");

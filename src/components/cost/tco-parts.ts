@@ -8,7 +8,8 @@ export const tcoComponentColors: Readonly<Record<TcoComponentId, string>> = {
   upfront: "var(--tier-fleet)",
   later: "var(--tier-observability)",
   recurring: "var(--accent)",
-  depreciation: "var(--tier-platform)"
+  depreciation: "var(--tier-platform)",
+  owed: "var(--tier-thanos)"
 };
 
 export function renderTcoComponentLegendLabel(part: TcoComponentId, name = tcoComponentLabels[part]): HTMLElement {

@@ -83,14 +83,12 @@ function describeForecast(
   const residualNote = money.isOnHosts
     ? `The TCO includes the full server price, of which ${residual} is still undepreciated in ${until}.`
     : `The TCO includes ${residual} prepaid for usage after ${until}.`;
-  const payments = formatCurrencyAmount(costs.tco.total - costs.depreciation.total, currency);
+  const payments = formatCurrencyAmount(costs.tco.total - costs.depreciation.total - costs.owed.total, currency);
   const notes = [
     money.lastMonth !== money.eachMonth &&
       `Monthly OpEx reaches ${formatUsdInCurrency(money.lastMonth, currency)} in ${until}.`,
     money.depreciation > 0 && `Depreciation is a non-cash cost. Excluding it, total payments are ${payments}.`,
     residualValue > 1 && residualNote,
-    money.owedAfterward !== undefined &&
-      `Commitments that are billed monthly cost another ${formatUsdInCurrency(money.owedAfterward, currency)} after ${until}.`,
     money.lacksNetwork && "Networking for the new servers is not included."
   ];
   return notes.filter(Boolean).join(" ");

@@ -65,8 +65,8 @@ export function renderMemoKeyFigures(
   );
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
   const reserveNow = reserve
-    ? keyFigure("Reserve now", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
-    : keyFigure("Reserve now", forecast ? "No extra capacity" : "…", "Same as required today");
+    ? keyFigure("First order", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
+    : keyFigure("First order", forecast ? "No extra capacity" : "…", "Same as required today");
 
   const upfront = keyFigure(
     "Upfront (CapEx)",

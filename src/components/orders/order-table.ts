@@ -1,121 +1,232 @@
-// Renders the orders with one row per item and one column per quarter.
+// Renders the hardware and the cost of each purchase period, with one row per node pool and size.
 
-import {sum} from "d3-array";
-import {formatScheduleRegion, type OrderItem} from "../../lib/analyses/growth/orders/item.js";
-import type {OrderQuarter, OrderRow} from "../../lib/analyses/growth/orders/quarters.js";
+import {group, groups, sort, sum} from "d3-array";
+import {type ForecastCostTotals, OWED_LABEL} from "../../lib/analyses/growth/money.js";
+import {
+  capacityKinds,
+  getProductKey,
+  type OrderItemKind,
+  type Product,
+  roundQuantity
+} from "../../lib/analyses/growth/orders/item.js";
+import {isUsedUp, type OrderRow, type OrderTable} from "../../lib/analyses/growth/orders/table.js";
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
-import {type Currency, formatCurrencyWithDecimals, formatUsdInCurrency} from "../../lib/common/text/currency.js";
-import {formatDelta, formatNumber, formatPriceWithoutSymbol} from "../../lib/common/text/format.js";
-import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
+import {
+  type Currency,
+  formatCurrencyAmount,
+  formatCurrencyWithDecimals,
+  formatUsdInCurrency
+} from "../../lib/common/text/currency.js";
+import {formatCount, formatDelta, formatNumber, upperFirst} from "../../lib/common/text/format.js";
+import {getBomRoleDisplayName} from "../../lib/inputs/catalog/vocabulary.js";
+import {bomTiers, getBomTierContainingRole} from "../../lib/inputs/tiers/registry.js";
+import {formatTcoLabel, roundPreservingTotal} from "../../lib/model/cost/cost.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
 import {openFieldEditor} from "../page-scenario.js";
 import type {BackgroundCalculationResult} from "../state/live-plan.js";
-import {collapseWithShowAllButton, makeFocusableWhenScrollable} from "../table.js";
+import {makeFocusableWhenScrollable} from "../table.js";
 
-const INITIAL_ROWS = 16;
-const TITLE = "Orders by quarter";
+const TITLE = "Hardware by purchase period";
 
-/** The units that are stated, because the item's name does not say what is counted. */
-const unitsOfMeasure = ["vCPU", "cores", "GiB", "TB"];
+/** The selected region and the expanded tiers. They are module state so that they survive the table's rebuild. */
+let selectedRegion = "";
+const expandedTiers = new Set<string>();
 
 export function renderOrderTable({plan, value, currency}: BackgroundCalculationResult<OrdersForecast>): HTMLElement {
-  const {quarters, rows, months} = value;
+  const regions = plan.scenario.regions.map(({name}) => name);
+  if (!regions.includes(selectedRegion)) selectedRegion = "";
+
+  const box = el("div", {class: "table order-table", role: "region", "aria-label": TITLE});
+  const draw = () => box.replaceChildren(renderTable(value, currency, draw));
+  draw();
+
+  const select = el(
+    "select",
+    {"aria-label": "Region"},
+    ["", ...regions].map((name) => new Option(name || "All regions", name))
+  );
+  select.value = selectedRegion;
+  select.addEventListener("change", () => {
+    selectedRegion = select.value;
+    draw();
+  });
   const actions = [
-    createButton("Set lead time", () => openFieldEditor("leadMonths")),
-    createButton("Set fiscal year", () => openFieldEditor("fiscalYearStart"))
+    regions.length > 1 && select,
+    createButton("Set purchase period", () => openFieldEditor("purchaseMonths")),
+    plan.scenario.priceBook === "onprem" && createButton("Set lead time", () => openFieldEditor("leadMonths"))
   ];
-  const head = el("div", "section-head", el("h2", "", TITLE), el("span", "actions", actions));
-  if (!quarters.length)
-    return el("div", "", head, el("p", "", "Nothing needs to be ordered within the planning horizon."));
 
-  const hasRegions = plan.scenario.regions.length > 1;
-  const hasOwned = rows.some(({have}) => have);
-  const renderRow = (
-    name: ElementChild,
-    {region, have, changes, final}: {region?: string; have?: string; changes: readonly ElementChild[]; final?: string},
-    tag: "th" | "td" = "td"
-  ) => {
-    const cell = (className: string, content: ElementChild) =>
-      el(tag, {class: className, scope: tag === "th" && "col"}, content);
-    return el(
-      "tr",
-      "",
-      el("th", {scope: tag === "th" ? "col" : "row"}, name),
-      hasRegions && cell("", region),
-      hasOwned && cell("numeric", have),
-      changes.map((change, index) => cell(quarters[index]?.label === "Now" ? "numeric now" : "numeric", change)),
-      cell("numeric", final)
-    );
-  };
-
-  const end = formatShortMonth(months.at(-1)?.date ?? "");
-  const headings = {region: "Region", have: "Have", changes: quarters.map(({label}) => label), final: `Total, ${end}`};
-  const items = rows.map((row) =>
-    renderRow(renderItem(row, currency), {
-      region: formatScheduleRegion(row.product),
-      have: formatNumber(row.have),
-      changes: row.quantities.map(formatDelta),
-      final: row.final === undefined ? "" : formatNumber(row.final)
-    })
-  );
-
-  const formatAmount = (usd: number) => (Math.round(usd) ? formatUsdInCurrency(usd, currency) : "");
-  const renderFooter = (name: string, format: (quarter: OrderQuarter) => string, final = "") =>
-    quarters.some(format) && renderRow(name, {changes: quarters.map(format), final});
-  const renderAmounts = (name: string, key: "upfront" | "monthly") =>
-    renderFooter(name, (quarter) => formatAmount(quarter[key]), formatAmount(sum(quarters, (quarter) => quarter[key])));
-  const dates = [
-    renderFooter("Order by", formatDeadline),
-    renderFooter("Needed by", ({neededBy}) => formatShortMonth(neededBy)),
-    renderFooter("Paid in", ({paidIn}) => paidIn.join(", "))
-  ].map((row) => row && Object.assign(row, {className: "dates"}));
-  const footer = [renderAmounts("Upfront", "upfront"), renderAmounts("Added monthly", "monthly"), ...dates];
-
-  const table = el(
-    "table",
-    "",
-    el("caption", "visually-hidden", TITLE),
-    el("thead", "", renderRow("Item", headings, "th")),
-    el("tbody", "", items),
-    el("tfoot", "", footer)
-  );
-  const box = el("div", {class: "table order-table", role: "region", "aria-label": TITLE}, table);
   return el(
     "div",
     "",
-    head,
+    el("div", "section-head", el("h2", "", TITLE), el("span", "actions", actions)),
     makeFocusableWhenScrollable(box),
-    collapseWithShowAllButton(items, INITIAL_ROWS),
-    el(
-      "p",
-      "footnote",
-      "Each order is in the quarter in which to place it. A negative quantity is released. ",
-      renderLicenseNote(plan)
-    )
+    value.money && el("p", "order-total", renderTco(value.money, currency), el("small", "", renderLicenseNote(plan)))
   );
 }
 
-function renderItem({product: {name, specification, unit}, priced}: OrderRow, currency: Currency): ElementChild {
-  const price = priced && formatItemUnitPrice(priced, currency);
-  const isMeasured = unitsOfMeasure.includes(unit);
-  const details = [specification, price && (isMeasured ? `${price} per ${unit.replace(/s$/, "")}` : price)];
+function renderTco({owedAfterward, months, tco}: ForecastCostTotals, currency: Currency): ElementChild {
+  return [
+    owedAfterward !== undefined && el("span", "", `${OWED_LABEL}: ${formatUsdInCurrency(owedAfterward, currency)}`),
+    el("b", "", `${formatTcoLabel(months)}: ${formatUsdInCurrency(tco, currency)}`)
+  ];
+}
+
+function renderTable(table: OrdersForecast, currency: Currency, redraw: () => void): HTMLElement {
+  const {opening, periods} = table;
+  const rows = table.rows.filter(({product}) => !selectedRegion || product.region === selectedRegion);
+  const ofKinds = (...kinds: OrderItemKind[]) =>
+    kinds.flatMap((kind) => rows.filter(({product}) => product.kind === kind));
+  const renderProducts = (members: readonly OrderRow[]) =>
+    mergeRegions(members).map((same) =>
+      renderQuantities(nameProduct(same[0].product), describeSize(same[0].product), same, table)
+    );
+
+  const nodes = ofKinds("node", "vm", "instance");
+  const units = new Set(nodes.map(({product}) => product.unit));
+  const fleet = [opening, ...periods].map(({clusters}) => formatNumber(clusters));
+  const body = [
+    !selectedRegion && renderRow("Workload clusters", "", fleet),
+    renderProducts(ofKinds("management-cluster", "server", "drives", "license")),
+    renderTiers(nodes, table, redraw),
+    renderQuantities(units.size === 1 ? upperFirst([...units].join()) : "Nodes", "", nodes, table, "total"),
+    renderProducts(ofKinds(...capacityKinds, "volume", "service", "commitment", "renewal", "one-time"))
+  ];
+
+  const heading = (className: string, ...content: ElementChild[]) =>
+    el("th", {scope: "col", class: className}, content);
+  const headings = [
+    heading("", "Tier"),
+    heading("", "Size"),
+    heading("numeric", opening.label),
+    periods.map(({label, deadline}) => heading("numeric", label, el("small", "", deadline)))
+  ];
+  return el(
+    "table",
+    "",
+    el("caption", "visually-hidden", TITLE),
+    el("thead", "", el("tr", "", headings)),
+    el("tbody", "", body),
+    table.money && el("tfoot", "", renderCosts(table, currency))
+  );
+}
+
+/** Groups the rows that differ only in their region. */
+function mergeRegions(rows: readonly OrderRow[]): [OrderRow, ...OrderRow[]][] {
+  return groups(rows, ({product}) => getProductKey({...product, region: ""})).map(([, same]) => same as [OrderRow]);
+}
+
+/** Renders a row for each node pool and size. A tier with several pools is one row until it is expanded. */
+function renderTiers(nodes: readonly OrderRow[], table: OrderTable, redraw: () => void): ElementChild {
+  const getRole = ({product}: OrderRow) => product.role ?? "platform";
+  const byTier = group(nodes, (row) => getBomTierContainingRole(getRole(row)));
+
+  return sort(byTier, ([tier]) => bomTiers.indexOf(tier)).map(([{id, name: label}, members]) => {
+    const swatch = () => el("i", `swatch tier-${id}`);
+    const roles = groups(members, getRole);
+    const renderPools = (className: string) =>
+      roles.flatMap(([role, sizes]) =>
+        mergeRegions(sizes).map((same) =>
+          renderQuantities(
+            [!className && swatch(), getBomRoleDisplayName(role)],
+            describeSize(same[0].product),
+            same,
+            table,
+            className
+          )
+        )
+      );
+    if (roles.length === 1) return renderPools("");
+
+    const isExpanded = expandedTiers.has(id);
+    const toggle = createButton(
+      formatCount(roles.length, "node pools"),
+      () => {
+        if (!expandedTiers.delete(id)) expandedTiers.add(id);
+        redraw();
+      },
+      "expander"
+    );
+    toggle.ariaExpanded = String(isExpanded);
+    toggle.ariaLabel = `${label}: ${toggle.textContent}`;
+    return [renderQuantities([swatch(), label], toggle, members, table), isExpanded && renderPools("part")];
+  });
+}
+
+function nameProduct({name, unit}: Product): string {
   // The quantities of hosts exclude those that the user listed.
-  const label = unit === "hosts" ? "Additional host" : isMeasured ? `${name} (${unit})` : name;
-  return [label, el("small", "", details.filter(Boolean).join("; "))];
+  if (unit === "hosts") return "Additional hosts";
+  return ["vCPU", "cores", "GiB", "TB"].includes(unit) ? `${name} (${unit})` : name;
 }
 
-function formatDeadline({label, orderBy, isLate}: OrderQuarter): string {
-  if (isLate) return "Now (late)";
-  return label === "Now" ? label : formatShortMonth(orderBy);
+function describeSize({kind, name, specification, role, priceNote}: Product): string {
+  const hasType = role && kind !== "node" && name !== "VM" && name !== "Node";
+  return [hasType && name, specification, !role && priceNote?.toLowerCase()].filter(Boolean).join(", ");
 }
 
-/** Formats the price of one unit, such as "$14,700" for a server or "$1.25/month" for a vCPU. */
-function formatItemUnitPrice({quantity, upfront, monthly}: OrderItem, currency: Currency): string {
-  const format = (usd: number) =>
-    usd >= 100
-      ? formatUsdInCurrency(usd, currency)
-      : formatCurrencyWithDecimals(usd * currency.rate, currency, formatPriceWithoutSymbol);
-  if (upfront) return format(upfront / quantity);
-  return monthly ? `${format(monthly / quantity)}/month` : "";
+/** Renders the sum of some rows. A new plan orders all of its first period, so that column shows no change. */
+function renderQuantities(
+  name: ElementChild,
+  size: ElementChild,
+  rows: readonly OrderRow[],
+  {opening, periods}: OrderTable,
+  className = ""
+): HTMLElement {
+  const total = (getQuantity: (row: OrderRow) => number | undefined) => roundQuantity(sum(rows, getQuantity));
+  const format = (quantity: number) => (quantity ? formatNumber(quantity) : "–");
+  const isBought = rows.some(({product}) => isUsedUp(product));
+
+  const cells = periods.map((_, index) => {
+    const change = (index > 0 || opening.isOwned) && total(({added}) => added[index]);
+    return [
+      !(isBought && change) && format(total(({held}) => held[index])),
+      el("b", "change", change ? formatDelta(change) : "")
+    ];
+  });
+  return renderRow(name, size, [format(total((row) => row.opening)), ...cells], className);
+}
+
+/** Monthly amounts keep their cents, so that a reader who multiplies them gets the cost of the period. */
+function renderCosts({opening, periods, money}: OrdersForecast, currency: Currency): ElementChild {
+  const scope = selectedRegion && "All regions";
+  const format = (usd: number) => (usd ? formatCurrencyWithDecimals(usd * currency.rate, currency) : "");
+  const renderMonthly = (name: string, key: "monthly" | "metered" | "depreciation", note = "", className = "") =>
+    periods.some((period) => period[key]) &&
+    renderRow(
+      name,
+      scope || note,
+      [opening, ...periods].map((column) => format(column[key])),
+      className
+    );
+
+  const round = (usd = 0) => Math.round(usd * currency.rate);
+  const costs = roundPreservingTotal(
+    periods.map(({cost}) => cost * currency.rate),
+    round(money?.tco) - round(money?.owedAfterward)
+  );
+  return [
+    periods.some(({upfront}) => upfront) &&
+      renderRow("Upfront (CapEx)", scope, ["", ...periods.map(({upfront}) => formatUsdInCurrency(upfront, currency))]),
+    renderMonthly("Monthly (OpEx)", "monthly"),
+    renderMonthly("Metered part", "metered", "Storage and traffic, on average", "part"),
+    renderMonthly("Depreciation per month", "depreciation"),
+    renderRow("Months", "", ["", ...periods.map(({months}) => String(months))]),
+    renderRow("Cost of the period", scope, ["", ...costs.map((cost) => formatCurrencyAmount(cost, currency))], "total")
+  ];
+}
+
+function renderRow(
+  name: ElementChild,
+  size: ElementChild,
+  cells: readonly ElementChild[],
+  className = ""
+): HTMLElement {
+  return el(
+    "tr",
+    className,
+    el("th", {scope: "row"}, name),
+    el("td", "", size),
+    cells.map((cell) => el("td", "numeric", cell))
+  );
 }

@@ -40,6 +40,12 @@ export function renderOverviewKeyFigures(
   const money = (amount: number) => formatCurrencyAmount(amount, currency);
   const isCurrent = forecast?.input === live.input;
 
+  const {firstOrderTotals: ordered, money: forecastMoney} = forecast?.value ?? {};
+  const renderFirstOrder = (amount: number | undefined, today: number, format: (amount: number) => string) =>
+    amount !== undefined &&
+    format(amount) !== format(today) &&
+    dimElementWhenStale(el("span", "", `First order: ${format(amount)}`), isCurrent);
+
   const count = plan.management.clusters;
   const managementClusters = renderFigure(
     "Management clusters",
@@ -47,7 +53,8 @@ export function renderOverviewKeyFigures(
       renderExplainableNumber(count, "management.clusters"),
       renderDeltaFromBaseline(count, baseline.plan.management.clusters)
     ],
-    describePlacement(plan)
+    describePlacement(plan),
+    renderFirstOrder(ordered?.managementClusters, count, String)
   );
   const compute = renderFigure(
     "Compute required today",
@@ -56,7 +63,8 @@ export function renderOverviewKeyFigures(
       unit("vCPU"),
       renderDeltaFromBaseline(total.vcpu, totalBefore.vcpu)
     ],
-    `${formatMachineCount(bom.lines)}, ${formatNumber(total.memoryGiB)} GiB RAM`
+    `${formatMachineCount(bom.lines)}, ${formatNumber(total.memoryGiB)} GiB RAM`,
+    renderFirstOrder(ordered?.vcpu, total.vcpu, (vcpu) => `${formatNumber(vcpu)} vCPU`)
   );
 
   const added = mayPrepurchaseHardwareForGrowth(live) ? forecast?.value.addedPurchase : undefined;
@@ -78,6 +86,11 @@ export function renderOverviewKeyFigures(
       renderMoneyDeltaFromBaseline(total.monthly, totalBefore.monthly, currency)
     ],
     getHostingPriceBookId(plan.scenario) === "onprem" ? describeOnPremisesCharges(plan) : "Cloud charges",
+    renderFirstOrder(
+      forecastMoney?.firstPeriod && forecastMoney.firstPeriod.monthly * currency.rate,
+      total.monthly,
+      money
+    ),
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
     describeWorkloadClusterCost(live),
     describeWorkloadLicenses(plan, currency)

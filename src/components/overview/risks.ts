@@ -44,7 +44,7 @@ export function renderPlanWarningsAndNotes({
   );
   const renderNotices = (level: string) =>
     notices.flatMap((notice) => (notice.level === level ? renderEntry(notice.message, level, notice.code) : []));
-  const warnings = renderNotices("warning");
+  const warnings = [...renderNotices("warning"), ...value.migrations.map((message) => renderEntry(message, "warning"))];
 
   const choosePlatform = createButton("Choose a platform", () => openFieldEditor("platform"), "text-link");
   const failures = el("a", {href: "./pages/layouts.html#failures"}, "Failure scenarios");

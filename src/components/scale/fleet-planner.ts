@@ -1,6 +1,6 @@
 // Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same.
 
-import {type MonthlyManagementPlaneSize, projectMonthlyFleets} from "../../lib/analyses/growth/growth-path.js";
+import type {MonthlyManagementPlaneSize} from "../../lib/analyses/growth/growth-path.js";
 import {
   type ScaleMapFleetSize,
   type ScaleMapPlanSummary,
@@ -11,11 +11,10 @@ import {memoize} from "../../lib/common/engine/memoize.js";
 import {memoizeByValue} from "../../lib/common/engine/memoize-by-value.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
-import {completeScenario} from "../../lib/inputs/scenario/scenario.js";
 import type {PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {sendWebWorkerQuery} from "../workers/worker-queries.js";
-import {scaleMapWebWorkerQueues} from "../workers.js";
+import {forecaster, scaleMapWebWorkerQueues} from "../workers.js";
 
 /**
  * The number of fleets per Web Worker request. Small batches keep both workers busy and let outdated work stop early.
@@ -87,18 +86,7 @@ const getCachesOfCatalog = memoize((_catalog: Catalog) =>
   memoizeByValue((settings: ScenarioInput) => new PlanSummaryCacheByFleetSize(settings), REMEMBERED_SETTINGS)
 );
 
-/** Computes the management cluster count and most utilized limit for each month of growth, in a Web Worker. */
-export async function computeMonthlySizingSummaries(
-  input: ScenarioInput,
-  catalog: Catalog
-): Promise<MonthlyManagementPlaneSize[]> {
-  const scenario = completeScenario(input, catalog);
-  const path = projectMonthlyFleets(scenario, getTodayIsoDate());
-  const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
-  const summaries = await sendWebWorkerQuery(scaleMapWebWorkerQueues[0], "path", scenario, {
-    type: "fleets",
-    fleets,
-    isPriced: false
-  });
-  return summaries.map((summary, month) => ({...summary, date: path[month]?.date ?? ""}));
+/** Requests the fleet and the management clusters in each month of the forecast from a Web Worker. */
+export function computeMonthlySizingSummaries(input: ScenarioInput): Promise<MonthlyManagementPlaneSize[]> {
+  return sendWebWorkerQuery(forecaster, "path", input, {type: "path", today: getTodayIsoDate()});
 }

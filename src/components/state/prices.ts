@@ -6,9 +6,11 @@ import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {applyOverrides} from "../../lib/inputs/scenario/overrides/apply.js";
 import {resolvePriceBookIds} from "../../lib/inputs/scenario/scenario.js";
+import {withDate} from "../../lib/model/fleet/calendar.js";
 import {builtInPriceBookFiles} from "../price-files.js";
 import {memoizeAsync} from "./memoize-async.js";
 import {readSavedPriceBook} from "./storage.js";
+import {getTodayIsoDate} from "./today.js";
 
 /** Fetches a built-in price book, and keeps it once it has loaded. */
 export const fetchPriceBook = memoizeAsync(
@@ -30,7 +32,7 @@ export async function loadCatalogWithPrices(tables: Catalog, input: ScenarioInpu
     text && (input.ownBook ?? ""),
     text
   );
-  return applyOverrides(priced, input);
+  return withDate(applyOverrides(priced, input), input, getTodayIsoDate());
 }
 
 const loadPricedCatalog = memoizeAsync(

@@ -91,10 +91,6 @@ export async function requestBomTierOffers(input: ScenarioInput): Promise<BomTie
 export const requestCanaryOffer = (input: ScenarioInput): Promise<PlannerQueryResults["canary"]> =>
   sendWebWorkerQuery(forecaster, "canary", input, {type: "canary", today: getTodayIsoDate()});
 
-/** Requests the price of starting with enough management clusters to avoid an early scale-out. */
-export const requestLargerStart = (input: ScenarioInput): Promise<PlannerQueryResults["largerStart"]> =>
-  sendWebWorkerQuery(forecaster, "larger-start", input, {type: "largerStart", today: getTodayIsoDate()});
-
 /** Requests the cost of following the NKP scaling guide's clusters per management cluster. */
 export const requestNkpGuidance = (input: ScenarioInput): Promise<string> =>
   sendWebWorkerQuery(comparer, "nkp-guidance", input, {type: "nkpGuidance", today: getTodayIsoDate()});
@@ -168,9 +164,7 @@ export async function requestP90TcoUsd(input: ScenarioInput): Promise<PlannerQue
   const today = getTodayIsoDate();
   const uncertainty = readUncertaintyParameters();
 
-  // The forecast worker usually has this forecast already, so the simulator need not repeat it.
-  const money = await requestCostTotals(input);
-  return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today, money}, uncertainty);
+  return sendWebWorkerQuery(simulator, "budget", input, {type: "budget", today}, uncertainty);
 }
 
 const requestCostTotals = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
@@ -202,5 +196,5 @@ function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQu
   // A link always names the sizing method and orders the settings, and its scenario must still find its cached results.
   const settings = Object.entries({...input, basis: input.basis ?? scenarioFields.basis.default});
   const sorted = Object.fromEntries(settings.sort(([a], [b]) => (a < b ? -1 : 1)));
-  return {input: sorted, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
+  return {input: sorted, today: getTodayIsoDate(), uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
 }

@@ -5,8 +5,9 @@ import {formatCount, formatPercent} from "../common/text/format.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {formatLimitUsage} from "../model/base/limits.js";
 import {isBlockingPool, judge} from "../model/evaluation/violations.js";
+import {findPeak, findPeriodEnd, resolveGrowth} from "../model/fleet/calendar.js";
 import {hasOwnedPools} from "../model/plan/existing-design.js";
-import {type Plan, plan} from "../model/plan/plan.js";
+import {hasClustersForGrowth, type Plan, plan} from "../model/plan/plan.js";
 import {describeInfeasibility} from "./headline.js";
 
 /**
@@ -33,9 +34,15 @@ export function describeInfeasibilityOrExceededLimit(planned: Plan, catalog: Cat
 /** Explains in one sentence whether a limit or a setting determines the number of management clusters. */
 export function describeClusterCountReason(planned: Plan, catalog: Catalog): string {
   const {scenario, management, limits, scaleOutLimitId} = planned;
+  if (hasClustersForGrowth(planned)) {
+    const growth = resolveGrowth(scenario, catalog);
+    const months = findPeriodEnd(0, growth);
+    const fleet = formatCount(findPeak(0, months, growth).clusters, "clusters");
+    return `Growth to ${fleet} within ${formatCount(months, "months")} rules out fewer management clusters.`;
+  }
+
   const deciding = limits.find(({id}) => id === scaleOutLimitId);
   if (deciding) return `The limit on ${deciding.noun} rules out fewer management clusters.`;
-  if (planned.design.hubCount) return "Fewer management clusters would need larger nodes and costlier servers.";
 
   // With existing nodes, the heading names what fills up first, which need not be one of these limits.
   const usage = hasOwnedPools(planned) ? "" : describeClosestLimit(planned);

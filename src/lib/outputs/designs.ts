@@ -2,7 +2,6 @@
 
 import {describeDesignVerdict} from "../analyses/search/assess.js";
 import {describeBudgetCoverage} from "../analyses/search/budget.js";
-import type {DesignOffer} from "../analyses/search/offers.js";
 import type {DesignReport} from "../analyses/search/report.js";
 import {formatMinutes, type RequirementMiss} from "../analyses/search/requirements.js";
 import type {Saving} from "../analyses/search/savings.js";
@@ -22,16 +21,6 @@ export function formatMissedRequirements(misses: readonly RequirementMiss[], cur
     "Missed requirements",
     formatBulletList(misses.map(({message}) => convertDollarAmountsInText(message, currency))),
     'Run "headroom designs" with the same flags to find a design that meets them.'
-  );
-}
-
-/** Formats the offer of a larger start as a section, or returns "" if there is none. */
-export function formatLargerStart(offer: DesignOffer | null, currency: Currency, given: ScenarioInput = {}): string {
-  if (!offer) return "";
-  const effect = convertDollarAmountsInText(offer.effect, currency);
-  return formatTitledSection(
-    "Early scale-out",
-    wrapText(`${offer.label} (${formatFlagsForText(offer.changes, given)}) ${effect}.`)
   );
 }
 
@@ -103,14 +92,13 @@ export function formatDesignReport(
     formatTerminalTable(headings, rows),
     formatTitledSection("Details and flags to add", ...notes),
     formatTitledSection("Closest options", formatBulletList(remedies)),
-    formatLargerStart(report.largerStart, currency, given),
     formatWaysToSave(savings, months, currency, given)
   );
 }
 
 /** Adds the flags that, appended to the searched command line, reproduce each design, saving and relaxation. */
 export function buildDesignsJson(
-  {designs, savings, relaxations, withinBudget, cheaperDesign, largerStart, ...rest}: DesignReport,
+  {designs, savings, relaxations, withinBudget, cheaperDesign, ...rest}: DesignReport,
   given: ScenarioInput = {}
 ): object {
   const withFlags = <Row extends {readonly changes: ScenarioInput}>(row: Row) => ({
@@ -125,7 +113,7 @@ export function buildDesignsJson(
     savings: savings.map(withFlags),
     withinBudget: withinBudget && withFlags(withinBudget),
     cheaperDesign: cheaperDesign && withFlags(cheaperDesign),
-    largerStart: largerStart && withFlags(largerStart)
+    largerStart: null
   };
 }
 

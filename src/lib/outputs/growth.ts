@@ -13,8 +13,10 @@ import {
   findLimitBreach,
   type MonthlyForecastPercentiles
 } from "../analyses/growth/limit-timelines.js";
-import {buildOrderSchedule} from "../analyses/growth/orders/schedule.js";
+import {describeMigrations} from "../analyses/growth/migrations.js";
+import {buildOrderSchedule, buildOrderTable} from "../analyses/growth/orders/table.js";
 import {explainPaymentsVsAmortizedCost} from "../analyses/growth/payments.js";
+import {getReleasedRunway} from "../analyses/growth/runway.js";
 import type {FleetGrowthMonteCarloResults} from "../analyses/risk/growth-risk.js";
 import {
   type ColumnDefinitions,
@@ -25,27 +27,21 @@ import {
   renderCsv
 } from "../common/text/columns.js";
 import {type Currency, convertDollarAmountsInText, formatUsdInCurrency} from "../common/text/currency.js";
-import {
-  type CsvCell,
-  formatNumber,
-  formatPercent,
-  formatScaleTierName,
-  joinParagraphs,
-  upperFirst
-} from "../common/text/format.js";
+import {type CsvCell, formatNumber, formatPercent, joinParagraphs} from "../common/text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../common/text/terminal.js";
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {getCapacityLimitRow} from "../model/base/context.js";
 import type {OrderDeadline} from "../model/fleet/projection.js";
+import type {Period} from "../model/plan/periods.js";
 import {getPlanHardwareTotals} from "../model/plan/plan.js";
 import {listIgnoredInputWarnings} from "../notices/plan-notices.js";
 import {monthlyForecastTableColumns} from "./months.js";
 import {toReleasedCapacityForecast, toReleasedPayments} from "./released-forecast.js";
-import type {HardwareResourceQuantities} from "./released-purchases.js";
 import {
   addPurchaseNumber,
   type BeforeAndAfter,
+  type HardwareResourceQuantities,
   listReleasedPurchases,
   type ReleasedPurchase
 } from "./released-purchases.js";
@@ -69,10 +65,10 @@ import {
 const purchaseStages = ["before", "added", "after"] as const;
 
 /** Returns the metadata columns of a forecast CSV: date, price book, scenario name, permalink and data version. */
-const originColumns = ({growth, months}: GrowthForecast, {version}: Catalog, permalink: string) =>
+const originColumns = ({growth, current}: GrowthForecast, {version}: Catalog, permalink: string) =>
   defineConstantValueColumns({
     today: growth.today,
-    price_book: months[0]?.plan.cost?.priceBook,
+    price_book: current.cost?.priceBook,
     scenario: growth.scenario.name,
     permalink,
     data_version: version
@@ -102,7 +98,7 @@ export function formatForecastCsv(
   const columns: ColumnDefinitions<GrowthForecastMonth> = {
     month: ({fleet}) => fleet.month,
     ...pickColumns(displayedColumns, "date clusters machines tier management_clusters nodes vcpu memory_gib"),
-    storage_gb: ({plan}) => Math.round(getPlanHardwareTotals(plan).storageGB.plan),
+    storage_gb: ({period: {plan}}) => Math.round(getPlanHardwareTotals(plan).storageGB.plan),
     object_tb: ({plan}) => plan.totals.objectTB.plan,
     binding: ({plan}) => plan.binding,
     over: ({plan}) => plan.limits.flatMap(({id, status}) => (status === "over" ? [id] : [])).join(" "),
@@ -217,14 +213,14 @@ export function formatPaymentsCsv(forecast: GrowthForecast, catalog: Catalog, pe
 }
 
 /** Lists the inputs that are ignored from the start. The forecast's own warnings cover only the later months. */
-const listIgnoredInputs = ({months: [first]}: GrowthForecast) => (first ? listIgnoredInputWarnings(first.plan) : []);
+const listIgnoredInputs = ({current}: GrowthForecast) => listIgnoredInputWarnings(current);
 
 /** Returns the forecast in the `headroom.growth/1` JSON format. */
 export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): object {
   const {growth, months, limits, tiers, scaleOuts, firstScaleOut, payments, money, warnings, notices} = forecast;
   return {
     schema: "headroom.growth/1",
-    dataVersion: months[0]?.plan.dataVersion,
+    dataVersion: forecast.current.dataVersion,
     headline: formatForecastSummaryParagraph(forecast, catalog),
     today: growth.today,
     start: growth.start,
@@ -242,7 +238,7 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
     notices: [...notices, ...listIgnoredInputs(forecast).map(({code, message, field}) => ({code, message, field}))],
     outlook: buildHardwareAndCostForecast(forecast, catalog),
     actions: buildActionPlan(forecast, catalog),
-    room: toReleasedCapacityForecast(forecastRemainingCapacity(forecast))
+    room: toReleasedCapacityForecast(forecastRemainingCapacity(forecast, getReleasedRunway(forecast)))
   };
 }
 
@@ -250,10 +246,11 @@ export function buildForecastJson(forecast: GrowthForecast, catalog: Catalog): o
  * Returns the JSON for one forecast month. `totals` is the required hardware, and `bought` is the provisioned hardware.
  */
 function toMonthJson(
-  {fleet: {bounded: _, classes: __, ...fleet}, plan, cost, spent, paid}: GrowthForecastMonth,
+  {fleet: {bounded: _, classes: __, ...fleet}, plan, period, cost, spent, paid}: GrowthForecastMonth,
   catalog: Catalog
 ) {
-  const {tier, management, totals, bought, limits, binding} = toPlanV2(plan, catalog);
+  const {tier, limits, binding} = toPlanV2(plan, catalog);
+  const {management, totals, bought} = toPlanV2(period.plan, catalog);
   return {
     ...fleet,
     tier: tier.id,
@@ -297,7 +294,7 @@ export function formatForecastReport(forecast: GrowthForecast, catalog: Catalog,
       FIRST_BOTTLENECKS_TITLE,
       formatFirstBottlenecksReport(forecastRemainingCapacity(forecast), endDate)
     ),
-    formatTitledSection("Forecast", formatForecastTable(forecast.months, currency)),
+    formatTitledSection("Hardware by purchase period", formatPeriodTable(forecast, currency)),
     formatTitledSection(
       "Projected limit utilization",
       formatLimitTable(forecast) || wrapText(formatMessage(catalog, "never-tight"))
@@ -313,39 +310,34 @@ export function formatForecastReport(forecast: GrowthForecast, catalog: Catalog,
     formatTitledSection(
       "Warnings",
       formatNoticeList([...listIgnoredInputs(forecast), ...listForecastWarnings(forecast)], currency),
-      formatBulletList(forecast.notices.map(({message}) => message))
+      formatBulletList([...describeMigrations(forecast), ...forecast.notices.map(({message}) => message)])
     )
   );
 }
 
 /** Formats the hardware required today and the hardware to reserve for growth. Returns "" if nothing is reserved. */
 function formatInitialHardware(forecast: GrowthForecast): string {
-  const plan = forecast.months[0]?.plan;
+  const plan = forecast.current;
   const reserve = formatHardwareToReserveNow(forecast);
-  if (!plan || !reserve) return "";
+  if (!reserve) return "";
   return wrapText(`Required today: ${formatHardwareTotals(plan)}\n${reserve}`);
 }
 
-/** Formats a growth forecast as a terminal table, with a row for every twelfth month and for the final month. */
-function formatForecastTable(months: readonly GrowthForecastMonth[], currency: Currency): string {
-  const yearlyMonths = months.filter((_, index) => index % MONTHS_PER_YEAR === 0 || index === months.length - 1);
-  const rows = yearlyMonths.map(({fleet, plan, paid}) => {
+/** Formats the largest fleet, the hardware and the cost of each purchase period as a terminal table. */
+function formatPeriodTable(forecast: GrowthForecast, currency: Currency): string {
+  const rows = buildOrderTable(forecast).periods.map(({label, clusters, upfront, monthly, cost}, index) => {
+    const {plan} = forecast.periods[index] as Period;
     const {nodes, vcpu, hosts} = getPlanHardwareTotals(plan);
     return [
-      fleet.date,
-      formatNumber(fleet.clusters),
-      formatNumber(fleet.machines),
-      upperFirst(formatScaleTierName(plan.tier.id)),
-      formatNumber(plan.management.clusters),
-      formatNumber(nodes.plan),
-      formatNumber(vcpu.plan),
+      label,
+      ...[clusters, plan.management.clusters, nodes.plan, vcpu.plan].map((count) => formatNumber(count)),
       hosts ? formatNumber(hosts.plan) : "",
-      moneyCell(paid?.byMonth, currency)
+      ...[upfront, monthly, cost].map((usd) => moneyCell(usd || undefined, currency))
     ];
   });
-  const nodesHeading = months[0]?.plan.scenario.priceBook === "onprem" ? "VMs" : "INSTANCES";
+  const nodesHeading = forecast.growth.scenario.priceBook === "onprem" ? "VMs" : "INSTANCES";
   return formatTerminalTable(
-    ["DATE", "CLUSTERS", "MACHINES", "SCALE TIER", "MGMT CLUSTERS", nodesHeading, "vCPU", "SERVERS IN USE", "MONTHLY"],
+    ["PERIOD", "CLUSTERS", "MGMT CLUSTERS", nodesHeading, "vCPU", "SERVERS IN USE", "UPFRONT", "MONTHLY", "TOTAL COST"],
     rows
   );
 }

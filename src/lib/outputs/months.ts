@@ -6,7 +6,10 @@ import {getPlanHardwareTotals} from "../model/plan/plan.js";
 
 const monthPath = (path: string) => (month: GrowthForecastMonth) => `growth.${month.fleet.month}.${path}`;
 const purchasedColumn = (key: "vcpu" | "memoryGiB", headings: {title: string}) =>
-  defineColumn({...headings, path: monthPath(`bought.totals.${key}`)}, ({plan}) => getPlanHardwareTotals(plan)[key]);
+  defineColumn(
+    {...headings, path: monthPath(`bought.totals.${key}`)},
+    ({period}) => getPlanHardwareTotals(period.plan)[key]
+  );
 
 /** The columns of the monthly forecast table. Columns without a title appear only in the CSV file, not on the page. */
 export const monthlyForecastTableColumns: ColumnDefinitions<GrowthForecastMonth> = {
@@ -18,9 +21,9 @@ export const monthlyForecastTableColumns: ColumnDefinitions<GrowthForecastMonth>
     {title: "Management clusters", path: monthPath("management.clusters")},
     ({plan}) => plan.management.clusters
   ),
-  nodes: ({plan}) => getPlanHardwareTotals(plan).nodes,
+  nodes: ({period}) => getPlanHardwareTotals(period.plan).nodes,
   vcpu: purchasedColumn("vcpu", {title: "vCPU"}),
   memory_gib: purchasedColumn("memoryGiB", {title: "RAM (GiB)"}),
-  hosts_in_use: ({plan}) => getPlanHardwareTotals(plan).hosts,
+  hosts_in_use: ({period}) => getPlanHardwareTotals(period.plan).hosts,
   usd_paid_month: defineColumn({title: "Monthly (USD)"}, ({paid}) => paid && Math.round(paid.byMonth))
 };

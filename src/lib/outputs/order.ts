@@ -16,9 +16,9 @@ import {
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows, listHardwareBoughtForGrowth, nameDepreciatedAssets} from "../analyses/growth/money.js";
-import type {OrderItem} from "../analyses/growth/orders/item.js";
-import {formatScheduleRegion} from "../analyses/growth/orders/item.js";
-import {buildOrderSchedule, findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
+import {formatScheduleRegion, type OrderItem} from "../analyses/growth/orders/item.js";
+import {findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
+import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
 import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
 import {roundToCents} from "../common/engine/formula-compiler.js";

@@ -15,16 +15,13 @@ import {describeTiersOmittedByInstaller} from "../analyses/bom/installer-support
 import {describeEtcdDiskTargets, describePrerequisites} from "../analyses/bom/prerequisites.js";
 import {isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
 import {forecastRemainingCapacity} from "../analyses/growth/capacity-table.js";
-import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildForecastHeadline, describeFleetGrowth} from "../analyses/growth/headline.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
 import {getOrder} from "../analyses/growth/orders/schedule.js";
-import {getRunway} from "../analyses/growth/runway.js";
-import type {NodeUtilization} from "../analyses/hardware/pool-rows.js";
-import {formatPoolCapacity, getPoolKey, listPoolRows} from "../analyses/hardware/pool-rows.js";
+import {formatPoolCapacity, getPoolKey, listPoolRows, type NodeUtilization} from "../analyses/hardware/pool-rows.js";
 import {offerCanary, offerOtherMetricsStore} from "../analyses/offers/components.js";
 import {describeNkpClusterGuidance} from "../analyses/offers/nkp-guidance.js";
-import {findRequirementMisses} from "../analyses/search/requirements.js";
+import {findForecastMisses, findRequirementMisses} from "../analyses/search/requirements.js";
 import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../common/text/currency.js";
 import {
   formatCount,
@@ -54,7 +51,6 @@ import {listOmittedCostNames} from "../model/cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
 import {formatBomRegion} from "../model/cost/pricing.js";
 import {getCapacity} from "../model/plan/capacity.js";
-import {hasOwnedPools} from "../model/plan/existing-design.js";
 import {isProvidedByManagedService, type Plan} from "../model/plan/plan.js";
 import {describePurchasedMachinesAndDisks} from "../model/plan/roll-up.js";
 import {checkExistingHostCapacity, describeExistingHostCapacityCheck} from "../notices/existing-host-fit.js";
@@ -118,7 +114,10 @@ export function formatPlanReport(
   const hardware = [bomSection(plan, bom, catalog, forecast, details), formatPurchasesSection(purchases, bom.currency)];
 
   return joinParagraphs(
-    formatMissedRequirements(findRequirementMisses(forecast?.months ?? [{plan}], catalog), bom.currency),
+    formatMissedRequirements(
+      forecast ? findForecastMisses(forecast) : findRequirementMisses([{plan}], catalog),
+      bom.currency
+    ),
     wrapText(formatSummary(plan, catalog, forecast)),
     formatTitledSection(
       "Overrides",
@@ -225,7 +224,7 @@ function costSection(plan: Plan, catalog: Catalog, forecast: GrowthForecastWithP
 function closestLimitsSection(forecast: GrowthForecastWithP90Budget, withNotes = false): string {
   const {rows} = forecastRemainingCapacity(forecast);
   const table = formatFirstBottlenecksTable(rows, forecast.months.at(-1)?.fleet.date);
-  const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
+  const hasSeveral = forecast.current.management.clusters > 1;
   const scope =
     hasSeveral && wrapText("Object and VM counts are per management cluster. CPU and memory are summed across nodes.");
   return formatTitledSection(FIRST_BOTTLENECKS_TITLE, table, withNotes ? formatFirstBottlenecksNotes(rows) : scope);
@@ -257,7 +256,7 @@ function formatDetails(
       ),
     costBreakdownSection(plan, bom, catalog),
     forecast && formatPaymentsByYear(forecast),
-    nodeUtilizationSection(plan, catalog, forecast),
+    nodeUtilizationSection(plan, catalog),
     limitsSection(plan.limits),
     quotasSection(buildQuotaTableRows(plan, catalog))
   );
@@ -349,8 +348,8 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   );
 }
 
-function nodeUtilizationSection(plan: Plan, catalog: Catalog, forecast: GrowthForecast | undefined): string {
-  const capacity = forecast && !hasOwnedPools(plan) ? getRunway(forecast).initial : getCapacity(plan);
+function nodeUtilizationSection(plan: Plan, catalog: Catalog): string {
+  const capacity = getCapacity(plan);
   const formatUsage = ({used, usedHigh, nodeSize}: NodeUtilization) =>
     `${formatPercent(used / nodeSize)} (${formatPercent(usedHigh / nodeSize)})`;
   const rows = listPoolRows(plan, catalog).map((row) => [

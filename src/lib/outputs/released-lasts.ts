@@ -1,10 +1,9 @@
 // Builds the `lasts` of a plan's JSON from the capacity of the hardware that it requires today.
 
-import {getServerModel} from "../analyses/growth/steps.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {scaleScenarioToClusterCount} from "../model/placement/placement.js";
 import {countManageableClusters, getCapacity} from "../model/plan/capacity.js";
-import {getPlanHardwareTotals, plan} from "../model/plan/plan.js";
+import {getPlanHardwareTotals, getServerModel, plan} from "../model/plan/plan.js";
 import {limitKinds} from "../model/plan/resource-uses.js";
 import type {Plan} from "../model/plan/values.js";
 

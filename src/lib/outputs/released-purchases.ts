@@ -61,11 +61,14 @@ export function listReleasedPurchases(forecast: GrowthForecast): ReleasedPurchas
   const instances = allItems.filter(({kind}) => kind === "instance");
   const purchaseMonths = listPurchaseMonths(forecast);
   const onHosts = growth.scenario.priceBook === "onprem" && forecast.money !== undefined;
-  const installed = planInstalledNodes((months[0] as GrowthForecastMonth).plan);
+  const installed = planInstalledNodes(forecast.current);
   let held = installed ? listRoleTotals(installed) : [];
 
   return purchaseMonths.map((month, index) => {
-    const {fleet, design, plan} = months[month] as GrowthForecastMonth;
+    const {
+      fleet,
+      period: {design, plan}
+    } = months[month] as GrowthForecastMonth;
     const {date, orderBy, late} = computePurchaseDeadline(fleet, growth);
     const lastsTo = (purchaseMonths[index + 1] ?? months.length) - 1;
     const items = getOrder(forecast, month);
@@ -73,14 +76,8 @@ export function listReleasedPurchases(forecast: GrowthForecast): ReleasedPurchas
 
     const hostKind = design.hosts[0]?.kind;
     const isReserved = hostKind === "reserved" || hostKind === "listed";
-    const covered =
-      hostKind === "listed" && !items.some(({kind}) => kind === "server")
-        ? [plan]
-        : months.slice(month, lastsTo + 1).map((later) => later.plan);
-    const before = onHosts || !month ? held : listRoleTotals((months[month - 1] as GrowthForecastMonth).plan);
-    held = onHosts
-      ? covered.map(listRoleTotals).reduce((a, b) => takeLargerTotals(a, b, isReserved), before)
-      : listRoleTotals(plan);
+    const before = onHosts || !month ? held : listRoleTotals((months[month - 1] as GrowthForecastMonth).period.plan);
+    held = onHosts ? takeLargerTotals(before, listRoleTotals(plan), isReserved) : listRoleTotals(plan);
     const lines = listRoleChanges(before, held);
     const changes: readonly ResourceChange[] = instances.length ? machines : lines;
 

@@ -4,6 +4,7 @@ import type {OrderItem} from "../analyses/growth/orders/item.js";
 import {type Currency, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatDelta, formatNumber} from "../common/text/format.js";
 import {formatTerminalTable} from "../common/text/terminal.js";
+import {getBomRoleDisplayName} from "../inputs/catalog/vocabulary.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 
 /** Formats a row's added quantity. Only units of measure are stated, because the item names what is counted. */
@@ -11,13 +12,16 @@ function formatScheduleQuantity({quantity, unit}: OrderItem): string {
   return ["vCPU", "cores", "GiB", "TB"].includes(unit) ? `${formatDelta(quantity)} ${unit}` : formatDelta(quantity);
 }
 
+const namePool = ({role}: OrderItem): string => (role ? getBomRoleDisplayName(role) : "");
+
 /** Defines the schedule's columns, with amounts converted to a currency. */
 export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDefinition<OrderItem> {
   const unitUpfront = `Unit price, upfront (${code})`;
   const upfront = `Upfront (${code})`;
   const unitMonthly = `Unit price, monthly (${code})`;
   const monthly = `Monthly (${code})`;
-  const convert = (usd: number) => Number((usd * rate).toFixed(2));
+  const convert = (row: OrderItem, key: "upfront" | "monthly", units = 1) =>
+    row.priceNote === "Not priced" ? undefined : Number((row[key] * rate).toFixed(2)) / units;
 
   return {
     columns: {
@@ -30,13 +34,16 @@ export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDef
       "Added quantity": (row) => row.quantity,
       Unit: (row) => row.unit,
       "Quantity after order": (row) => row.total,
-      [unitUpfront]: (row) => convert(row.upfront) / row.quantity,
-      [upfront]: (row) => convert(row.upfront),
-      [unitMonthly]: (row) => convert(row.monthly) / row.quantity,
-      [monthly]: (row) => convert(row.monthly),
+      [unitUpfront]: (row) => convert(row, "upfront", row.quantity),
+      [upfront]: (row) => convert(row, "upfront"),
+      [unitMonthly]: (row) => convert(row, "monthly", row.quantity),
+      [monthly]: (row) => convert(row, "monthly"),
       "Order by": (row) => row.orderBy,
       "Needed by": (row) => row.neededBy,
-      Late: (row) => (row.late ? "yes" : "")
+      Late: (row) => (row.late ? "yes" : ""),
+      "Paid on": (row) => row.paidOn,
+      "Node pool": namePool,
+      Note: (row) => row.priceNote
     },
     numberFormats: {
       "Added quantity": "count",
@@ -60,15 +67,16 @@ export function formatScheduleTable(rows: readonly OrderItem[], currency: Curren
   const formatAmount = (usd: number) => (usd ? formatUsdInCurrency(usd, currency) : "");
 
   return formatTerminalTable(
-    ["QUARTER", "ITEM", "REGION", "ADDED", "TOTAL", "UPFRONT", "MONTHLY", "ORDER BY", "NEEDED BY"],
+    ["ITEM", "REGION", "ADDED", "TOTAL", "UPFRONT", "MONTHLY", "ORDER BY", "NEEDED BY"],
     rows.map((row) => [
-      `${row.year} ${row.quarter}`,
-      row.name,
+      row.role && row.kind !== "node"
+        ? `${namePool(row)} ${row.name === "VM" ? `${row.size?.vcpu}x${row.size?.memoryGiB}` : row.name}`
+        : row.name,
       hasRegions ? row.region : "",
-      formatScheduleQuantity(row),
+      row.kind === "recurring" ? "" : formatScheduleQuantity(row),
       row.total === undefined ? "" : formatNumber(row.total),
       formatAmount(row.upfront),
-      formatAmount(row.monthly),
+      row.priceNote ?? formatAmount(row.monthly),
       `${row.orderBy}${row.late ? " (late)" : ""}`,
       row.neededBy
     ])

@@ -114,7 +114,7 @@ export function formatCostSummaryTable(forecast: GrowthForecastWithP90Budget): s
     convertDollarAmountsInText(notes.map(upperFirst).join("\n"), currency)
   ]);
   const table = formatTerminalTable(["ITEM", "AMOUNT", "NOTES"], rows);
-  const licenses = describeWorkloadLicenses(forecast.months[0]?.plan ?? {}, currency);
+  const licenses = describeWorkloadLicenses(forecast.current, currency);
   return licenses ? `${table}\n${licenses}.` : table;
 }
 
@@ -143,7 +143,7 @@ function formatCapacity({vcpu, memoryGiB, diskGiB, objectTB}: HostCapacity): str
 }
 
 /**
- * Formats the report line "Reserve now", which gives the hardware to set aside or order today to cover growth. Returns
+ * Formats the report line "First order", which gives the hardware to set aside or order today to cover growth. Returns
  * `undefined` if nothing is reserved for growth, as in a cloud.
  */
 export function formatHardwareToReserveNow(forecast: GrowthForecast): string | undefined {
@@ -152,11 +152,12 @@ export function formatHardwareToReserveNow(forecast: GrowthForecast): string | u
 
   const servers = forecast.money?.servers;
   const firstOrder = getOrder(forecast, 0);
-  if (forecast.installed.length) return `Reserve now (covers growth to ${reserve.until}): ${reserve.hardware}`;
+  if (forecast.installed.length || !forecast.money?.isOnHosts)
+    return `First order (covers growth to ${reserve.until}): ${reserve.hardware}`;
 
   const hardware = servers ? formatCount(servers, "servers") : formatCapacity(sumCapacity(firstOrder));
   const place = forecast.money?.isHybrid ? " on premises" : "";
-  return `Reserve now${place} (covers growth to ${reserve.until}): ${hardware}`;
+  return `First order${place} (covers growth to ${reserve.until}): ${hardware}`;
 }
 
 export const FIRST_BOTTLENECKS_TITLE = "Limits you will reach first (if no capacity is added)";

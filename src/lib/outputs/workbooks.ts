@@ -6,7 +6,8 @@ import {isHardwarePurchase, listPurchases, type Purchase} from "../analyses/bom/
 import {listScenarioSettingsForPrintout} from "../analyses/compare/assumptions.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {findExtraHostPurchase} from "../analyses/growth/money.js";
-import {buildOrderSchedule, getOrder} from "../analyses/growth/orders/schedule.js";
+import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {type Currency, getDisplayCurrency} from "../common/text/currency.js";
 import type {CsvCell} from "../common/text/format.js";
 import {listOmittedCostNames} from "../model/cost/cost.js";

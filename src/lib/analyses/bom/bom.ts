@@ -81,7 +81,7 @@ export interface Bom {
   readonly lines: readonly BomLine[];
   readonly currency: Currency;
   /**
-   * The period that the hardware covers, as a label: "Required today" or "Reserve now (covers growth to July 2028)".
+   * The period that the hardware covers, as a label: "Required today" or "First order (covers growth to July 2028)".
    */
   readonly scope: string;
   /** The built-in values that the user replaced, such as "limit/prism-vms = 25000 (your value)", or "" if none. */

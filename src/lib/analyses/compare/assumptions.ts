@@ -67,7 +67,6 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   includeVmManagers: canPriceVmManagers,
   hosts: isOnPremises,
   bareMetal: (scenario) => isOnPremises(scenario) && scenario.hosts === "new",
-  purchaseMonths: isOnPremises,
   leadMonths: isOnPremises,
   leadDays: isOnPremises,
   startsOnDelivery: (scenario) => isOnPremises(scenario) && scenario.hosts === "new",

@@ -210,7 +210,10 @@ function roundComparisonCostsToWholeUsd(rows: readonly PlanComparisonRow[]): Pla
 
   const round = (row: PlanComparisonRow, index: number): number => {
     if (row.figure === "usdDepreciation")
-      return computeDepreciationInWholeUsd({total: exact("usdInAll", index), tco: exact("usdTco", index)});
+      return computeDepreciationInWholeUsd({
+        total: exact("usdInAll", index),
+        depreciation: exact("usdDepreciation", index)
+      });
     const roundedTogether = parts.includes(row) ? parts : [row];
     return (
       roundPreservingTotal(roundedTogether.map(({values}) => values[index]?.plan ?? 0))[roundedTogether.indexOf(row)] ??

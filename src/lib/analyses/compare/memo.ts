@@ -37,7 +37,7 @@ import {buildActionPlan, formatActionWithDeadlineAndReason} from "../growth/acti
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {type ForecastCostTotals, formatTcoLabel} from "../growth/money.js";
 import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
-import {findRequirementMisses} from "../search/requirements.js";
+import {findForecastMisses} from "../search/requirements.js";
 import {type FormattedScenarioSettingGroup, listScenarioSettingsForPrintout} from "./assumptions.js";
 import {describePriceSource, findPriceBookMismatchWarning, type NamedPlanToCompare} from "./compare.js";
 import {describeRequestedDecision, type FailoverOffer, offerFailover} from "./decision.js";
@@ -135,7 +135,7 @@ export function buildDecisionMemo(
   const {scenario} = chosen.plan;
   const {name, clusters, machines, regions} = scenario;
   const problem = describeInfeasibilityOrExceededLimit(chosen.plan, catalog);
-  const misses = findRequirementMisses(chosen.forecast.months, chosen.catalog);
+  const misses = findForecastMisses(chosen.forecast);
   const gap = misses.some(({requirement}) => requirement === "survive") ? "" : chosen.redundancyGap;
   const failover = gap && !problem ? offerFailover(chosen.forecast) : undefined;
   const warnings = chosen.obstacle

@@ -172,7 +172,7 @@ function costRows(
 function capacityRows(options: readonly AnalyzedCandidatePlan[]): DecisionMemoTableRow[] {
   const reserves = options.map(({forecast: years}) => describeHardwareToReserveNow(years));
   const reserveRow = {
-    name: "Reserve now",
+    name: "First order",
     values: reserves.map((reserve) =>
       reserve ? `${reserve.hardware} (covers growth to ${reserve.until})` : "Same as today"
     )

@@ -12,6 +12,7 @@ import type {Plan} from "../../model/plan/plan.js";
 import {listEstimatedCostLines} from "../../notices/cost-notices.js";
 import {listNotices, listWarnings} from "../../notices/plan-notices.js";
 import type {GrowthForecast} from "../growth/forecast.js";
+import {describeMigrations} from "../growth/migrations.js";
 import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
 
 /** An assumption of the plan that may turn out to be wrong. */
@@ -57,14 +58,19 @@ export function rankDecisionRisks(planned: Plan, forecast: GrowthForecast): stri
   return [...listDesignRisks(planned, forecast), ...ranked.map(({text}) => text)];
 }
 
-function listDesignRisks(planned: Plan, {months, catalog}: GrowthForecast): string[] {
-  const warnings = decisiveWarningCodes.flatMap((id) => {
-    const warning = listWarnings(planned).find(({code}) => code === id);
-    return warning ? withoutInputHints(warning.message) : [];
-  });
+function listDesignRisks(planned: Plan, forecast: GrowthForecast): string[] {
+  const {months, catalog} = forecast;
+  const warnings = decisiveWarningCodes
+    .flatMap((id) => {
+      const warning = listWarnings(planned).find(({code}) => code === id);
+      return warning ? withoutInputHints(warning.message) : [];
+    })
+    .concat(describeMigrations(forecast));
 
   // A plan that is already infeasible says so at the top of the memo.
-  const failing = months.find(({plan}) => !isWorkable(plan.evaluation.verdict));
+  const failing = months.find(
+    (month) => !isWorkable(month.period.plan.evaluation.verdict) && !isWorkable(month.plan.evaluation.verdict)
+  );
   if (!failing || failing === months[0]) return warnings;
 
   const params = {date: formatForecastDate(failing.fleet.date), reason: explainWhyLayoutIsRuledOut(failing.plan)};
@@ -72,10 +78,9 @@ function listDesignRisks(planned: Plan, {months, catalog}: GrowthForecast): stri
 }
 
 /** Measures how much the forecast changes the monthly cost by the planning horizon. */
-function assessGrowth({months, catalog}: GrowthForecast): Assumption {
-  const [first] = months;
+function assessGrowth({current, months, catalog}: GrowthForecast): Assumption {
   const last = months.at(-1);
-  const change = (last?.plan.cost?.month.plan ?? 0) - (first?.plan.cost?.month.plan ?? 0);
+  const change = (last?.period.plan.cost?.month.plan ?? 0) - (current.cost?.month.plan ?? 0);
   const text = formatMessage(catalog, "memo-risk/growth", {
     clusters: last?.fleet.clusters,
     date: last && formatForecastDate(last.fleet.date),

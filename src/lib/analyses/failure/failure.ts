@@ -23,7 +23,7 @@ import {type Explanation, evaluateWithExplanations} from "../../model/base/expla
 import {getMachineProvisioningSpeed} from "../../model/demand/controllers.js";
 import type {TraceableManagementClusterDemand} from "../../model/demand/demand.js";
 import {resolvePlatformId} from "../../model/demand/platform.js";
-import type {Design} from "../../model/design/design.js";
+import type {Design, SubfleetPlacement} from "../../model/design/design.js";
 import {findServerModel} from "../../model/design/hosts.js";
 import {exceedsHardLimit} from "../../model/evaluation/violations.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
@@ -264,13 +264,23 @@ function computeAftermath(loss: TraceableFailureBlastRadius, plan: TraceablePlan
   const isRebuilt = loss.scope !== "region" && !rest.failoverTargets;
   const constraints = {
     deployed: {...design, subfleets: survivors},
-    placement: isRebuilt ? design.subfleets : survivors,
+    placement: isRebuilt
+      ? design.subfleets
+      : loss.scope === "region"
+        ? survivors.map(reassignRemoteRegions)
+        : survivors,
     serverModel: findServerModel(design.hosts)
   };
   // The failure uses up the reserve, so the survivors need not keep another.
   const withoutReserve = next && ({...next, survive: "none", failoverReserve: "none"} as const);
   return {...rest, after: withoutReserve && buildTraceablePlan(withoutReserve, catalog, constraints)};
 }
+
+/** The failover reserve assumes that the remaining regions are divided anew after one is lost. */
+const reassignRemoteRegions = (subfleet: SubfleetPlacement): SubfleetPlacement => ({
+  ...subfleet,
+  clusters: subfleet.clusters.map((cluster) => ({...cluster, remoteRegions: []}))
+});
 
 /** Returns the ID of the standby of a plan that has one environment, or `undefined` if there is no standby. */
 function findStandbyId({management, demand}: TraceablePlan): string | undefined {

@@ -1,6 +1,6 @@
 // Turns a forecast's orders and shortages into the action plan, which says what to order or change and by when.
 
-import {ascending, least, max} from "d3-array";
+import {ascending, greatest, max} from "d3-array";
 import {formatLongDate} from "../../common/text/dates.js";
 import type {MessageParams} from "../../common/text/message-template.js";
 import {toSentenceCase} from "../../common/text/sentence-case.js";
@@ -10,30 +10,24 @@ import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatForecastDate, isDueWithinOneMonth} from "../../model/base/forecast-dates.js";
 import {formatLimitUsage} from "../../model/base/limits.js";
 import {measureHosts} from "../../model/evaluation/host-usage.js";
-import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
-import {computeDeliveryDate, type OrderDeadline} from "../../model/fleet/projection.js";
+import {computeDeliveryDate, type MonthlyFleetSize, type OrderDeadline} from "../../model/fleet/projection.js";
 import {evaluateFleet} from "../../model/fleet/resolve-design.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
-import type {NodePoolResize} from "../../model/plan/existing-design.js";
-import {listNodePoolResizes, planInstalledNodes} from "../../model/plan/existing-design.js";
-import {getPlanHardwareTotals, type Plan} from "../../model/plan/plan.js";
-import type {ResourceKind} from "../../model/plan/resource-uses.js";
-import {limitKinds, toPoolUse} from "../../model/plan/resource-uses.js";
+import {listNodePoolResizes, type NodePoolResize, planInstalledNodes} from "../../model/plan/existing-design.js";
+import {getPlanHardwareTotals, getServerModel, type Plan} from "../../model/plan/plan.js";
+import {limitKinds, type ResourceKind} from "../../model/plan/resource-uses.js";
 import {checkExistingHostCapacity} from "../../notices/existing-host-fit.js";
-import {namePoolResource} from "../../notices/resources.js";
 import {listOutgrownPools, type OutgrownPool} from "./chosen-pools.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {isOutgrownBeforeDelivery} from "./headline.js";
+import {countMovedClusters} from "./migrations.js";
 import {rentsInstances, sumRentedAlongside} from "./orders/cloud-resources.js";
 import {describeOrder, describeReservation, sumCapacity, sumQuantity} from "./orders/describe.js";
 import type {HostCapacity} from "./orders/host-capacity.js";
 import type {OrderItem} from "./orders/item.js";
 import {computePurchaseDeadline} from "./orders/ledger.js";
-import {findLastCoveredMonth, getOrder, isPurchase} from "./orders/schedule.js";
-import {countMovedClusters, describeRebalancing} from "./rebalancing.js";
+import {findLastCoveredMonth, getOrder, isPurchase, listHeld} from "./orders/schedule.js";
 import {type CapacityShortage, getRunway} from "./runway.js";
-import {getServerModel} from "./steps.js";
 
 /** The kinds of action that an action plan can contain. "version" occurs only in files from earlier releases. */
 const actionPlanStepKinds = ["order", "reserve", "flags", "quota", "management-clusters", "limit", "version"] as const;
@@ -90,7 +84,7 @@ export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): Act
     ...shortages.filter(({kind}) => kind === "quota").map(etcdQuotaTask),
     ...(isRunning ? [] : [...initialOrderTasks(forecast), ...firstWorkerTasks(forecast)]),
     ...shortages.flatMap((shortage) => unresolvedShortageTasks(shortage, forecast)),
-    ...forecast.months.flatMap((_, month) => [
+    ...forecast.periods.flatMap(({start: month}) => [
       ...scaleOutTasks(month, forecast),
       ...nodeTasks(month, forecast),
       ...orderTasks(month, forecast)
@@ -158,8 +152,9 @@ const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 function initialOrderTasks(forecast: GrowthForecast): Task[] {
   const {months, catalog} = forecast;
   const [now] = months;
-  if (!now || !(rentsInstances(now.plan) || now.plan.cost?.fits.length)) return [];
-  const {date, clusters} = now.fleet;
+  if (!now || !(rentsInstances(now.period.plan) || now.period.plan.cost?.fits.length)) return [];
+  const {date} = now.fleet;
+  const {clusters} = now.period.plan.scenario;
   const rows = getOrder(forecast, 0).filter(({cloudRegion}) => cloudRegion !== undefined);
   const what = describeOrder(rows, catalog);
   if (!what && forecast.installed.length) return [];
@@ -176,7 +171,11 @@ function etcdQuotaTask(shortage: CapacityShortage): Task {
 function unresolvedShortageTasks(shortage: CapacityShortage, forecast: GrowthForecast): Task[] {
   const {kind, month, date, reason} = shortage;
   const {growth, months, catalog} = forecast;
-  const {fleet, plan, design} = months[month] as GrowthForecastMonth;
+  const {
+    fleet,
+    plan,
+    period: {design}
+  } = months[month] as GrowthForecastMonth;
   if (
     limitKinds.includes(kind) &&
     plan.evaluation.violations.limits.some((limit) => "limit" in limit && limit.limit === reason)
@@ -201,38 +200,36 @@ const findPrevented = (month: number, kind: ResourceKind, forecast: GrowthForeca
     .find((shortage) => shortage.kind === kind);
 
 function scaleOutTasks(month: number, forecast: GrowthForecast): Task[] {
-  const {growth, months} = forecast;
+  const {growth, months, catalog} = forecast;
+  const {period, fleet} = months[month] as GrowthForecastMonth;
   const added = getOrder(forecast, month).filter(({kind}) => kind === "management-cluster");
-  if (!added.length) return [];
+  const moved = countMovedClusters(period, forecast);
+  if (!added.length && !moved) return [];
 
-  const {plan, fleet} = months[month] as GrowthForecastMonth;
-  const isFirst = isOutgrownBeforeDelivery(month, forecast) && forecast.scaleOuts[0]?.month === month;
   const params = {
     more: sumQuantity(added, "management-cluster"),
     places: growth.scenario.regions.length > 1 && added.map(({region}) => region),
-    moved: countMovedClusters(month, forecast),
-    all: plan.management.clusters,
-    now: months[0]?.plan.management.clusters
+    moved
   };
   return [
     {
       kind: "management-clusters",
-      id: isFirst ? "first-management-clusters" : "management-clusters",
+      id: added.length ? "management-clusters" : "move",
       why: "management-clusters",
       deadline: withoutLeadTime(fleet.date),
       params,
       shortage: findPrevented(month, "management", forecast),
-      note: isFirst || !month ? "" : describeRebalancing(month, forecast),
+      note: moved ? "" : formatMessage(catalog, "reason/no-moves"),
       path: `growth.${month}.management.clusters`
     }
   ];
 }
 
 /** Lists the resizes of a running management cluster's nodes in a month. */
-export function listNodeResizes(month: number, {months, catalog}: GrowthForecast): NodePoolResize[] {
-  const {plan, change} = months[month] as GrowthForecastMonth;
-  const before = month ? change && months[month - 1]?.plan : planInstalledNodes(plan);
-  return before ? listNodePoolResizes(before.design, plan.design, catalog) : [];
+export function listNodeResizes(month: number, {current, months, catalog}: GrowthForecast): NodePoolResize[] {
+  const {plan} = (months[month] as GrowthForecastMonth).period;
+  const before = month ? months[month - 1]?.period.plan : planInstalledNodes(current);
+  return before ? listNodePoolResizes(before.design, plan, catalog) : [];
 }
 
 function nodeTasks(month: number, forecast: GrowthForecast): Task[] {
@@ -253,7 +250,10 @@ function nodeTasks(month: number, forecast: GrowthForecast): Task[] {
  */
 function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   const {growth, months, catalog} = forecast;
-  const {plan, fleet, design, change} = months[month] as GrowthForecastMonth;
+  const {
+    fleet,
+    period: {plan, design}
+  } = months[month] as GrowthForecastMonth;
   const hostKind = design.hosts[0]?.kind;
   const isOnPremises = growth.scenario.priceBook === "onprem";
   const order = getOrder(forecast, month).filter(
@@ -276,29 +276,25 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   const [shortage] = getRunway(forecast)
     .listPrevented(month)
     .filter(({kind}) => kind !== "objects");
-  const pool = change?.violation;
   const shared = {
     clusters: fleet.clusters,
     date: formatForecastDate(fleet.date),
-    until: !month && Boolean(forecast.money?.forGrowth) && until,
-    ...(pool && namePoolResource(pool, catalog))
+    until: !month && Boolean(forecast.money?.forGrowth) && until
   };
   const task = (kind: "order" | "reserve", what: string): Task => {
     const replacesServers =
-      month > 0 && getServerModel(plan) !== getServerModel((months[month - 1] as GrowthForecastMonth).plan);
+      month > 0 && getServerModel(plan) !== getServerModel((months[month - 1] as GrowthForecastMonth).period.plan);
     const lacksEndDate = month > 0 || (hostKind === "servers" && !shared.until);
     const notes = [
       replacesServers && formatMessage(catalog, "reason/replacement"),
-      isOnPremises && lacksEndDate && describeCoverage(fleet, lastCovered.fleet, catalog)
+      lacksEndDate && describeCoverage(fleet, lastCovered.fleet, catalog)
     ];
-    const laterCause = change?.cause === "scale-out" ? "management-clusters" : pool ? "grows" : "renewal";
     return {
       kind,
       deadline,
       params: {...shared, what},
       shortage,
-      reason: pool && toPoolUse(pool).id,
-      why: month ? laterCause : undefined,
+      why: month ? "grows" : undefined,
       note: notes.filter(Boolean).join(". "),
       path
     };
@@ -308,13 +304,13 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
   const purchase = () => task("order", describeOrder(items, catalog));
   if ((hostKind !== "reserved" && hostKind !== "listed") || (month && buysServers)) return [...storage, purchase()];
 
-  const total = sumCapacity(forecast.orders.filter((item) => item.month <= month));
+  const total = sumCapacity(listHeld(forecast, month).map(({product, quantity}) => ({...product, quantity})));
   const reservation = task("reserve", describeReservation(items, total.vcpu, catalog));
   if (month) return [...storage, reservation];
 
   const details = {
-    ...describeReservedGrowth(total, plan, lastCovered.plan),
-    lasts: hostKind === "reserved" && until,
+    ...describeReservedGrowth(total, forecast.current),
+    lasts: until,
     fits: checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost === true
   };
   const first = {...reservation, shortage: undefined, params: {...reservation.params, ...details}};
@@ -323,17 +319,16 @@ function orderTasks(month: number, forecast: GrowthForecast): Task[] {
 
 /**
  * Returns the numbers for a message that explains why more capacity is reserved than today's fleet needs: today's vCPU
- * and memory, and how many management clusters are added later. Returns `{}` if nothing extra is reserved.
+ * and memory. Returns `{}` if nothing extra is reserved.
  */
-function describeReservedGrowth(reserved: HostCapacity, plan: Plan, lastCovered: Plan): MessageParams {
+function describeReservedGrowth(reserved: HostCapacity, plan: Plan): MessageParams {
   const totals = getPlanHardwareTotals(plan);
   const rented = sumRentedAlongside(plan);
   const vcpu = {plan: totals.vcpu.plan - rented.vcpu};
   const memoryGiB = {plan: totals.memoryGiB.plan - rented.memoryGiB};
   if (reserved.vcpu <= vcpu.plan && reserved.memoryGiB <= memoryGiB.plan) return {};
 
-  const added = lastCovered.management.clusters - plan.management.clusters;
-  return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, isHybrid: rented.vcpu > 0, laterManagers: Math.max(0, added)};
+  return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, isHybrid: rented.vcpu > 0};
 }
 
 /** States how much growth a purchase covers. Returns "" if it covers none. */
@@ -348,8 +343,8 @@ function poolTask(
   {name, lineId, fleet: {month, date}, from, to}: OutgrownPool,
   {months, catalog}: GrowthForecast
 ): Task {
-  // The pool is enlarged with the step before it is full.
-  const {design} = (months[month - 1] as GrowthForecastMonth).plan;
+  // The pool is enlarged at the start of the period in which it would be full.
+  const {design} = (months[month - 1] as GrowthForecastMonth).period.plan;
   const isFull = ({plan}: GrowthForecastMonth) =>
     evaluateFleet(design, plan.scenario, catalog).violations.pools.some((pool) => pool.lineId === lineId);
   const {fleet} = months.slice(month).find(isFull) ?? (months[month] as GrowthForecastMonth);
@@ -357,22 +352,23 @@ function poolTask(
   return {kind: "order", id: "pool-outgrown", deadline: withoutLeadTime(date), params, path: vcpuPathAt(month)};
 }
 
-function flagTasks({limits, growth}: GrowthForecast): Task[] {
+/** Returns the step to set the controller flags at installation, if any period exceeds a limit without them. */
+function flagTasks(forecast: GrowthForecast): Task[] {
+  const {periods, growth} = forecast;
   const hasQuota = growth.scenario.ownNodes.etcdQuotaGiB !== undefined; // A known quota is reported as a shortage.
-  const first = least(
-    limits.flatMap(({id, unset}) => (unset && !(id === "etcd-db" && hasQuota) ? [{id, ...unset}] : [])),
-    ({month}) => month
+  const exceeded = periods.flatMap(({start, plan}) =>
+    plan.limits.flatMap(({id, withoutFlags}) =>
+      withoutFlags?.status === "over" && !(id === "etcd-db" && hasQuota)
+        ? {id, withoutFlags, start, clusters: plan.scenario.clusters}
+        : []
+    )
   );
-  if (!first?.limit.withoutFlags) return [];
-  const path = `growth.${first.month}.limits.${first.id}.withoutFlags.utilisation`;
-  return [
-    {
-      kind: "flags",
-      deadline: withoutLeadTime(first.date),
-      params: {use: formatLimitUsage(first.limit.withoutFlags)},
-      path
-    }
-  ];
+  const worst = greatest(exceeded, ({withoutFlags}) => withoutFlags.utilisation);
+  if (!worst) return [];
+
+  const params = {use: formatLimitUsage(worst.withoutFlags), clusters: worst.clusters, isBuilt: forecast.stock.isBuilt};
+  const path = `growth.${findLastCoveredMonth(forecast, worst.start).fleet.month}.limits.${worst.id}.withoutFlags.utilisation`;
+  return [{kind: "flags", deadline: withoutLeadTime(growth.start), params, path}];
 }
 
 function quotaTask({date, message}: GrowthForecast["quotaWarnings"][number]): Task {
@@ -381,9 +377,10 @@ function quotaTask({date, message}: GrowthForecast["quotaWarnings"][number]): Ta
 
 /** Returns the task to add the first workers to a small management cluster that began with only control plane nodes. */
 function firstWorkerTasks({months}: GrowthForecast): Task[] {
-  const firstMonth = months.find(({plan}) => plan.bill.some(({role}) => role === "platform"));
+  const firstMonth = months.find(({period}) => period.plan.bill.some(({role}) => role === "platform"));
   if (!firstMonth?.fleet.month) return [];
-  const {month, date, clusters} = firstMonth.fleet;
+  const {month, date} = firstMonth.fleet;
+  const {clusters} = firstMonth.period.plan.scenario;
   return [
     {
       kind: "management-clusters",

@@ -7,12 +7,13 @@ import {roundPreservingTotal} from "../../model/cost/cost.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {getFiscalPeriod} from "./fiscal-year.js";
 import type {GrowthForecast} from "./forecast.js";
-import type {GrowthForecastMonth} from "./forecast-month.js";
 import {
   computeDepreciationInWholeUsd,
   type ForecastCostTotals,
   findExtraHostPurchase,
-  nameDepreciatedAssets
+  nameDepreciatedAssets,
+  OWED_LABEL,
+  roundOwedAfterward
 } from "./money.js";
 import {describePaymentPeriod} from "./payments.js";
 
@@ -20,7 +21,7 @@ import {describePaymentPeriod} from "./payments.js";
  * The IDs of the cost components that add up to the TCO. The "later" component covers servers and cloud commitments
  * that are paid for after the start of the forecast.
  */
-export const tcoComponentIds = ["upfront", "later", "recurring", "depreciation"] as const;
+export const tcoComponentIds = ["upfront", "later", "recurring", "depreciation", "owed"] as const;
 /** The name of one component of the TCO, such as "upfront" or "recurring". */
 export type TcoComponentId = (typeof tcoComponentIds)[number];
 
@@ -28,7 +29,8 @@ export const tcoComponentLabels: Readonly<Record<TcoComponentId, string>> = {
   upfront: "Upfront (CapEx)",
   later: "Later purchases and prepayments",
   recurring: "Recurring payments (OpEx)",
-  depreciation: "Depreciation of what you have"
+  depreciation: "Depreciation of what you have",
+  owed: OWED_LABEL
 };
 
 /** Names a part of one forecast's TCO. Unlike `tcoComponentLabels`, it says what is depreciated. */
@@ -71,7 +73,8 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
       upfront: sum(orders, ({month, upfront}) => (month ? 0 : upfront)),
       later: sum(orders, ({month, upfront}) => (month ? upfront : 0)),
       recurring: payment.byMonth,
-      depreciation: sum(inYear, (month) => month.depreciation)
+      depreciation: sum(inYear, (month) => month.depreciation),
+      owed: payment === payments.at(-1) ? (money.owedAfterward ?? 0) : 0
     };
   });
 
@@ -79,7 +82,7 @@ export function forecastAnnualCosts(forecast: GrowthForecast): CostForecast | un
   return {
     money,
     years,
-    addedPurchase: findExtraHostPurchase((months[0] as GrowthForecastMonth).plan, money),
+    addedPurchase: findExtraHostPurchase(forecast.current, money),
     residualValue: Math.max(0, Math.round(money.tco - consumed))
   };
 }
@@ -108,11 +111,12 @@ export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency)
   const upfront = roundPart("upfront", Math.round(money.atStart * rate));
   const later = roundPart("later", Math.round(money.later * rate));
   const depreciation = roundPart("depreciation", Math.round(computeDepreciationInWholeUsd(money) * rate));
-  const recurring = roundPart("recurring", tco - upfront.total - later.total - depreciation.total);
+  const owed = roundPart("owed", Math.round(roundOwedAfterward(money) * rate));
+  const recurring = roundPart("recurring", tco - upfront.total - later.total - depreciation.total - owed.total);
 
-  const parts = [upfront, later, recurring, depreciation];
+  const parts = [upfront, later, recurring, depreciation, owed];
   const totals = years.map((_, index) => sum(parts, (part) => part.years[index]));
-  return {upfront, later, recurring, depreciation, tco: {years: totals, total: tco}};
+  return {upfront, later, recurring, depreciation, owed, tco: {years: totals, total: tco}};
 }
 
 /** Rounds yearly amounts so that they add up to `total`. Zero amounts stay zero, unless all amounts are zero. */

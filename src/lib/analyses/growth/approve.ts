@@ -10,13 +10,16 @@ import {recordPools} from "../../model/fleet/recorded-design.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {listOneTimeCostItems} from "./orders/prepaid-items.js";
-import {getOrder, listHeld} from "./orders/schedule.js";
+import {getOrder} from "./orders/schedule.js";
 import {listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
 
 /** Returns the changes that approve a forecast's first order. The record includes whatever the user already had. */
 export function approvePlan(forecast: GrowthForecast): ScenarioInput {
   const {months, growth, money} = forecast;
-  const {fleet, design} = months[0] as GrowthForecastMonth;
+  const {
+    fleet,
+    period: {design}
+  } = months[0] as GrowthForecastMonth;
   const order = getOrder(forecast, 0).filter(({kind}) => kind !== "management-cluster");
   const ownedBefore = getOwnedHardware(growth.scenario);
   const {clusters, globalTier} = recordPools(design);
@@ -27,6 +30,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
     clusters: months.map((month) => month.fleet.clusters),
     machines: fleet.machines,
     ...(money && {tco: money.tco}),
+    periodsFrom: forecast.periodsFrom,
     order: order.map(({name, specification, region, quantity, unit, upfront}) => ({
       name,
       specification,
@@ -42,7 +46,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
         pools
       })),
       globalTier,
-      hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
+      hosts: design.hosts.map(recordHosts),
       prepaid: recordPrepayments(forecast)
     },
     ...(ownedBefore && {ownedBefore})
@@ -50,7 +54,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
   return {approved, owned: null};
 }
 
-function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
+function recordHosts(hosts: RegionHosts): OwnedHosts {
   const {kind, region, objectTB} = hosts;
   const common = {kind, region, ...(objectTB > 0 && {objectTB})};
   if (hosts.kind === "servers")
@@ -58,15 +62,10 @@ function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
   if (hosts.kind === "listed") return {...common, count: hosts.added};
 
   const {vcpu, memoryGiB, diskGiB} = hosts;
-  // VMs with chargeback prices follow the node pools instead of the reservation.
-  const held = forecast.money?.hasChargeback ? [] : listHeld(forecast, 0);
-  const vms = held.flatMap(({product: {kind, size, region: where}, quantity}) =>
-    kind === "vm" && where === region && size ? [[quantity, size.vcpu, size.memoryGiB] as const] : []
-  );
-  return {...common, vcpu, memoryGiB, diskGiB, vms};
+  return {...common, vcpu, memoryGiB, diskGiB};
 }
 
-function recordPrepayments({firstLots, growth, months}: GrowthForecast): Prepayment[] {
+function recordPrepayments({firstLots, growth, current}: GrowthForecast): Prepayment[] {
   const lots = firstLots.map(({kind, region, family, units, upfrontPerUnit, monthlyPerUnit, termMonths, starts}) => ({
     kind,
     region,
@@ -79,7 +78,7 @@ function recordPrepayments({firstLots, growth, months}: GrowthForecast): Prepaym
   }));
 
   const paid = listOneTimePrepayments(growth.scenario);
-  const added = listOneTimeCostItems((months[0] as GrowthForecastMonth).plan).map(({name, upfront}) => ({
+  const added = listOneTimeCostItems(current).map(({name, upfront}) => ({
     kind: name,
     region: "",
     family: ONE_TIME_FAMILY,

@@ -10,18 +10,25 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {countHostsForAntiAffinity} from "../../model/evaluation/host-usage.js";
+import {resolveGrowth} from "../../model/fleet/calendar.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import type {Ceiling} from "../../model/plan/capacity.js";
-import type {ResourceUse} from "../../model/plan/resource-uses.js";
-import {limitKinds, listResourceUses, resourceKinds, SIZE_RESOURCE_ID} from "../../model/plan/resource-uses.js";
-import type {ResourceReading} from "../../notices/resources.js";
-import {formatUsageOrCapacityNumber, nameResource, readResource} from "../../notices/resources.js";
-import {forecastGrowth, type GrowthForecast} from "./forecast.js";
+import {
+  limitKinds,
+  listResourceUses,
+  type ResourceUse,
+  resourceKinds,
+  SIZE_RESOURCE_ID
+} from "../../model/plan/resource-uses.js";
+import {
+  formatUsageOrCapacityNumber,
+  nameResource,
+  type ResourceReading,
+  readResource
+} from "../../notices/resources.js";
+import {buildForecast, type GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {type CapacityShortage, getRunway, keepsMachinesPerCluster} from "./runway.js";
-
-/** A placeholder for today's date in a forecast without growth, whose capacity does not depend on the date. */
-const ARBITRARY_DATE = "2000-01-01";
+import {type CapacityShortage, getReleasedRunway, getRunway, keepsMachinesPerCluster, type Runway} from "./runway.js";
 
 /** One row of the headroom table: a resource or limit, its usage, and when it runs out if no capacity is added. */
 export interface ResourceHeadroomRow {
@@ -67,14 +74,16 @@ export interface RemainingCapacityForecast {
  * Returns how many workload clusters fit in each month of a forecast, and which resources run out when. Each property
  * is computed on first use.
  */
-export function forecastRemainingCapacity(forecast: GrowthForecast): RemainingCapacityForecast {
-  const runway = getRunway(forecast);
+export function forecastRemainingCapacity(
+  forecast: GrowthForecast,
+  runway = getRunway(forecast)
+): RemainingCapacityForecast {
   const toNullable = ({clusters}: Ceiling) => (clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null);
   return defineLazyProperties(
     {},
     {
       enough: () => toNullable(runway.initial.within()),
-      rows: () => buildRows(forecast),
+      rows: () => buildRows(forecast, runway),
       months: () =>
         forecast.months.map(({fleet: {month, date, clusters}}) => ({
           date,
@@ -88,19 +97,22 @@ export function forecastRemainingCapacity(forecast: GrowthForecast): RemainingCa
 
 /** Returns the usage and remaining capacity of each resource for a scenario's current fleet, ignoring growth. */
 export function computeCurrentRemainingCapacity(scenario: Scenario, catalog: Catalog): RemainingCapacityForecast {
-  const withoutGrowth: Scenario = {...scenario, to: "none", by: "none", mode: "compound", horizon: 0};
-  return forecastRemainingCapacity(forecastGrowth(withoutGrowth, catalog, ARBITRARY_DATE));
+  const growth = resolveGrowth(scenario, catalog);
+  const forecast = buildForecast({...growth, settings: {...growth.settings, horizon: 0}}, catalog);
+  return forecastRemainingCapacity(forecast, getReleasedRunway(forecast));
 }
 
 /** Lists everything that is fixed. An automatic pool has a row only if it is the bottleneck. */
-function buildRows(forecast: GrowthForecast): ResourceHeadroomRow[] {
-  const {initial} = getRunway(forecast);
+function buildRows(forecast: GrowthForecast, runway: Runway): ResourceHeadroomRow[] {
+  const {initial} = runway;
   const {clusters} = (forecast.months[0] as GrowthForecastMonth).fleet;
   const {bottleneck} = initial.within();
   const ofManagement = initial.within(limitKinds).bottleneck;
 
   const isListed = ({id, pool}: ResourceUse) =>
-    pool ? pool.isChosen : id !== SIZE_RESOURCE_ID || id === ofManagement?.id;
+    pool
+      ? pool.isChosen || (initial.keepsPools && pool.cluster !== null)
+      : id !== SIZE_RESOURCE_ID || id === ofManagement?.id;
   const uses = resourceKinds.flatMap((kind) => listResourceUses(initial.planAt(clusters, kind), kind)).filter(isListed);
   const resources = new Map([...uses, ofManagement ?? [], bottleneck ?? []].flat().map((use) => [use.id, use]));
   // The running cluster's etcd quota replaces the limit that has the same ID.
@@ -108,7 +120,7 @@ function buildRows(forecast: GrowthForecast): ResourceHeadroomRow[] {
   if (quota) resources.set(quota.id, quota);
 
   const rows = Array.from(resources.values(), (use) =>
-    buildRow(use, use === bottleneck ? initial.within() : initial.ofResource(use), forecast)
+    buildRow(use, use === bottleneck ? initial.within() : initial.ofResource(use), forecast, runway)
   );
   return sort(
     rows,
@@ -121,10 +133,10 @@ function buildRows(forecast: GrowthForecast): ResourceHeadroomRow[] {
 function buildRow(
   {id, kind}: ResourceUse,
   {clusters: maxClusters, bottleneck}: Ceiling,
-  forecast: GrowthForecast
+  forecast: GrowthForecast,
+  {initial, listThrough}: Runway
 ): ResourceHeadroomRow {
   const {months, growth, catalog} = forecast;
-  const {initial, listThrough} = getRunway(forecast);
   const hasForecast = months.length > 1;
   const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 

@@ -22,8 +22,14 @@ export interface OutgrownPool {
 /** Lists the first enlargement of each kind of chosen pool, earliest first. */
 export function listOutgrownPools(months: readonly GrowthForecastMonth[]): OutgrownPool[] {
   const byRole = new Map<string, OutgrownPool>();
-  for (const [previous, {fleet, plan}] of pairs(months)) {
-    for (const before of previous.plan.bill.filter((line) => line.choice && !isOwnedPool(line))) {
+  for (const [
+    previous,
+    {
+      fleet,
+      period: {plan}
+    }
+  ] of pairs(months)) {
+    for (const before of previous.period.plan.bill.filter((line) => line.choice && !isOwnedPool(line))) {
       const after = plan.bill.find(({id}) => id === before.id);
       if (!after || byRole.has(before.role) || !exceedsChoice(before, after)) continue;
 

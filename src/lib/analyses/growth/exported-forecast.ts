@@ -4,12 +4,11 @@ import {defineLazyProperties} from "../../common/engine/value.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {specifiesGrowth} from "../../model/fleet/projection.js";
-import type {ActionPlanStep} from "./actions.js";
-import {buildActionPlan} from "./actions.js";
+import {type ActionPlanStep, buildActionPlan} from "./actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "./capacity-table.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
-import type {HardwareAndCostForecast} from "./hardware-outlook.js";
-import {buildHardwareAndCostForecast} from "./hardware-outlook.js";
+import {buildHardwareAndCostForecast, type HardwareAndCostForecast} from "./hardware-outlook.js";
+import {getReleasedRunway} from "./runway.js";
 
 /** The parts of a growth forecast that are included in an exported plan. */
 export interface ExportedGrowthForecast {
@@ -37,7 +36,7 @@ export function selectExportedParts(forecast: GrowthForecast): ExportedGrowthFor
     {
       outlook: () => buildHardwareAndCostForecast(forecast, catalog),
       actions: () => buildActionPlan(forecast, catalog),
-      capacity: () => forecastRemainingCapacity(forecast)
+      capacity: () => forecastRemainingCapacity(forecast, getReleasedRunway(forecast))
     }
   );
 }

@@ -1,10 +1,20 @@
 // Declares one month of a forecast.
 
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
-import type {DesignedMonth} from "./monthly-hosts.js";
+import type {MonthlyFleetSize} from "../../model/fleet/projection.js";
+import type {Period} from "../../model/plan/periods.js";
+import type {Plan} from "../../model/plan/plan.js";
 
 /** One month of a forecast, with its fleet, plan, cost and payments. */
-export interface GrowthForecastMonth extends DesignedMonth {
+export interface GrowthForecastMonth extends MonthlyCost {
+  readonly fleet: MonthlyFleetSize;
+  /** The purchase period, which gives the month's hardware. The horizon date belongs to the last one. */
+  readonly period: Period;
+  /** The month's fleet on the period's hardware, for its utilization. It is planned on first access. */
+  readonly plan: Plan;
+}
+
+export interface MonthlyCost {
   /**
    * The month's amortized cost in USD, including unused servers and commitments, or `undefined` without prices. In the
    * last month of a prepaid term, it also includes a correction for earlier rounding to cents.
@@ -14,8 +24,8 @@ export interface GrowthForecastMonth extends DesignedMonth {
   readonly idle: number;
   /** The part of the TCO that is not paid: the use of existing hosts, and of whatever was paid for before the forecast. */
   readonly depreciation: number;
-  /** The cost of the part of the plan's metrics bucket that is still empty. It is not billed, so `cost` excludes it. */
-  readonly unbilledStorage: number;
+  /** The part of the recurring payment that is billed by use: object storage, traffic and managed metrics. */
+  readonly metered: number;
   /** The cumulative cost in USD of all earlier months, or `undefined` without prices. */
   readonly spent: LowPlanHigh | undefined;
   readonly paid: MonthlyPayments | undefined;

@@ -1,9 +1,7 @@
-// Forecasts a growing fleet month by month. It projects each month's fleet, plans it, derives the orders that the plans
-// require, and adds up the payments.
+// Forecasts a growing fleet. It designs each purchase period, derives the orders from the designs, and adds up the
+// payments.
 
-import {greatest, group, pairs} from "d3-array";
-import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
-import {buildLowPlanHigh, type LowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
+import {greatest, pairs, range} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {defineLazyProperties, lazy} from "../../common/engine/value.js";
@@ -21,52 +19,46 @@ import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {Explanation} from "../../model/base/explanation.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {getPrepaidTermMonths} from "../../model/cost/cost.js";
+import type {DesignConstraints} from "../../model/design/design.js";
+import {withDate} from "../../model/fleet/calendar.js";
 import {
-  computeOrderDeadline,
+  type FleetSize,
   type GrowthForecastInputs,
   type OrderDeadline,
   projectFleetAtMonth,
-  resolveForecastInputs,
-  withFleetSize
+  resolveForecastInputs
 } from "../../model/fleet/projection.js";
-import {countManageableClusters} from "../../model/plan/capacity.js";
-import {listOwnedHosts} from "../../model/plan/existing-design.js";
+import {getBucketFill} from "../../model/plan/bucket-fill.js";
+import {findFirst, holdHardware, type Period, type Periods, planPeriods} from "../../model/plan/periods.js";
 import {type Plan, plan} from "../../model/plan/plan.js";
+import {findStock} from "../../model/plan/stock.js";
 import {buildQuotaActionRequiredNotice} from "../../notices/open-quotas.js";
 import {listNotices, listWarnings} from "../../notices/plan-notices.js";
 import {explain} from "../explain/explain.js";
-import type {BucketFillCurve} from "./bucket-fill.js";
-import {createBucketFillCurve, priceUnbilledStorage} from "./bucket-fill.js";
-import {computeExistingHostDepreciation, sumHostDepreciation} from "./depreciation.js";
-import type {GrowthForecastMonth} from "./forecast-month.js";
+import type {GrowthForecastMonth, MonthlyCost} from "./forecast-month.js";
 import {buildLimitTimelines, type LimitUtilizationTimeline} from "./limit-timelines.js";
 import {type ForecastCostTotals, summarizeForecastCosts} from "./money.js";
-import type {DesignedMonth} from "./monthly-hosts.js";
-import {addHosts} from "./monthly-hosts.js";
-import {planEachMonth} from "./monthly-plans.js";
-import type {OrderItem} from "./orders/item.js";
+import {priceMonths} from "./monthly-cost.js";
 import {buildLedger} from "./orders/ledger.js";
-import type {Ledger} from "./orders/schedule.js";
-import {findHardwareDeadline} from "./orders/schedule.js";
+import {findHardwareDeadline, type Ledger} from "./orders/schedule.js";
 import {listOwnedLots, valueOwnedLots} from "./owned-lots.js";
-import {groupPaymentsByYear, type PaymentTotalsForPeriod, sumPrepayments} from "./payments.js";
-import type {Lot} from "./prepayments.js";
+import {groupPaymentsByYear, type PaymentTotalsForPeriod} from "./payments.js";
 import {
   computeServerAndCommitmentCosts,
   countHeldHardware,
+  type Lot,
   listExtraHostsToBuy,
   listServersAndCloudCommitments,
-  type MonthlyServerAndCommitmentCost,
   sumOwedAfterHorizon
 } from "./prepayments.js";
-import {MIN_STEP_MONTHS} from "./steps.js";
 
 /**
- * The monthly plans, purchases and payments of a growing fleet. The properties from `limits` onward are computed
+ * The periods, orders and payments of a growing fleet. The properties from `limits` onward are computed
  * lazily, on first access.
  */
 export interface GrowthForecast extends Ledger {
   readonly catalog: Catalog;
+  readonly periodsFrom: Periods["periodsFrom"];
   readonly payments: readonly PaymentTotalsForPeriod[];
   /** The servers and commitments that are held after the first order. */
   readonly firstLots: readonly Lot[];
@@ -126,144 +118,102 @@ interface ForecastWarning {
  * @param today the current ISO date, in UTC
  */
 export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today: string): GrowthForecast {
-  return getForecaster(catalog)(completeScenario(scenario, catalog), today);
+  return getForecaster(withDate(catalog, scenario, today))(completeScenario(scenario, catalog), today);
 }
 
 /** A plan, its offers and its exports share a forecast, and pages alternate between a scenario and its baseline. */
 const MAX_CACHED_FORECASTS = 2;
 
 const getForecaster = memoize((catalog: Catalog) =>
-  memoizeByValue((scenario: Scenario, today: string) => {
-    const growth = resolveForecastInputs(scenario, today);
-    return forecastThroughMonth(growth.settings.horizon, growth, catalog);
-  }, MAX_CACHED_FORECASTS)
+  memoizeByValue(
+    (scenario: Scenario, today: string) => buildForecast(resolveForecastInputs(scenario, today), catalog),
+    MAX_CACHED_FORECASTS
+  )
 );
 
-/** Returns a growth forecast that ends `last` months after its start, instead of at the scenario's planning horizon. */
-export function forecastThroughMonth(last: number, growth: GrowthForecastInputs, tables: Catalog): GrowthForecast {
-  const catalog = applyOverrides(tables, growth.scenario);
-  const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
-  const fill = createBucketFillCurve(growth, catalog);
-  const scenarios = fleets.map((fleet) => completeScenario(withFleetSize(growth.scenario, fleet), catalog));
-  const designs = addHosts(planEachMonth({fleets, scenarios, catalog}, fill), growth);
-  const needs = designs.map(({fleet, plan, design}) => ({
-    fleet,
-    assets: [...listServersAndCloudCommitments(plan.cost, growth.scenario, catalog), ...listExtraHostsToBuy(plan)],
+/** Forecasts resolved growth settings, without caching the result. */
+export function buildForecast(growth: GrowthForecastInputs, tables: Catalog): GrowthForecast {
+  const {scenario, settings} = growth;
+  const catalog = applyOverrides(tables, scenario);
+  const current = plan(scenario, catalog);
+  const stock = findStock(current);
+  const planFleet = (fleet: Scenario, constraints: DesignConstraints) => plan(fleet, catalog, constraints);
+  const {periods, periodsFrom} = planPeriods({current, stock, growth, catalog, planFleet});
+  const timeline = range(settings.horizon + 1).map((month) => ({
+    fleet: projectFleetAtMonth(month, growth),
+    period: periods.findLast(({start}) => start <= month) as Period
+  }));
+
+  const listNeeds = memoize(({plan, design}: Period) => ({
+    assets: [...listServersAndCloudCommitments(plan.cost, scenario, catalog), ...listExtraHostsToBuy(plan)],
     held: countHeldHardware(design.hosts)
   }));
-  const today = (designs[0] as DesignedMonth).plan;
+  const needs = timeline.map(({period}) => listNeeds(period));
   const ownedLots = listOwnedLots(
-    countHeldHardware(listOwnedHosts(today)),
+    countHeldHardware(stock.hosts),
     needs.flatMap(({assets}) => assets),
     growth
   );
   const prepayments = computeServerAndCommitmentCosts(needs, ownedLots);
-  const {installed, orders} = buildLedger(designs, prepayments, ownedLots, growth, catalog);
+  const {installed, orders} = buildLedger({growth, current, stock, periods}, prepayments, ownedLots, catalog);
   const lifetime = catalog.prices ? getPrepaidTermMonths(growth.scenario, catalog.prices) : 1;
   const ownedUsd = valueOwnedLots(ownedLots, lifetime, growth);
-  const months = addCosts(designs, prepayments, orders, fill, ownedUsd);
+  const costs = priceMonths(timeline, prepayments, orders, getBucketFill(growth, catalog), ownedUsd);
+  const months = timeline.map(
+    (month, index): GrowthForecastMonth =>
+      defineLazyProperties(
+        {...month, ...(costs[index] as MonthlyCost)},
+        {plan: () => planMonth(month.fleet, month.period, catalog)}
+      )
+  );
   const payments = groupPaymentsByYear(months, orders);
 
-  const owedAfterward = sumOwedAfterHorizon(prepayments.at(-1)?.lots ?? [], last);
+  const owedAfterward = sumOwedAfterHorizon(prepayments.at(-1)?.lots ?? [], settings.horizon);
 
   const ledger = {
     growth,
     catalog,
+    current,
+    stock,
+    periods,
+    periodsFrom,
     months,
     installed,
     orders,
     payments,
     firstLots: prepayments[0]?.lots ?? [],
-    money: summarizeForecastCosts({months, orders, installed}, payments, ownedUsd, owedAfterward)
+    money: summarizeForecastCosts({current, periods, months, orders, installed}, payments, ownedUsd, owedAfterward)
   };
   const scaleOuts = lazy(() => listRegionScaleOuts(ledger));
-  const quotaWarnings = lazy(() => collectQuotaRequests(months, catalog));
+  const quotaWarnings = lazy(() => collectQuotaRequests(ledger, catalog));
   return defineLazyProperties(ledger, {
     limits: () => buildLimitTimelines(months, growth, catalog),
     scaleOuts,
     tiers: () => findScaleTierChanges(ledger),
-    firstScaleOut: () => findFirstScaleOut(months, scaleOuts(), growth, catalog),
-    warnings: () => [...quotaWarnings(), ...collectWarnings(months)].sort((a, b) => a.month - b.month),
+    firstScaleOut: () => findFirstScaleOut(ledger, catalog),
+    warnings: () => [...quotaWarnings(), ...collectWarnings(ledger)].sort((a, b) => a.month - b.month),
     quotaWarnings,
     notices: () => growthNotices(months, growth, catalog)
   });
 }
 
-/**
- * Adds each month's cost and payments. Totals are summed in cents so that they are exact.
- *
- * @param ownedUsd The value of what is already paid for, which is spread over the forecast.
- */
-function addCosts(
-  months: readonly DesignedMonth[],
-  prepayments: readonly MonthlyServerAndCommitmentCost[],
-  orders: readonly OrderItem[],
-  fill: BucketFillCurve,
-  ownedUsd: number
-): GrowthForecastMonth[] {
-  const unbilledByMonth = priceUnbilledStorage(
-    months.map(({plan}) => plan),
-    fill
-  );
-  const ordersByMonth = group(orders, ({month}) => month);
-  const cents = {low: 0, plan: 0, high: 0};
-
-  return months.map((month, index) => {
-    const planned = month.plan.cost;
-    if (!planned)
-      return {
-        ...month,
-        cost: undefined,
-        idle: 0,
-        depreciation: 0,
-        unbilledStorage: 0,
-        spent: undefined,
-        paid: undefined
-      };
-
-    const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
-    const unbilled = unbilledByMonth[index] as LowPlanHigh;
-    const cost = buildLowPlanHigh((bound) => addUsd(planned.month[bound] - unbilled[bound], addUsd(idle, rounding)));
-    const spent = buildLowPlanHigh((bound) => cents[bound] / 100);
-    for (const bound of lowPlanHighKeys) cents[bound] += Math.round(cost[bound] * 100);
-
-    // Prepayments and the depreciation of existing hosts are costs of this month, but not its payments.
-    const byMonth = exactCostSumFormula.apply(cost.plan, -share, -sumHostDepreciation(planned));
-    const paid = {...sumPrepayments(ordersByMonth.get(index) ?? []), byMonth};
-    const depreciation = computeExistingHostDepreciation(month.plan) + ownedUsd / Math.max(1, months.length - 1);
-    return {...month, cost, idle, depreciation, unbilledStorage: unbilled.plan, spent, paid};
-  });
-}
-
-function addUsd(a: number, b: number): number {
-  return (Math.round(a * 100) + Math.round(b * 100)) / 100;
+function planMonth({clusters, machines, classes}: FleetSize, period: Period, catalog: Catalog): Plan {
+  const {scenario} = period.plan;
+  if (clusters === scenario.clusters && machines === scenario.machines) return period.plan;
+  return plan({...scenario, clusters, machines, classes}, catalog, holdHardware(period.plan));
 }
 
 /**
  * Returns the first month that adds management clusters and the reasons for adding them, or `undefined` if no month
  * does.
  */
-function findFirstScaleOut(
-  months: readonly GrowthForecastMonth[],
-  rises: readonly RegionScaleOut[],
-  growth: GrowthForecastInputs,
-  catalog: Catalog
-): FirstScaleOut | undefined {
-  const countAt = (index: number) => months[index]?.plan.management.clusters ?? 0;
-  const index = months.findIndex((_, at) => at > 0 && countAt(at) > countAt(at - 1));
-  const before = months[index - 1];
-  const after = months[index];
+function findFirstScaleOut(ledger: Ledger, catalog: Catalog): FirstScaleOut | undefined {
+  const [before, after] =
+    pairs(ledger.periods).find(([a, b]) => b.plan.management.clusters > a.plan.management.clusters) ?? [];
   if (!before || !after) return undefined;
 
-  const rise = rises.find(({month}) => month === index);
   const {clusters: from} = before.plan.management;
-  // A step lasts a quarter, so the fleet that outgrows the previous management clusters can be a later month's.
-  const {scenario} = (
-    months
-      .slice(index, index + MIN_STEP_MONTHS)
-      .find(({plan: {scenario}}) => scenario.clusters > countManageableClusters(before.plan)) ?? after
-  ).plan;
-  const figures = plan(scenario, catalog, {placement: before.design.subfleets});
+  const figures = plan(after.plan.scenario, catalog, {placement: before.design.subfleets});
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && getCapacityLimitRow(id, catalog).remedy === "clusters";
   const hubClusters = getModelParameterRow(catalog, "hub-clusters").value;
@@ -272,10 +222,9 @@ function findFirstScaleOut(
     figures.demand.managementClusters.some(({clusters}) => clusters > hubClusters);
 
   return {
-    ...computeOrderDeadline(after.fleet, growth),
-    ...(rise && {orderBy: rise.orderBy, late: rise.late}), // Use the deadline of the purchase that provides the hardware.
+    ...findHardwareDeadline(ledger, after.start),
     from,
-    to: countAt(index),
+    to: after.plan.management.clusters,
     limits: figures.limits.filter(requiresScaleOut).map(({id}) => id),
     size: isTooLarge ? formatMessage(catalog, `growth-size/${from > 1 ? "alike" : "largest"}`, {most: hubClusters}) : ""
   };
@@ -291,15 +240,15 @@ function findScaleTierChanges(ledger: Ledger): ScaleTierChange[] {
 function listRegionScaleOuts(ledger: Ledger): RegionScaleOut[] {
   return ledger.orders.flatMap(({kind, month, region, quantity, total: to = 0}) => {
     if (kind !== "management-cluster" || !month) return [];
-    const {clusters} = (ledger.months[month] as GrowthForecastMonth).plan.management;
+    const {clusters} = (ledger.months[month] as GrowthForecastMonth).period.plan.management;
     return {...findHardwareDeadline(ledger, month), region, from: to - quantity, to, clusters};
   });
 }
 
 /** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */
-function collectWarnings([start, ...later]: readonly GrowthForecastMonth[]): ForecastWarning[] {
-  const seenCodes = new Set([QUOTA_WARNING_CODE, ...(start ? listNotices(start.plan) : []).map(({code}) => code)]);
-  return later.flatMap(({fleet: {month, date}, plan}) =>
+function collectWarnings({current, months}: Ledger): ForecastWarning[] {
+  const seenCodes = new Set([QUOTA_WARNING_CODE, ...listNotices(current).map(({code}) => code)]);
+  return months.slice(1).flatMap(({fleet: {month, date}, plan}) =>
     listWarnings(plan).flatMap(({code, message}) => {
       if (seenCodes.has(code)) return [];
       seenCodes.add(code);
@@ -314,17 +263,16 @@ const QUOTA_WARNING_CODE = "quotas";
  * Returns at most one request to raise provider quotas, sized for the largest fleet and dated to the first month that
  * needs an increase. A running fleet is assumed to already have enough quota for its current usage.
  */
-function collectQuotaRequests(months: readonly GrowthForecastMonth[], catalog: Catalog): ForecastWarning[] {
-  const requests = months.flatMap(({fleet, plan}) => {
-    const notice = buildQuotaActionRequiredNotice(plan, catalog, months[0]?.plan);
-    return notice ? {fleet, message: notice.message} : [];
-  });
-  const first = requests[0];
-  const largest = greatest(requests, ({fleet}) => fleet.clusters);
-  if (!first || !largest) return [];
+function collectQuotaRequests({current, months}: Ledger, catalog: Catalog): ForecastWarning[] {
+  const findRequest = ({plan}: GrowthForecastMonth) => buildQuotaActionRequiredNotice(plan, catalog, current);
+  const largest = greatest(months, ({fleet}) => fleet.clusters) as GrowthForecastMonth;
+  const request = findRequest(largest);
+  if (!request) return [];
+
+  const first = findFirst(months.slice(0, largest.fleet.month), (month) => Boolean(findRequest(month))) ?? largest;
   const {clusters, month, date} = largest.fleet;
   const message = formatMessage(catalog, "reason/quota-ahead", {
-    message: largest.message,
+    message: request.message,
     clusters,
     date: month && formatForecastDate(date)
   });
@@ -350,7 +298,7 @@ export function explainForecastValue(
     throw new Error(
       `growth.${month}: is not a forecast month; use a month from 0 to ${months.length - 1}, such as growth.0.totals.nodes.plan`
     );
-  return explain(forecastMonth.plan, catalog, rest.join("."));
+  return explain(rest[0] === "limits" ? forecastMonth.plan : forecastMonth.period.plan, catalog, rest.join("."));
 }
 
 /** A caveat about the forecast. `field` is the scenario input that the user can change to resolve it. */

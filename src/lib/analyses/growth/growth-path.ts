@@ -6,6 +6,8 @@ import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {type MonthlyFleetSize, projectFleetAtMonth, resolveForecastInputs} from "../../model/fleet/projection.js";
+import {describeInfeasibilityOrExceededLimit} from "../../notices/summary.js";
+import type {GrowthForecast} from "./forecast.js";
 
 /** The fleet size and the management plane's sizing in one month of a growth forecast. */
 export interface MonthlyManagementPlaneSize {
@@ -30,6 +32,18 @@ export interface GrowthTimelineEntry extends MonthlyManagementPlaneSize {
 export function projectMonthlyFleets(scenario: Scenario, today: string): MonthlyFleetSize[] {
   const growth = resolveForecastInputs(scenario, today);
   return range(growth.settings.horizon + 1).map((month) => projectFleetAtMonth(month, growth));
+}
+
+/** Returns the fleet and the management clusters in each month of a forecast. */
+export function traceGrowth({months, catalog}: GrowthForecast): MonthlyManagementPlaneSize[] {
+  return months.map(({fleet: {date, clusters, machines}, plan}) => ({
+    date,
+    clusters,
+    machines,
+    tier: plan.tier.id,
+    managementClusters: plan.management.clusters,
+    problem: describeInfeasibilityOrExceededLimit(plan, catalog)
+  }));
 }
 
 /**

@@ -69,7 +69,7 @@ export interface HardwareAndCostForecast {
 
 /** Summarizes a forecast as the hardware and amortized cost of each month and year. */
 export function buildHardwareAndCostForecast(
-  {months, money}: Pick<GrowthForecast, "months" | "money">,
+  {current, months, money}: Pick<GrowthForecast, "current" | "months" | "money">,
   catalog: Catalog
 ): HardwareAndCostForecast {
   const monthlyCosts = months
@@ -87,26 +87,27 @@ export function buildHardwareAndCostForecast(
     ).map(([year, sums]) => ({year, ...sums})),
     total: months.at(-1)?.spent?.plan,
     money,
-    hosts: forecastExistingHostFit(months, catalog)
+    hosts: forecastExistingHostFit(current, months, catalog)
   };
 }
 
 function forecastExistingHostFit(
+  current: Plan,
   months: readonly GrowthForecastMonth[],
   catalog: Catalog
 ): HardwareAndCostForecast["hosts"] {
-  const now = months[0] && checkExistingHostCapacity(months[0].plan, catalog);
-  const full = now && months.find(({plan}) => !checkExistingHostCapacity(plan, catalog)?.fitsWithOneLost);
+  const now = checkExistingHostCapacity(current, catalog);
+  const full = now && months.find(({period}) => !checkExistingHostCapacity(period.plan, catalog)?.fitsWithOneLost);
   return now && {...now, tooFewFrom: full?.fleet.date};
 }
 
 function summarizeMonth(
-  {fleet: {date, clusters, machines}, plan, design, cost}: GrowthForecastMonth,
+  {fleet: {date, clusters, machines}, plan, period, cost}: GrowthForecastMonth,
   catalog: Catalog
 ): MonthlyHardwareAndCost {
-  const {vcpu, memoryGiB, storageGB} = getPlanHardwareTotals(plan);
+  const {vcpu, memoryGiB, storageGB} = getPlanHardwareTotals(period.plan);
   const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
-  const available = checkExistingHostCapacity(plan, catalog)?.free ?? sumReservation(design) ?? planned;
+  const available = checkExistingHostCapacity(plan, catalog)?.free ?? sumReservation(period.design) ?? planned;
   const rented = available === planned ? {vcpu: 0, memoryGiB: 0} : sumRentedAlongside(plan);
   const fullest = plan.limits.find(({id}) => getCapacityLimitRow(id, catalog).remedy !== "flags");
 

@@ -12,7 +12,7 @@ import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {hasExistingHostInventory} from "../../model/cost/existing-hosts.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
-import {computeOrderDeadline, type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
+import {type GrowthForecastInputs, projectFleetAtMonth} from "../../model/fleet/projection.js";
 import {listExistingNodeGroups} from "../../model/nodes/existing-nodes.js";
 import {getCapacity} from "../../model/plan/capacity.js";
 import {hasOwnedPools} from "../../model/plan/existing-design.js";
@@ -41,7 +41,10 @@ export interface ForecastHeadline {
 /** Summarizes what the current fleet needs, when that stops being enough, and what runs out first. */
 export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadline {
   const {growth, months, catalog} = forecast;
-  const {plan, design} = months[0] as GrowthForecastMonth;
+  const {
+    current: plan,
+    periods: [{design}]
+  } = forecast;
   const last = months.at(-1) as GrowthForecastMonth;
   const next = findNextNeed(forecast);
 
@@ -67,7 +70,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
     next?.month !== 0 &&
     !forecast.installed.length &&
     !params.own &&
-    (growth.isAssumed || isSmall(last.plan))
+    (growth.isAssumed || isSmall(last.period.plan))
   ) {
     const {clusters} = getCapacity(plan).ofPool(plan.bill.map(({id}) => id));
     return {
@@ -97,15 +100,12 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
   const until = formatForecastDate(findLastCoveredMonth(forecast, 0).fleet.date);
 
   const due = months[next?.month ?? 0] as GrowthForecastMonth;
-  const isAtOnce = next?.kind === "management" && isOutgrownBeforeDelivery(next.month, forecast);
-  const variant =
-    next?.month === 0 ? "now" : isAtOnce ? "at-once" : leadsWithReservation ? "reserve" : next ? "later" : "enough";
+  const variant = next?.month === 0 ? "now" : leadsWithReservation ? "reserve" : next ? "later" : "enough";
   const outlookSentence = formatMessage(catalog, `answer/${variant}`, {
     ...growthParams,
     ...reserved,
     until,
     date: formatForecastDate((next ? due : last).fleet.date),
-    managers: due.plan.management.clusters,
     need: next && describeRemedy(next, forecast)
   });
 
@@ -159,12 +159,6 @@ function findNextNeed(forecast: GrowthForecast): Need | undefined {
   );
 }
 
-/** Returns whether a month's scale-out comes before servers that are ordered today can arrive. */
-export function isOutgrownBeforeDelivery(month: number, {months, money, growth}: GrowthForecast): boolean {
-  const isLate = month > 0 && computeOrderDeadline((months[month] as GrowthForecastMonth).fleet, growth).late;
-  return Boolean(money?.servers) && isLate;
-}
-
 /**
  * Writes the paragraph on which resource runs out first, how long the management clusters last, and any caveats about
  * the first purchase.
@@ -172,20 +166,21 @@ export function isOutgrownBeforeDelivery(month: number, {months, money, growth}:
 function writeLead(forecast: GrowthForecast): string {
   const {months, catalog} = forecast;
   const {initial} = getRunway(forecast);
-  const {plan} = months[0] as GrowthForecastMonth;
+  const plan = forecast.current;
   const ceiling = describeCeiling(initial.within(), initial, catalog, plan.scenario.clusters);
   const last = months.at(-1) as GrowthForecastMonth;
   const {scenario, management} = plan;
-  const finalCount = last.plan.management.clusters;
+  const finalCount = last.period.plan.management.clusters;
   const {clusters} = last.fleet;
   const hardwareCapacity =
     hasExistingHostInventory(scenario) &&
     ceiling &&
     ceiling.clusters >= clusters &&
-    initial.ofPool(plan.bill.map(({id}) => id)).clusters;
+    getCapacity(plan).ofPool(plan.bill.map(({id}) => id)).clusters;
   const hardwareGrowsAt = hardwareCapacity && hardwareCapacity < ceiling.clusters && hardwareCapacity + 1;
   const isEnough =
-    finalCount <= management.clusters && !last.plan.evaluation.violations.limits.some(({code}) => code === "limit");
+    finalCount <= management.clusters &&
+    !last.period.plan.evaluation.violations.limits.some(({code}) => code === "limit");
 
   const managers = formatMessage(catalog, `answer/${isEnough ? "managers" : "more-managers"}`, {
     managers: describeManagementClusters(plan, catalog),
@@ -239,7 +234,7 @@ function getInfrastructureKind(plan: Plan): string {
 function describeRemedy({kind, month}: Need, forecast: GrowthForecast): string {
   const {months, catalog} = forecast;
   const items = getOrder(forecast, month);
-  const {plan} = months[month] as GrowthForecastMonth;
+  const {plan} = (months[month] as GrowthForecastMonth).period;
   const managers = sumQuantity(items, "management-cluster");
   const remedy =
     kind === "hardware" ? getInfrastructureKind(plan) : kind === "management" && !managers ? "limits" : kind;

@@ -6,7 +6,14 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import {capacityLimitSeverities} from "../../inputs/catalog/vocabulary.js";
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import type {EvaluatedCapacityLimit} from "../../model/base/limits.js";
-import {computeOrderDeadline, type GrowthForecastInputs, type OrderDeadline} from "../../model/fleet/projection.js";
+import {
+  computeOrderDeadline,
+  type GrowthForecastInputs,
+  type OrderDeadline,
+  withFleetSize
+} from "../../model/fleet/projection.js";
+import {getCapacity} from "../../model/plan/capacity.js";
+import {plan} from "../../model/plan/plan.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 
 /** The month in which a limit is first approached or exceeded, with the limit's state in that month. */
@@ -112,11 +119,19 @@ interface LimitBreach {
 export function findLimitBreach(
   {id, over}: LimitUtilizationTimeline,
   {
-    firstScaleOut: scaleOut
-  }: {readonly firstScaleOut: (OrderDeadline & {readonly limits: readonly string[]}) | undefined}
+    firstScaleOut: scaleOut,
+    months
+  }: {
+    readonly firstScaleOut: (OrderDeadline & {readonly limits: readonly string[]}) | undefined;
+    readonly months: readonly GrowthForecastMonth[];
+  }
 ): LimitBreach {
-  const avoided = !over && scaleOut?.limits.includes(id) === true;
-  return {over: avoided ? scaleOut : over, avoided};
+  if (over || !scaleOut?.limits.includes(id)) return {over, avoided: false};
+
+  const before = (months[scaleOut.month - 1] as GrowthForecastMonth).period.plan;
+  const {clusters} = getCapacity(before).ofResource({id, kind: "management"});
+  const {month, date} = months.find(({fleet}) => fleet.clusters > clusters)?.fleet ?? scaleOut;
+  return {over: {...scaleOut, month, date}, avoided: true};
 }
 
 /** The 10th, 50th and 90th percentiles of a simulated value in one month. */
@@ -137,12 +152,16 @@ export interface ForecastPercentileBands {
   readonly limits?: Readonly<Record<string, readonly MonthlyForecastPercentiles[]>>;
 }
 
-/** Adds the cost of unused servers and commitments to simulated cost percentiles, which otherwise omit it. */
+/** Shifts simulated cost percentiles, which are for each month's own fleet, to the hardware that the month holds. */
 export function addIdleCostToPercentiles(
   bands: ForecastPercentileBands,
-  months: readonly GrowthForecastMonth[]
+  months: readonly GrowthForecastMonth[],
+  catalog: Catalog
 ): ForecastPercentileBands {
-  const idle = months.map(({idle, unbilledStorage}) => idle - unbilledStorage);
+  const idle = months.map(
+    ({fleet, period, cost}) =>
+      (cost?.plan ?? 0) - (plan(withFleetSize(period.plan.scenario, fleet), catalog).cost?.month.plan ?? 0)
+  );
   const cumulativeIdle = idle.map((_, month) => sum(idle.slice(0, month)));
   const shift = (series: readonly MonthlyForecastPercentiles[] | undefined, offsets: readonly number[]) =>
     series?.map(({month, p10, p50, p90}) => {

@@ -1,6 +1,6 @@
 // Adds up a forecast's payments into the headline costs (upfront, monthly and TCO) and the cash flow table.
 
-import {sum} from "d3-array";
+import {mean, sum} from "d3-array";
 import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
 import {roundToCents} from "../../common/engine/formula-compiler.js";
 import {formatCount, formatList, upperFirst} from "../../common/text/format.js";
@@ -10,12 +10,13 @@ import {getHostingPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal} from "../../model/cost/cost.js";
 import {isChargebackLine} from "../../model/cost/hosts.js";
-import type {Plan} from "../../model/plan/plan.js";
+import {getServerModel, type Plan} from "../../model/plan/plan.js";
 import {paysForLicenses} from "../../notices/headline.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
+import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";
 import type {OrderItem} from "./orders/item.js";
-import type {Ledger} from "./orders/schedule.js";
+import {coversGrowth, type Ledger} from "./orders/schedule.js";
 import {buildPaymentScheduleRows, type PaymentTotalsForPeriod} from "./payments.js";
 import {roundToNearestCent} from "./prepayments.js";
 
@@ -33,12 +34,14 @@ export interface ForecastCostTotals {
   readonly ownAtStart: number;
   /** The part of the plan's `cost.upfront` that the user already has. It is present if there is any. */
   readonly alreadyPaid?: number;
-  /** The recurring payment for the first month's fleet with a full metrics bucket, excluding amortization. */
+  /** The recurring payment for today's hardware with a full metrics bucket, excluding amortization. */
   readonly eachMonth: number;
   /** The recurring payment at the planning horizon. */
   readonly lastMonth: number;
-  /** The first month's recurring payment plus amortized hardware and prepayments. It equals the plan's `cost.month`. */
+  /** Today's recurring payment plus amortized hardware and prepayments. It equals the plan's `cost.month`. */
   readonly amortizedMonthly: number;
+  /** The average monthly costs of the first purchase period. It is present if that has more nodes than today's plan. */
+  readonly firstPeriod?: {readonly monthly: number; readonly amortized: number};
   /** The part of each monthly payment that is for recurring costs that the user entered. */
   readonly ownEachMonth: number;
   /** The sum of all recurring payments before the planning horizon. */
@@ -51,9 +54,9 @@ export interface ForecastCostTotals {
   readonly depreciation: number;
   /** The part of `depreciation` that is the remaining value of earlier purchases. It is present if there are any. */
   readonly earlierPurchases?: number;
-  /** What commitments that are billed monthly still cost after the horizon. It is not in the TCO, and absent if 0. */
+  /** What commitments that are billed monthly still cost after the horizon. Like a prepayment, it is in the TCO. */
   readonly owedAfterward?: number;
-  /** The total cost of ownership: `total` plus `depreciation`. */
+  /** The total cost of ownership: `total`, `depreciation` and any `owedAfterward`. */
   readonly tco: number;
   /** The ISO date of the planning horizon. */
   readonly until: string;
@@ -92,7 +95,7 @@ export interface ForecastCostTotals {
  * @param owedAfterward the payments that commitments require after the planning horizon
  */
 export function summarizeForecastCosts(
-  {months, orders, installed}: Omit<Ledger, "growth">,
+  {current, periods, months, orders, installed}: Omit<Ledger, "growth" | "stock">,
   payments: readonly PaymentTotalsForPeriod[],
   ownedUsd: number,
   owedAfterward = 0
@@ -100,18 +103,20 @@ export function summarizeForecastCosts(
   const [start, ...years] = payments;
   const first = months[0];
   const last = months.at(-1);
-  if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
+  if (!start || !first?.paid || !current.cost || !last?.paid) return undefined;
 
   const sumUsd = (paid: readonly PaymentTotalsForPeriod[], getAmount: (payment: PaymentTotalsForPeriod) => number) =>
     roundToNearestCent(sum(paid, getAmount));
+  const average = (getUsd: (month: GrowthForecastMonth) => number | undefined) =>
+    roundToNearestCent(mean(months.slice(0, periods[0].end), getUsd) ?? 0);
   const total = sumUsd(payments, (payment) => payment.total);
   const depreciation = roundToNearestCent(sum(months.slice(0, -1), (month) => month.depreciation));
-  const outgrown = months.find(({plan}) => plan.cost?.hosts[0]?.server !== first.plan.cost?.hosts[0]?.server);
-  const forGrowth = listHardwareBoughtForGrowth({months, orders});
+  const outgrown = months.find(({period}) => getServerModel(period.plan) !== getServerModel(current));
+  const forGrowth = listHardwareBoughtForGrowth({current, orders});
   const ownedServers = sum(installed, ({product, quantity}) => (product.unit === "servers" ? quantity : 0));
-  const isOnHosts = getHostingPriceBookId(first.plan.scenario) === "onprem";
+  const isOnHosts = getHostingPriceBookId(current.scenario) === "onprem";
   const alreadyPaid = roundToNearestCent(
-    first.plan.cost.upfront.plan + sum(forGrowth, ({upfront}) => upfront) - start.total
+    current.cost.upfront.plan + sum(forGrowth, ({upfront}) => upfront) - start.total
   );
   return {
     ...(outgrown && {serversOutgrownOn: outgrown.fleet.date}),
@@ -119,17 +124,20 @@ export function summarizeForecastCosts(
     ownAtStart: sumUsdOfOneTimeItems(orders),
     // A smaller difference comes from rounding.
     ...(alreadyPaid >= 1 && {alreadyPaid}),
-    eachMonth: first.plan.cost.eachMonth.plan,
+    eachMonth: current.cost.eachMonth.plan,
     lastMonth: last.paid.byMonth,
-    amortizedMonthly: first.plan.cost.month.plan,
-    ownEachMonth: first.plan.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
+    amortizedMonthly: current.cost.month.plan,
+    ...(coversGrowth({current, periods}) && {
+      firstPeriod: {monthly: average(({paid}) => paid?.byMonth), amortized: average(({cost}) => cost?.plan)}
+    }),
+    ownEachMonth: current.cost.byKind.find(({id}) => id === "own")?.month.plan ?? 0,
     allMonths: sumUsd(years, ({byMonth}) => byMonth),
     later: sumUsd(years, ({purchased, renewed}) => purchased + renewed),
     total,
     depreciation,
     ...(ownedUsd > 0 && {earlierPurchases: roundToNearestCent(ownedUsd)}),
-    ...(owedAfterward >= 1 && {owedAfterward}),
-    tco: roundToNearestCent(total + depreciation),
+    ...(owedAfterward > 0 && {owedAfterward}),
+    tco: roundToNearestCent(total + depreciation + owedAfterward),
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
@@ -139,12 +147,12 @@ export function summarizeForecastCosts(
     ),
     ...(ownedServers > 0 && {ownedServers}),
     isOnHosts,
-    ...(isOnHosts && first.plan.cost.priceBooks && {isHybrid: true}),
-    ...(first.plan.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
-    ...(paysForLicenses(first.plan) && {hasLicenses: true}),
-    lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
-    lacksLicences: lacksLicenseCosts(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && sumQuantity(forGrowth, "server"),
+    ...(isOnHosts && current.cost.priceBooks && {isHybrid: true}),
+    ...(current.cost.lines.some(isChargebackLine) && {hasChargeback: true}),
+    ...(paysForLicenses(current) && {hasLicenses: true}),
+    lacksNetwork: current.cost.hosts.length > 0 && !("network" in current.scenario.oneTimeCosts),
+    lacksLicences: lacksLicenseCosts(current.cost),
+    forGrowth: current.cost.hosts.length && sumQuantity(forGrowth, "server"),
     ...(sumQuantity(forGrowth, "drives") > 0 && {hasDrivesForGrowth: true})
   };
 }
@@ -153,10 +161,10 @@ const sumUsdOfOneTimeItems = (orders: readonly OrderItem[]): number =>
   roundToNearestCent(sum(orders, ({kind, upfront}) => (kind === "one-time" ? upfront : 0)));
 
 /** Lists the servers, drives and hosts in the first order that today's plan does not price. */
-export function listHardwareBoughtForGrowth({months, orders}: Pick<Ledger, "months" | "orders">): OrderItem[] {
+export function listHardwareBoughtForGrowth({current, orders}: Pick<Ledger, "current" | "orders">): OrderItem[] {
   return orders.flatMap((item) => {
     if (item.month || (item.kind !== "server" && item.kind !== "drives")) return [];
-    const planned = months[0]?.plan.cost?.hosts.find(({region}) => region === item.region);
+    const planned = current.cost?.hosts.find(({region}) => region === item.region);
     const required = planned?.[item.kind === "server" ? "hosts" : "drives"].plan ?? 0;
     const quantity = Math.min(item.quantity, (item.total ?? item.quantity) - required);
     return quantity > 0 ? {...item, quantity, upfront: roundToCents((quantity * item.upfront) / item.quantity)} : [];
@@ -164,11 +172,21 @@ export function listHardwareBoughtForGrowth({months, orders}: Pick<Ledger, "mont
 }
 
 /**
- * Returns the depreciation of existing hosts in whole USD. It is computed as the rounded TCO minus the rounded
+ * Returns the depreciation of existing hosts in whole USD. It is computed as the rounded sum minus the rounded
  * payments, so that the displayed amounts add up.
  */
-export function computeDepreciationInWholeUsd({total, tco}: Pick<ForecastCostTotals, "total" | "tco">): number {
-  return Math.round(tco) - Math.round(total);
+export function computeDepreciationInWholeUsd({
+  total,
+  depreciation
+}: Pick<ForecastCostTotals, "total" | "depreciation">): number {
+  return Math.round(roundToNearestCent(total + depreciation)) - Math.round(total);
+}
+
+export const OWED_LABEL = "Commitments due after the horizon";
+
+/** Returns what commitments cost after the horizon in whole USD, so that the displayed parts add up to the TCO. */
+export function roundOwedAfterward(money: ForecastCostTotals): number {
+  return Math.round(money.tco) - Math.round(money.total) - computeDepreciationInWholeUsd(money);
 }
 
 /** Names what the TCO's depreciation is for, such as "existing hosts". */
@@ -206,20 +224,22 @@ export function buildCostSummaryRows(
   const included = formatMessage(catalog, "money/total-includes", {
     depreciation: computeDepreciationInWholeUsd(money),
     assets: nameDepreciatedAssets(money),
+    owed: roundOwedAfterward(money),
     laterHardware: money.isOnHosts && later,
     laterTerms: !money.isOnHosts && later
   });
+  const {firstPeriod, ...totals} = money;
   const params = {
-    ...money,
+    ...totals,
     until: formatForecastDate(money.until),
     isPaid: upfront > 0,
     own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
     alreadyPaid: Math.round(money.alreadyPaid ?? 0),
-    owedAfterward: Math.round(money.owedAfterward ?? 0),
+    orderMonthly: Math.round(firstPeriod?.monthly ?? 0),
+    orderAmortized: Math.round(firstPeriod?.amortized ?? 0),
     hasTerms: !money.isOnHosts && buysUpfront,
     lastMonth: lastMonth !== monthly && lastMonth,
-    running: money.forGrowth && (money.ownedServers ?? 0) + money.servers - money.forGrowth,
     spread: amortized - monthly,
     isOnlyExistingHosts: money.depreciation - (money.earlierPurchases ?? 0) >= 1 && money.servers === 0,
     included,
@@ -299,13 +319,14 @@ export function buildCashFlow(
     totals: [
       ...paid.slice(-1),
       ...(depreciation ? [totalRow(`Depreciation of ${nameDepreciatedAssets(money)}`, depreciation)] : []),
+      ...(money.owedAfterward ? [totalRow(OWED_LABEL, roundOwedAfterward(money))] : []),
       totalRow(formatTcoLabel(money.months), Math.round(money.tco))
     ]
   };
 }
 
 /**
- * Returns what turns a plan's upfront cost into that of the first order: hosts that are bought on top of it, and
+ * Returns what turns a plan's upfront cost into that of the first order: hosts or commitments on top of it, and
  * whatever is already paid for. Returns `undefined` if the two are equal.
  */
 export function findExtraHostPurchase(
@@ -315,13 +336,17 @@ export function findExtraHostPurchase(
   if (!cost || !money) return undefined;
 
   const {atStart, alreadyPaid = 0, forGrowth, hasDrivesForGrowth} = money;
-  const usd = cost.priceBook === "onprem" ? exactCostSumFormula.apply(atStart, alreadyPaid, -cost.upfront.plan) : 0;
-  if (!usd && !alreadyPaid) return undefined;
+  const usd = exactCostSumFormula.apply(atStart, alreadyPaid, -cost.upfront.plan);
+  if (Math.abs(usd) < 1 && !alreadyPaid) return undefined;
 
   const items = [forGrowth && formatCount(forGrowth, "servers"), hasDrivesForGrowth && "hard drives"].flatMap(
     (item) => item || []
   );
-  const name = items.length ? upperFirst(`${formatList(items)} for growth`) : "Additional hosts";
+  const name = items.length
+    ? upperFirst(`${formatList(items)} for growth`)
+    : cost.fits.length
+      ? "Commitments for growth"
+      : "Additional hosts";
   return {name, usd, ...(alreadyPaid > 0 && {paid: {usd: alreadyPaid, remainder: describeRemainder(money)}})};
 }
 

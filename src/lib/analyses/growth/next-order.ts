@@ -3,16 +3,16 @@
 import {sum} from "d3-array";
 import {formatUsdInCurrency, getDisplayCurrency} from "../../common/text/currency.js";
 import {formatLongDate} from "../../common/text/dates.js";
-import {formatCount, formatList, formatNumber} from "../../common/text/format.js";
+import {formatCount, formatList, formatNumber, lowerFirst} from "../../common/text/format.js";
 import type {Approval} from "../../inputs/scenario/approval.js";
 import {countMonthsUntil, formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
+import {buildActionPlan, formatActionDeadline} from "./actions.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";
-import type {OrderItem, OrderItemKind} from "./orders/item.js";
-import {listOrders} from "./orders/quarters.js";
-import {listPurchaseMonths} from "./orders/schedule.js";
+import {isVmOnServer, type OrderItem, type OrderItemKind} from "./orders/item.js";
+import {listOrders, listPurchaseMonths} from "./orders/schedule.js";
 
 type Nouns = readonly (readonly [kind: OrderItemKind, plural: string])[];
 
@@ -41,7 +41,7 @@ interface OrderSummary {
   readonly isReplacement: boolean;
 }
 
-/** Returns the next order, such as "Order 1 server now, and 3 more by July 2027" or "Add nothing until July 2027". */
+/** Returns the earliest action, such as "Order 1 server now, and 3 more by July 2027" or "Add nothing until July 2027". */
 export function describeNextOrder(forecast: GrowthForecast): string {
   const {months} = forecast;
   const purchaseMonths = [0, ...listPurchaseMonths(forecast)];
@@ -54,6 +54,13 @@ export function describeNextOrder(forecast: GrowthForecast): string {
   const next = orders.find(({isDue}) => !isDue);
   const now = summarizeOrder(due.flatMap(({items}) => items));
   if (!now.length) {
+    // Controller flags and quota reviews are routine. Every other action prevents a shortage.
+    const action = buildActionPlan(forecast, forecast.catalog).find(
+      ({kind, reason}) => reason || (kind !== "flags" && kind !== "quota")
+    );
+    if (action && (!next || action.date < next.deadline))
+      return `${action.what} ${lowerFirst(formatActionDeadline(action, forecast.growth.today))}`;
+
     const end = (months.at(-1) as GrowthForecastMonth).fleet.date;
     return next
       ? `Add nothing until ${formatForecastDate(next.deadline)}`
@@ -71,7 +78,7 @@ export function describeNextOrder(forecast: GrowthForecast): string {
 function summarizeOrder(items: readonly OrderItem[]): OrderSummary[] {
   const summarize = (nouns: Nouns) =>
     nouns.flatMap(([kind, noun]): OrderSummary | [] => {
-      const added = items.filter((item) => item.kind === kind && item.quantity > 0);
+      const added = items.filter((item) => item.kind === kind && item.quantity > 0 && !isVmOnServer(item));
       if (!added.length) return [];
 
       const quantity = sum(added, (item) => item.quantity);

@@ -55,7 +55,7 @@ function summarizePlan(input: ScenarioInput, catalog: Catalog): string {
 
 function summarizeForecast(input: ScenarioInput, catalog: Catalog, today: string): string {
   const {months, money, limits, warnings} = forecastGrowth(input, catalog, today);
-  return serializeResults([months.map(({plan, cost}) => [plan.bill, cost]), money, limits, warnings]);
+  return serializeResults([months.map(({period, cost}) => [period.plan.bill, cost]), money, limits, warnings]);
 }
 
 /** The properties that repeat an override even if no result uses it: the inputs, and each source's value for a target. */

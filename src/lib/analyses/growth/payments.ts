@@ -52,7 +52,7 @@ export function groupPaymentsByYear(
     const byMonth = paid?.byMonth ?? 0;
     return {purchased, renewed, byMonth, from: date, to: date, months: 1, total: purchased + renewed + byMonth};
   });
-  const years = group(monthlyPayments, ({from}) => getFiscalPeriod(from, first.plan.scenario).year);
+  const years = group(monthlyPayments, ({from}) => getFiscalPeriod(from, first.period.plan.scenario).year);
   return [start, ...Array.from(years.values(), sumPayments)];
 }
 
@@ -89,18 +89,24 @@ export function explainPaymentsVsAmortizedCost(
   if (!last?.spent || !payments.length) return "";
   const cost = last.spent.plan;
   const roundIfNonzero = (usd: number) => (usd >= 1 ? Math.round(usd) : undefined);
-  const {priceBook, hosts} = last.plan.scenario;
+  const {priceBook, hosts} = last.period.plan.scenario;
   const kind = priceBook !== "onprem" ? "terms" : hosts === "new" ? "hosts" : "existing";
   return formatMessage(catalog, `growth-prepaid/${kind}`, {
     date: formatForecastDate(last.fleet.date),
     usd: Math.round(cost),
     idle: roundIfNonzero(sum(months.slice(0, -1), ({idle}) => idle)),
-    later: roundIfNonzero(sumPayments(payments).total - cost - (last.plan.cost ? sumOneTimeCosts(last.plan.cost) : 0))
+    later: roundIfNonzero(
+      sumPayments(payments).total - cost - (last.period.plan.cost ? sumOneTimeCosts(last.period.plan.cost) : 0)
+    )
   });
 }
 
 /** Returns the name of a row of payments: "Upfront (Jan 2027)", "Apr–Dec 2027" or "Jan 2032–Mar 2036". */
-export function describePaymentPeriod({from, to, months}: PaymentTotalsForPeriod): string {
+export function describePaymentPeriod({
+  from,
+  to,
+  months
+}: Pick<PaymentTotalsForPeriod, "from" | "to" | "months">): string {
   const month = (date: string) => formatMonthAndYear(date).slice(0, 3);
   const year = (date: string) => date.slice(0, 4);
   const end = `${month(to)} ${year(to)}`;

@@ -16,14 +16,12 @@ import {
 } from "../../model/cost/cost.js";
 import {getRegionCatalog} from "../../model/cost/pricing.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
-import {isFleetSmallerOrEqual, type MonthlyFleetSize} from "../../model/fleet/projection.js";
 import type {Plan} from "../../model/plan/plan.js";
 
 /** The servers and cloud commitments, such as reserved instances, that one month's plan requires. */
 export interface MonthlyServerAndCommitmentNeeds {
-  readonly fleet: Pick<MonthlyFleetSize, "clusters" | "machines">;
   readonly assets: readonly ServerOrCloudCommitment[];
-  /** The servers and drives that the month's design has, by `kind`. They include those that are bought for growth. */
+  /** The servers and drives that the month's design has, by `kind`. They include any that are idle. */
   readonly held: ReadonlyMap<string, number>;
 }
 
@@ -54,33 +52,26 @@ export interface MonthlyServerAndCommitmentCost {
 }
 
 /**
- * Computes the cost of servers and cloud commitments (assets) for each month. Missing assets are bought when the fleet
- * grows or existing assets expire. Assets are never returned or exchanged early.
+ * Computes the cost of servers and cloud commitments (assets) for each month. Missing assets are bought when a period
+ * starts or existing assets expire. Assets are never returned or exchanged early.
  */
 export function computeServerAndCommitmentCosts(
   months: readonly MonthlyServerAndCommitmentNeeds[],
   owned: readonly Lot[] = []
 ): MonthlyServerAndCommitmentCost[] {
   let lots = owned;
-  let lastPurchase: MonthlyServerAndCommitmentNeeds | undefined;
+
   return months.map((current, month) => {
     const ended = lots.filter(({ends}) => ends <= month);
     lots = lots.filter(({ends}) => ends > month);
 
-    const commitments = ({assets}: MonthlyServerAndCommitmentNeeds) =>
-      assets.filter((asset) => !isHardwareAsset(asset));
-    const keepsCommitments =
-      lastPurchase &&
-      isFleetSmallerOrEqual(current.fleet, lastPurchase.fleet) &&
-      !findMissingAssets(commitments(lastPurchase), lots).length;
-    if (!keepsCommitments) lastPurchase = current;
+    const commitments = current.assets.filter((asset) => !isHardwareAsset(asset));
 
     // A server that no remaining month needs is not replaced when it expires.
-    const hardware = months
-      .slice(month)
+    const hardware = [...new Set(months.slice(month))]
       .flatMap(({assets}) => assets.filter(isHardwareAsset))
       .map((asset) => ({...asset, units: Math.min(asset.units, current.held.get(asset.kind) ?? 0)}));
-    const purchases = findMissingAssets([...hardware, ...(keepsCommitments ? [] : commitments(current))], lots);
+    const purchases = findMissingAssets([...hardware, ...commitments], lots);
     lots = [...lots, ...purchases.map((asset) => ({...asset, starts: month, ends: month + asset.termMonths}))];
 
     const newAssets = findMissingAssets(purchases, ended);

@@ -5,18 +5,13 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {roundUpQuantity} from "../../model/cost/disk-size.js";
 import {sumReservedCapacity} from "../../model/evaluation/host-usage.js";
-import {type Plan, plan} from "../../model/plan/plan.js";
+import type {Plan} from "../../model/plan/plan.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
-import {sumBucketTB} from "./bucket-fill.js";
 import type {GrowthForecast} from "./forecast.js";
-import type {GrowthForecastMonth} from "./forecast-month.js";
 import {findExtraHostPurchase} from "./money.js";
-import {sumRentedAlongside} from "./orders/cloud-resources.js";
-import {sumCapacity} from "./orders/describe.js";
+import {sumCapacity, sumQuantity} from "./orders/describe.js";
 import {type CapacityKind, capacityKinds} from "./orders/item.js";
-import {findPeakPlan} from "./orders/ledger.js";
-import {findLastCoveredMonth, getOrder} from "./orders/schedule.js";
-import {getServerModel} from "./steps.js";
+import {coversGrowth, findLastCoveredMonth, getOrder} from "./orders/schedule.js";
 
 /** The hardware to reserve or order now, which also covers growth up to a stated month. */
 export type HardwareToReserveNow = {
@@ -34,20 +29,16 @@ export type HardwareToReserveNow = {
  * that hardware is no more than today's fleet requires.
  */
 export function describeHardwareToReserveNow(forecast: GrowthForecast): HardwareToReserveNow | undefined {
-  const {months, money, catalog} = forecast;
-  const {plan, design} = months[0] as GrowthForecastMonth;
-  if (!design.hosts.length || !plan.provisioned) return undefined;
+  const {money, catalog} = forecast;
+  if (!money || !coversGrowth(forecast)) return undefined;
 
   const lastCovered = findLastCoveredMonth(forecast, 0);
   const {vcpu, memoryGiB} = sumCapacity(getOrder(forecast, 0));
   const owned = (kind: CapacityKind) =>
     sum(forecast.installed, ({product, quantity}) => (product.kind === kind ? quantity : 0));
-  const today = plan.provisioned.totals;
-  const servers = money?.forGrowth ? money.servers : 0;
-  const rented = sumRentedAlongside(plan);
-  const exceedsToday = (kind: "vcpu" | "memoryGiB", added: number) =>
-    added > 0 && owned(kind) + added + rented[kind] > today[kind].plan;
-  if (!servers && !exceedsToday("vcpu", vcpu) && !exceedsToday("memoryGiB", memoryGiB)) return undefined;
+  const {servers} = money;
+  const instances = sumQuantity(getOrder(forecast, 0), "instance");
+  if (!servers && vcpu <= 0 && memoryGiB <= 0 && instances <= 0) return undefined;
 
   const totals = {
     totalServers: money?.ownedServers && money.ownedServers + servers,
@@ -58,6 +49,7 @@ export function describeHardwareToReserveNow(forecast: GrowthForecast): Hardware
     until: formatForecastDate(lastCovered.fleet.date),
     hardware: formatMessage(catalog, "reserve-now/hardware", {
       servers,
+      instances,
       vcpu,
       memoryGiB,
       ...totals,
@@ -73,18 +65,7 @@ export function describeHardwareToReserveNow(forecast: GrowthForecast): Hardware
  * purchase covers only today's fleet.
  */
 export function findLargestPlanOnInitialHardware(forecast: GrowthForecast): Plan | undefined {
-  if (!describeHardwareToReserveNow(forecast)) return undefined;
-
-  const lastCovered = findLastCoveredMonth(forecast, 0);
-  const largest = findPeakPlan(forecast.months.slice(0, lastCovered.fleet.month + 1));
-
-  // The nodes can peak during a scale-out, while the bucket keeps filling.
-  const provisionedTB = sumBucketTB(lastCovered.plan);
-  if (!largest.constraints.bucket || !provisionedTB || getServerModel(largest) !== undefined) return largest;
-  return plan(largest.scenario, forecast.catalog, {
-    ...largest.constraints,
-    bucket: {...largest.constraints.bucket, provisionedTB}
-  });
+  return describeHardwareToReserveNow(forecast) && forecast.periods[0].plan;
 }
 
 /** Capacity that the first order includes beyond the hardware of one plan. */
@@ -114,8 +95,8 @@ export function findRestOfFirstOrder(
   forecast: GrowthForecast,
   planned: Plan
 ): HardwarePrepurchasedForGrowth | undefined {
-  const {money, months} = forecast;
-  const {paid: today} = findExtraHostPurchase((months[0] as GrowthForecastMonth).plan, money) ?? {};
+  const {money, current} = forecast;
+  const {paid: today} = findExtraHostPurchase(current, money) ?? {};
   const difference = Math.round((money?.atStart ?? 0) + (today?.usd ?? 0) - (planned.cost?.upfront.plan ?? 0));
   const usd = Math.max(0, difference);
   // A larger fleet can also use servers that the user has, but does not need yet.

@@ -10,23 +10,20 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {Scenario} from "../../inputs/scenario/fields.js";
 import {getBomTierContainingRole} from "../../inputs/tiers/registry.js";
-import {getNodeOrInstanceCount} from "../../model/base/bill.js";
-import type {Design} from "../../model/design/design.js";
-import {listClusters} from "../../model/design/design.js";
+import {type Design, isOwnedPool, listClusters} from "../../model/design/design.js";
+import type {RegionHosts} from "../../model/design/hosts.js";
 import {MAX_WORKLOAD_CLUSTERS} from "../../model/fleet/capacity-search.js";
 import {type FleetSize, withFleetSize} from "../../model/fleet/projection.js";
 import {scaleScenarioToClusterCount} from "../../model/placement/placement.js";
-import type {Capacity, Ceiling} from "../../model/plan/capacity.js";
-import {findCapacity} from "../../model/plan/capacity.js";
-import {getInstalledCapacity, listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
-import type {ResourceKind} from "../../model/plan/resource-uses.js";
-import {isExhausted, listResourceUses, resourceKinds} from "../../model/plan/resource-uses.js";
+import {keepBucket, scaleBucket} from "../../model/plan/bucket-fill.js";
+import {type Capacity, type Ceiling, findCapacity} from "../../model/plan/capacity.js";
+import type {Period} from "../../model/plan/periods.js";
+import {isExhausted, listResourceUses, type ResourceKind, resourceKinds} from "../../model/plan/resource-uses.js";
+import {findInstalled, hasFlexiblePools, listChoices, listNodes, runsOnKnownHosts} from "../../model/plan/stock.js";
 import type {Plan} from "../../model/plan/values.js";
 import {formatUsageOrCapacityNumber, readResource} from "../../notices/resources.js";
-import {extrapolateBucketContents} from "./bucket-fill.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {MIN_STEP_MONTHS} from "./steps.js";
 
 /** The largest fleet that fits, and the resource that runs out next. */
 export interface MaxSupportedFleet {
@@ -54,39 +51,47 @@ export interface Runway {
   readonly shortages: readonly CapacityShortage[];
   /** Returns the start of `shortages`, through a month. It does not search the later months. */
   readonly listThrough: (month: number) => readonly CapacityShortage[];
-  /** Returns the shortages that a month's order prevents. They can be later, because a step lasts a quarter. */
+  /** Returns the shortages that a month's order prevents. They can be in any month of its period. */
   readonly listPrevented: (month: number) => readonly CapacityShortage[];
   /** Returns how many workload clusters fit after a month's order, or `null` if any fleet does. */
   readonly capacityIn: (month: number) => number | null;
 }
 
-/** The months between two changes of what is fixed. */
-interface Period {
+/** Consecutive periods whose fixed hardware is the same, or what the user has before the first order. */
+interface Stage {
   readonly start: number;
-  /** The list is empty if month 0 already adds to what is installed. */
-  readonly months: readonly GrowthForecastMonth[];
-  /** The first month of the next period, and the kinds of capacity that it adds. */
-  readonly next: {readonly month: number; readonly kinds: readonly ResourceKind[]} | undefined;
+  /** The month of the order that ends the stage, or the month after the horizon. */
+  readonly end: number;
+  /** The kinds of capacity that this order adds. */
+  readonly addedKinds: readonly ResourceKind[];
   /** Returns the capacity for fleets with a month's machines per cluster. */
   readonly getCapacity: (month: GrowthForecastMonth) => Capacity;
 }
 
-/** A step can be sized for this many months, so it can prevent a shortage in any of them. */
-const LOOKAHEAD_MONTHS = 2 * MIN_STEP_MONTHS;
-
 /** These are raised once and for good, in the first month that exceeds them. */
 const quotaKinds: readonly ResourceKind[] = ["quota", "account"];
 
-export const getRunway = memoize((forecast: GrowthForecast): Runway => {
-  const {months} = forecast;
-  const periods = listPeriods(forecast);
+/** Returns the runway of the hardware as it is. Only on servers and listed hosts can VMs be added without an order. */
+export const getRunway = memoize(
+  (forecast: GrowthForecast): Runway => createRunway(forecast, !runsOnKnownHosts(forecast.current))
+);
 
-  // A period has no shortage before its start, so only the periods that start by a month are searched for it.
+/** Returns the runway of the `room` fields in JSON, for which automatic pools are enlarged on any infrastructure. */
+export const getReleasedRunway = memoize(
+  (forecast: GrowthForecast): Runway =>
+    runsOnKnownHosts(forecast.current) ? getRunway(forecast) : createRunway(forecast, false)
+);
+
+function createRunway(forecast: GrowthForecast, keepsPools: boolean): Runway {
+  const {months} = forecast;
+  const stages = listStages(forecast, keepsPools);
+
+  // A stage has no shortage before its start, so only the stages that start by a month are searched for it.
   const found: Found[] = [];
   let searched = 0;
   const searchThrough = (month: number) => {
-    for (; searched < periods.length && (periods[searched] as Period).start <= month; searched++)
-      found.push(...findShortages(periods[searched] as Period, searched === 0, found, forecast));
+    for (; searched < stages.length && (stages[searched] as Stage).start <= month; searched++)
+      found.push(...findShortages(stages[searched] as Stage, searched === 0, found, forecast));
     return sort(
       found,
       ({shortage}) => shortage.month,
@@ -97,94 +102,81 @@ export const getRunway = memoize((forecast: GrowthForecast): Runway => {
     searchThrough(month).flatMap(({shortage, isReached}) => (isReached && shortage.month <= month ? shortage : []));
 
   const runway = {
-    initial: (periods[0] as Period).getCapacity(months[0] as GrowthForecastMonth),
+    initial: (stages[0] as Stage).getCapacity(months[0] as GrowthForecastMonth),
     listThrough,
     listPrevented: (month: number) =>
       searchThrough(Math.max(0, month - 1)).flatMap(({shortage, orderMonth}) => (orderMonth === month ? shortage : [])),
     capacityIn(index: number) {
-      const month = months[index] as GrowthForecastMonth;
       const isRaised = (kind: ResourceKind) =>
         quotaKinds.includes(kind) &&
         searchThrough(index).some(({shortage}) => shortage.kind === kind && shortage.month <= index);
-      const period = periods.find((candidate) => candidate.months.includes(month)) as Period;
-      const {clusters} = period.getCapacity(month).within(resourceKinds.filter((kind) => !isRaised(kind)));
+      const stage = stages.find(({end}) => index < end) as Stage;
+      const {clusters} = stage
+        .getCapacity(months[index] as GrowthForecastMonth)
+        .within(resourceKinds.filter((kind) => !isRaised(kind)));
       return clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null;
     }
   };
   return defineLazyProperties(runway, {shortages: () => listThrough(months.length - 1)});
-});
+}
 
 /** Returns whether a later fleet is today's fleet scaled to another number of clusters. */
 export const keepsMachinesPerCluster = ({clusters, machines}: FleetSize, today: Scenario): boolean =>
   scaleScenarioToClusterCount(today, clusters).machines === machines;
 
-function listPeriods(forecast: GrowthForecast): Period[] {
-  const {months, growth} = forecast;
-  const today = (months[0] as GrowthForecastMonth).plan;
-  const installedCapacity = getInstalledCapacity(today);
-  const installedHosts = listOwnedHosts(today);
-  const installed = {...((installedCapacity && planInstalledNodes(today)) || today).design, hosts: installedHosts};
-  const hasInstalled = installedCapacity !== undefined || installedHosts.length > 0;
+type Hardware = Pick<Period, "start" | "plan" | "design">;
 
-  const changes = months.flatMap(({design, change}, month) => {
-    const before = months[month - 1]?.design ?? (hasInstalled ? installed : design);
-    const kinds = month && !change && design.hosts === before.hosts ? [] : listChangedKinds(before, design);
-    return kinds.length ? {month, kinds} : [];
-  });
+function listStages({current, stock, periods, months, growth}: GrowthForecast, keepsPools: boolean): Stage[] {
+  const installed = findInstalled(current) ?? current;
+  const opening = {start: 0, plan: installed, design: {...installed.design, hosts: stock.hosts}};
+  const [first, ...later]: readonly [Hardware, ...Hardware[]] =
+    stock.isBuilt || stock.isShort ? [opening, ...periods] : periods;
 
   // All months share one scenario to scale, unless machines grow at a different rate than clusters.
   const getTemplate = memoize(({fleet}: GrowthForecastMonth) =>
     keepsMachinesPerCluster(fleet, growth.scenario) ? growth.scenario : withFleetSize(growth.scenario, fleet)
   );
 
-  return [undefined, ...changes].map((change, index): Period => {
-    const next = changes[index];
-    const start = change?.month ?? 0;
-    const own = months.slice(start, next?.month);
-    const upcoming = next ? months.slice(next.month, next.month + LOOKAHEAD_MONTHS) : [];
+  const stages: Stage[] = [];
+  let held = first;
+  for (const next of [...later, undefined]) {
+    const {plan, design} = held;
+    const isFixed = keepsPools && (stages.length > 0 || !hasFlexiblePools(current));
+    const addedKinds = next ? listChangedKinds(design, next.design, isFixed) : [];
+    held = next ?? held;
+    if (next && !addedKinds.length) continue;
 
-    const findFor = memoize((template: Scenario) => {
-      if (!change && installedCapacity && template === growth.scenario) return installedCapacity;
-      const first = !change && installedCapacity ? planInstalledNodes(today) : own[0]?.plan;
-      const similar = own.filter((month) => getTemplate(month) === template);
-      const grown = greatest(similar.toReversed(), ({fleet}) => fleet.clusters) ?? own.at(-1);
-      return findCapacity(first ?? today, {
-        ...(grown && {grown: grown.plan}),
-        hosts: grown?.design.hosts ?? installedHosts,
+    const end = next?.start ?? months.length;
+    const findFor = memoize((template: Scenario) =>
+      findCapacity(plan, {
+        keepsPools: isFixed,
+        hosts: isFixed && !stock.isShort ? [] : design.hosts,
         scale: (clusters) => scaleScenarioToClusterCount(template, clusters),
-        guess: greatest(upcoming, ({fleet}) => fleet.clusters)?.fleet.clusters,
-        getBucket(clusters) {
-          const reached = months.slice(start).find(({fleet}) => fleet.clusters >= clusters);
-          return reached
-            ? reached.plan.constraints.bucket
-            : extrapolateBucketContents((months.at(-1) as GrowthForecastMonth).plan);
-        }
-      });
-    });
-    return {start, months: own, next, getCapacity: (month) => findFor(getTemplate(month))};
-  });
+        guess: next?.plan.scenario.clusters,
+        bucket: isFixed ? keepBucket(plan) : scaleBucket(plan)
+      })
+    );
+    stages.push({start: stages.at(-1)?.end ?? 0, end, addedKinds, getCapacity: (month) => findFor(getTemplate(month))});
+  }
+  return stages;
 }
 
 /** Lists the kinds of fixed capacity in which two designs differ. */
-function listChangedKinds(before: Design, after: Design): ResourceKind[] {
-  const describeChoices = (design: Design) =>
-    [...listClusters(design).flatMap(({pools}) => pools), ...design.globalTier].flatMap((pool) => {
-      const {count, size, diskGB} = pool.choice ?? {};
-      const machines = getNodeOrInstanceCount(pool).plan;
-      return pool.choice
-        ? [[count && machines, size && [pool.vcpu.plan, pool.memoryGiB.plan], diskGB && pool.storageGB.plan]]
-        : [];
-    });
-  const isListed = after.hosts[0]?.kind === "listed";
+function listChangedKinds(before: Design, after: Design, keepsPools: boolean): ResourceKind[] {
+  const describeHosts = (hosts: RegionHosts) =>
+    hosts.kind === "servers" ? hosts : {...hosts, objectTB: 0, diskGiB: 0};
   const descriptions: readonly [ResourceKind, (design: Design) => unknown][] = [
-    ["management", (design) => listClusters(design).map(({region}) => region)],
+    ["management", (design) => listClusters(design).map(({region, retained}) => [region, retained])],
     [
       "hardware",
-      (design) => [describeChoices(design), design.hosts.map((hosts) => (isListed ? {...hosts, objectTB: 0} : hosts))]
+      (design) => [listNodes(design, (pool) => keepsPools || isOwnedPool(pool)), design.hosts.map(describeHosts)]
     ],
-    ["objects", ({hosts}) => isListed && hosts.flatMap(({objectTB}) => objectTB || [])]
+    ["objects", ({hosts}) => hosts.flatMap(({kind, objectTB}) => (kind === "listed" && objectTB) || [])]
   ];
-  return descriptions.flatMap(([kind, describe]) => (isSameData(describe(before), describe(after)) ? [] : kind));
+  const enlargesChoice = listChoices(before).length > 0 && !isSameData(listChoices(before), listChoices(after));
+  return descriptions.flatMap(([kind, describe]) =>
+    (kind === "hardware" && enlargesChoice) || !isSameData(describe(before), describe(after)) ? kind : []
+  );
 }
 
 interface Found {
@@ -196,12 +188,12 @@ interface Found {
 }
 
 function findShortages(
-  period: Period,
+  stage: Stage,
   isFirst: boolean,
   earlier: readonly Found[],
   {months, catalog}: GrowthForecast
 ): Found[] {
-  const {next, getCapacity} = period;
+  const {start, end, addedKinds, getCapacity} = stage;
   const isExceededIn = (month: GrowthForecastMonth, kind: ResourceKind) =>
     listResourceUses(getCapacity(month).planAt(month.fleet.clusters, kind), kind).some(isExhausted);
   const getCeiling = (month: GrowthForecastMonth, kind: ResourceKind) => {
@@ -210,36 +202,33 @@ function findShortages(
   };
 
   const found = resourceKinds.flatMap((kind): Found | [] => {
-    const isAdded = next?.kinds.includes(kind) === true;
-    // The first period gives the runway, so its bottleneck is reported however early the order is.
-    const isHeadline = () =>
-      isFirst && getCapacity(months[0] as GrowthForecastMonth).within().bottleneck?.kind === kind;
-    const beyond =
-      next && (isAdded || isHeadline())
-        ? months.slice(next.month, isHeadline() ? undefined : next.month + LOOKAHEAD_MONTHS)
-        : [];
-    const candidates = [...period.months, ...beyond];
+    // An order prevents the shortages of its whole period. The first stage gives the runway, however long that is.
+    const isAdded = addedKinds.includes(kind);
+    const isHeadline = isFirst && getCapacity(months[0] as GrowthForecastMonth).within().bottleneck?.kind === kind;
+    const candidates = months.slice(
+      start,
+      isHeadline ? undefined : isAdded ? (months[end]?.period.end ?? end) + 1 : end
+    );
     const largest = greatest(
       candidates,
       (a, b) => a.fleet.machines - b.fleet.machines || a.fleet.clusters - b.fleet.clusters
     );
     const last = earlier.findLast(({shortage}) => shortage.kind === kind);
-    if (!largest || (last && quotaKinds.includes(kind)) || !(isHeadline() || isExceededIn(largest, kind))) return [];
+    if (!largest || (last && quotaKinds.includes(kind)) || !(isHeadline || isExceededIn(largest, kind))) return [];
 
     const month = candidates.find(
       (candidate) =>
         (getCapacity(candidate) === getCapacity(largest) || isExceededIn(candidate, kind)) &&
         candidate.fleet.clusters > getCeiling(candidate, kind).clusters
     );
-    const isContinued = last && last.orderMonth === undefined && month === period.months[0];
-    const fleet =
-      month &&
-      !isContinued &&
-      describeCeiling(getCeiling(month, kind), getCapacity(month), catalog, month.fleet.clusters);
+    if (!month || (last && last.orderMonth === undefined && month.fleet.month === start)) return [];
+
+    const fleet = describeCeiling(getCeiling(month, kind), getCapacity(month), catalog, month.fleet.clusters);
     if (!fleet) return [];
+    const isPrevented = isAdded || (month.fleet.month > end && (kind === "hardware" || kind === "management"));
     return {
       shortage: {...fleet, month: month.fleet.month, date: month.fleet.date},
-      orderMonth: isAdded ? next?.month : undefined,
+      orderMonth: isPrevented ? end : undefined,
       isReached: true
     };
   });

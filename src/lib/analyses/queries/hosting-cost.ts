@@ -14,6 +14,6 @@ export interface HostingCost extends CostForecast {
 /** Returns `undefined` without prices. */
 export function computeHostingCost(forecast: GrowthForecast): HostingCost | undefined {
   const costs = forecastAnnualCosts(forecast);
-  const unpriced = Math.max(...forecast.months.map(({plan}) => plan.cost?.unpriced.length ?? 0));
+  const unpriced = Math.max(...forecast.periods.map(({plan}) => plan.cost?.unpriced.length ?? 0));
   return costs && {...costs, design: assessForecast(forecast), unpriced};
 }

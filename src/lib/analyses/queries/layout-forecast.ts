@@ -9,10 +9,9 @@ import {resolvePlatformId} from "../../inputs/scenario/platform.js";
 import {isHybridFleet} from "../../inputs/scenario/region-providers.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
-import {resolveForecastInputs} from "../../model/fleet/projection.js";
+import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../model/fleet/projection.js";
 import {plan} from "../../model/plan/plan.js";
 import {type LargestFailures, summarizeLargestFailures} from "../failure/largest.js";
-import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {
   type EvaluatedManagementLayout,
@@ -145,11 +144,15 @@ function mergeIdenticalLayouts(layouts: readonly LayoutCostAndBlastRadius[]): La
 }
 
 /** Returns why a layout is not viable, either now or at the planning horizon, or "" if it is viable. */
-function findLayoutFault({input, plan}: EvaluatedManagementLayout, catalog: Catalog, today: string): string {
+function findLayoutFault({input, plan: current}: EvaluatedManagementLayout, catalog: Catalog, today: string): string {
   const growth = resolveForecastInputs(completeScenario(input, catalog), today);
   return (
-    explainWhyLayoutIsRuledOut(plan) ||
-    explainWhyLayoutIsRuledOut(buildPlanForForecastMonth(growth.settings.horizon, growth, catalog))
+    explainWhyLayoutIsRuledOut(current) ||
+    explainWhyLayoutIsRuledOut(
+      plan(withFleetSize(growth.scenario, projectFleetAtMonth(growth.settings.horizon, growth)), catalog, {
+        minCounts: {}
+      })
+    )
   );
 }
 

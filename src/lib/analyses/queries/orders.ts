@@ -6,33 +6,19 @@ import {getOwnedHardware} from "../../inputs/scenario/approval.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
 import {findCapacity, type PoolCapacity} from "../../model/plan/capacity.js";
 import {getInstalledCapacity, listOwnedHosts, planInstalledNodes} from "../../model/plan/existing-design.js";
-import {getPlanHardwareTotals} from "../../model/plan/plan.js";
-import {listResourceUses} from "../../model/plan/resource-uses.js";
+import {limitKinds, listResourceUses} from "../../model/plan/resource-uses.js";
 import {describeCapacityShortage} from "../growth/actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/capacity-table.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {describeFleetGrowth} from "../growth/headline.js";
+import {describeMigrations} from "../growth/migrations.js";
+import type {ForecastCostTotals} from "../growth/money.js";
 import {describeChangeSinceApproval, describeNextOrder} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
-import {arrangeOrdersByQuarter, type OrdersByQuarter} from "../growth/orders/quarters.js";
-import {buildOrderSchedule, getOrder} from "../growth/orders/schedule.js";
+import {getOrder} from "../growth/orders/schedule.js";
+import {buildOrderSchedule, buildOrderTable, type OrderTable} from "../growth/orders/table.js";
 import {getRunway} from "../growth/runway.js";
 import {formatPoolCapacity} from "../hardware/pool-rows.js";
-
-/** The fleet and its hardware in one month. */
-export interface ForecastMonthSummary {
-  /** The number of months since the start. */
-  readonly month: number;
-  readonly date: string;
-  readonly clusters: number;
-  readonly machines: number;
-  readonly managementClusters: number;
-  readonly vcpu: number;
-  readonly memoryGiB: number;
-  /** The recurring payment in USD, or `undefined` without prices. */
-  readonly monthly: number | undefined;
-}
 
 /**
  * The capacity of what the user has, such as "Full at 309". A key is "ROLE@REGION" for a node pool, the ID of a global service, or
@@ -40,13 +26,11 @@ export interface ForecastMonthSummary {
  */
 export type OwnedCapacities = Readonly<Record<string, string>>;
 
-export interface OrdersForecast extends OrdersByQuarter {
+export interface OrdersForecast extends OrderTable {
   readonly heading: string;
   readonly lead: string;
   /** Sentences on what no order resolves, and on growth settings that need attention. */
   readonly warnings: readonly string[];
-  /** How the fleet grows, in one sentence. */
-  readonly growth: string;
   readonly capacity: Pick<RemainingCapacityForecast, "enough" | "months" | "shortages">;
   /** The approved forecast. It is empty if no plan is approved. */
   readonly approvedMonths: RemainingCapacityForecast["months"];
@@ -54,7 +38,7 @@ export interface OrdersForecast extends OrdersByQuarter {
   /** Whether the plan needs anything at its start that the user does not have. */
   readonly hasFirstOrder: boolean;
   readonly schedule: readonly OrderItem[];
-  readonly months: readonly ForecastMonthSummary[];
+  readonly money: ForecastCostTotals | undefined;
 }
 
 export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
@@ -64,11 +48,14 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
   const lead = [describeChangeSinceApproval(forecast), describeCapacity(enough, forecast), !approved && growth];
 
   return {
-    ...arrangeOrdersByQuarter(forecast),
+    ...buildOrderTable(forecast),
     heading: describeNextOrder(forecast),
     lead: lead.filter(Boolean).join(" "),
-    warnings: [...describeUnresolvedShortages(forecast), ...forecast.notices.map(({message}) => message)],
-    growth,
+    warnings: [
+      ...describeUnresolvedShortages(forecast),
+      ...describeMigrations(forecast),
+      ...forecast.notices.map(({message}) => message)
+    ],
     capacity: {enough, months, shortages},
     approvedMonths:
       approved?.clusters.map((clusters, month) => ({
@@ -79,25 +66,14 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
     capacities: measureOwnedHardware(forecast),
     hasFirstOrder: getOrder(forecast, 0).length > 0,
     schedule: buildOrderSchedule(forecast),
-    months: forecast.months.map(summarizeMonth)
+    money: forecast.money
   };
 }
 
-function summarizeMonth({
-  fleet: {month, date, clusters, machines},
-  plan,
-  paid
-}: GrowthForecastMonth): ForecastMonthSummary {
-  const {vcpu, memoryGiB} = getPlanHardwareTotals(plan);
-  const hardware = {managementClusters: plan.management.clusters, vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
-  return {month, date, clusters, machines, ...hardware, monthly: paid?.byMonth};
-}
-
 function describeCapacity(enough: number | null, forecast: GrowthForecast): string {
-  const {plan} = forecast.months[0] as GrowthForecastMonth;
   if (!enough) return "";
-  const isOwned = getInstalledCapacity(plan) || listOwnedHosts(plan).length || !getOrder(forecast, 0).length;
-  const subject = isOwned ? "What you have supports" : "With the first order, the plan supports";
+  const isOwned = forecast.stock.isBuilt || forecast.stock.hosts.length > 0;
+  const subject = isOwned ? "What you have supports" : "The first order supports";
   return `${subject} ${formatCount(enough, "clusters")}.`;
 }
 
@@ -113,7 +89,7 @@ function describeUnresolvedShortages(forecast: GrowthForecast): string[] {
 }
 
 function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
-  const {plan, fleet} = forecast.months[0] as GrowthForecastMonth;
+  const plan = forecast.current;
   const {initial} = getRunway(forecast);
   const capacities: Record<string, PoolCapacity> = {};
 
@@ -127,10 +103,14 @@ function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
   }
 
   if (listOwnedHosts(plan).length) {
-    const uses = listResourceUses(initial.planAt(fleet.clusters, "hardware"), "hardware").filter(({host}) => host);
+    const uses = listResourceUses(initial.planAt(plan.scenario.clusters, "hardware"), "hardware").filter(
+      ({host}) => host
+    );
     const ceilings = groups(uses, ({id}) => id).map(([id]) => initial.ofResource({id, kind: "hardware"}));
     const [{bottleneck, clusters} = {}] = sort(ceilings, (ceiling) => ceiling.clusters);
-    if (bottleneck && clusters !== undefined) capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
+    // Beyond a limit, the hosts would also have to run another management cluster.
+    if (bottleneck && clusters !== undefined && clusters <= initial.within(limitKinds).clusters)
+      capacities[`hosts@${bottleneck.scope}`] = {clusters, isFixed: true};
   }
   return Object.fromEntries(
     Object.entries(capacities).map(([key, capacity]) => [

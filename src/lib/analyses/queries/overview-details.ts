@@ -3,7 +3,7 @@ import {analyzeZoneClusterAndRegionOutages} from "../failure/failure.js";
 import {describeFailureTolerance} from "../failure/messages.js";
 import {forecastRemainingCapacity, type ResourceHeadroomRow} from "../growth/capacity-table.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import type {GrowthForecastMonth} from "../growth/forecast-month.js";
+import {describeMigrations} from "../growth/migrations.js";
 
 /** The Overview page's utilization and failure tolerance, which load after the forecast. */
 export interface OverviewPageDetails {
@@ -12,13 +12,16 @@ export interface OverviewPageDetails {
   readonly platform: string | undefined;
   /** Text that says which failures the management plane tolerates. */
   readonly resilience: string;
+  /** A sentence for each migration that the forecast cannot avoid. */
+  readonly migrations: readonly string[];
 }
 
 /** Computes the utilization and the failure tolerance for the Overview page. */
 export function computeOverviewPageDetails(forecast: GrowthForecast): OverviewPageDetails {
   const {catalog} = forecast;
-  const {plan} = forecast.months[0] as GrowthForecastMonth;
+  const plan = forecast.current;
   return {
+    migrations: describeMigrations(forecast),
     utilization: forecastRemainingCapacity(forecast).rows,
     platform: describeDefaultPlatformCostShare(plan, catalog),
     resilience: describeFailureTolerance(analyzeZoneClusterAndRegionOutages(plan, catalog), catalog)

@@ -1,24 +1,24 @@
 // Summarizes a growth forecast for the Overview, the BOM page and the decision memo.
 
+import {getPlanHardwareTotals} from "../../model/plan/plan.js";
 import type {Plan} from "../../model/plan/values.js";
 import type {HardwarePrepurchasedForGrowth} from "../bom/bom.js";
 import {type ActionPlanStep, buildActionPlan} from "../growth/actions.js";
 import {forecastRemainingCapacity, type RemainingCapacityForecast} from "../growth/capacity-table.js";
 import {describeEtcdQuotaAlarm} from "../growth/etcd-quota.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import type {GrowthForecastMonth} from "../growth/forecast-month.js";
 import {buildForecastHeadline} from "../growth/headline.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
 import {describeChangeSinceApproval, describeNextOrder} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
-import {getOrder} from "../growth/orders/schedule.js";
+import {coversGrowth, getOrder} from "../growth/orders/schedule.js";
 import {
   describeHardwareToReserveNow,
   findLargestPlanOnInitialHardware,
   findRestOfFirstOrder,
   type HardwareToReserveNow
 } from "../growth/reserve.js";
-import {findRequirementMisses, type RequirementMiss} from "../search/requirements.js";
+import {findForecastMisses, type RequirementMiss} from "../search/requirements.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
 export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForecast, "enough" | "months" | "shortages"> {
@@ -26,6 +26,8 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
   readonly money: ForecastCostTotals | undefined;
   readonly addedPurchase: HardwarePrepurchasedForGrowth | undefined;
   readonly firstOrder: readonly OrderItem[];
+  /** The size of the first period's design, or `undefined` if it has the nodes that are required today. */
+  readonly firstOrderTotals: {readonly managementClusters: number; readonly vcpu: number} | undefined;
   readonly reserve: HardwareToReserveNow | undefined;
   /**
    * The largest future fleet that the hardware reserved today must support, the hardware that it inherits, and the
@@ -46,7 +48,7 @@ export interface OverviewPageGrowthForecast extends Pick<RemainingCapacityForeca
 /** Extracts the capacity, cost and action plan for the Overview page from a forecast. */
 export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): OverviewPageGrowthForecast {
   const {money, catalog} = forecast;
-  const {plan} = forecast.months[0] as GrowthForecastMonth;
+  const plan = forecast.current;
   const {enough, months, shortages} = forecastRemainingCapacity(forecast);
   const reserved = findLargestPlanOnInitialHardware(forecast);
   return {
@@ -55,6 +57,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     shortages,
     money,
     addedPurchase: findExtraHostPurchase(plan, money),
+    firstOrderTotals: coversGrowth(forecast) ? sumFirstOrder(forecast.periods[0].plan) : undefined,
     firstOrder: getOrder(forecast, 0),
     reserve: describeHardwareToReserveNow(forecast),
     reservedFor: reserved && {
@@ -71,7 +74,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
           }
         : undefined,
     actions: buildActionPlan(forecast, catalog),
-    misses: findRequirementMisses(forecast.months, catalog),
+    misses: findForecastMisses(forecast),
     verdict: [
       describeEtcdQuotaAlarm(plan, catalog),
       money && describeOutgrownServers(money, catalog),
@@ -81,3 +84,8 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
       .join(" ")
   };
 }
+
+const sumFirstOrder = (planned: Plan) => ({
+  managementClusters: planned.management.clusters,
+  vcpu: getPlanHardwareTotals(planned).vcpu.plan
+});

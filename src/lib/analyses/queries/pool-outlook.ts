@@ -1,9 +1,8 @@
 // Answers the slow questions about node pools: the fleet size at which each is full or grows.
 
-import type {PoolCapacity} from "../../model/plan/capacity.js";
+import {getCapacity, type PoolCapacity} from "../../model/plan/capacity.js";
+import {getInstalledCapacity} from "../../model/plan/existing-design.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import type {GrowthForecastMonth} from "../growth/forecast-month.js";
-import {getRunway} from "../growth/runway.js";
 import {getPoolKey, listPoolRows} from "../hardware/pool-rows.js";
 
 export interface PoolOutlook {
@@ -13,10 +12,13 @@ export interface PoolOutlook {
 
 export function computePoolOutlook(forecast: GrowthForecast): PoolOutlook {
   const {catalog} = forecast;
-  const planned = (forecast.months[0] as GrowthForecastMonth).plan;
+  const planned = forecast.current;
   return {
     capacities: Object.fromEntries(
-      listPoolRows(planned, catalog).map((row) => [getPoolKey(row), getRunway(forecast).initial.ofPool(row.lineIds)])
+      listPoolRows(planned, catalog).map((row) => [
+        getPoolKey(row),
+        (getInstalledCapacity(planned) ?? getCapacity(planned)).ofPool(row.lineIds)
+      ])
     )
   };
 }

@@ -6,6 +6,7 @@ import type {SliderRange} from "../../inputs/scenario/slider-range.js";
 import type {FleetSizeSliderMode, ManagementClusterCountBreakpoint} from "../../model/plan/design-zones.js";
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
+import type {MonthlyManagementPlaneSize} from "../growth/growth-path.js";
 import type {LimitUtilizationForecast} from "../growth/limits-forecast.js";
 import type {ComponentOffer} from "../offers/components.js";
 import type {LayoutQuestionnaire} from "../offers/layout-advice.js";
@@ -35,6 +36,8 @@ import type {PoolP90, WorkloadClusterQuery} from "./ranges.js";
  */
 export interface PlannerQueryInputs {
   readonly input: ScenarioInput;
+  /** Today's ISO date. */
+  readonly today?: string;
   /** A URL query string whose `u.*` parameters configure the Monte Carlo simulation. Other parameters are ignored. */
   readonly uncertainty: string;
   /** The price book, optionally with the user's own prices. Without it, results have no cost. */
@@ -54,7 +57,7 @@ export type PlannerQuery =
   | {readonly type: "zones"; readonly kind: FleetSizeSliderMode; readonly range: SliderRange}
   | ({readonly type: "forecast" | "overview" | "money"} & DatedQuery)
   | ({readonly type: "layouts" | "assessment" | "options" | "cheaperDesign" | "questions"} & DatedQuery)
-  | ({readonly type: "tiers" | "canary" | "largerStart" | "nkpGuidance" | "metricsStore" | "hosting"} & DatedQuery)
+  | ({readonly type: "tiers" | "canary" | "path" | "nkpGuidance" | "metricsStore" | "hosting"} & DatedQuery)
   | ({readonly type: "designs"} & DatedQuery & SearchOptions)
   | {readonly type: "budgetClusters"}
   | BudgetQuery;
@@ -91,7 +94,7 @@ export interface PlannerQueryResults {
   readonly tiers: Readonly<Record<string, BomTierOffer>>;
   readonly canary: ComponentOffer | undefined;
   readonly cheaperDesign: DesignOffer | null;
-  readonly largerStart: DesignOffer | null;
+  readonly path: MonthlyManagementPlaneSize[];
   /** The NKP scaling guide's clusters per management cluster, with the cost of following it. It can be "". */
   readonly nkpGuidance: string;
   readonly metricsStore: ComponentOffer | undefined;

@@ -7,11 +7,10 @@ import type {PriceBook, PriceBookId} from "../../inputs/catalog/price-books.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {applyOverrides} from "../../inputs/scenario/overrides/apply.js";
 import {completeScenario, resolvePriceBookIds} from "../../inputs/scenario/scenario.js";
-import {resolveForecastInputs} from "../../model/fleet/projection.js";
+import {withDate} from "../../model/fleet/calendar.js";
 import {findManagementClusterCountBreakpoints} from "../../model/plan/design-zones.js";
 import {plan} from "../../model/plan/plan.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import {findEarlyScaleOut} from "../growth/rebalancing.js";
 import type {DesignSearchResult} from "../search/search.js";
 import {type ProgressListener, runStepsAsync} from "../search/steps.js";
 import {planFleetSizesForScaleMap} from "../sweep/fleet-summary.js";
@@ -116,18 +115,10 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       );
     if (query.type === "metricsStore")
       return (await import("../offers/components.js")).offerOtherMetricsStore(input, catalog, query.today);
-    if (query.type === "budget") {
-      const growth = resolveForecastInputs(completeScenario(input, catalog), query.today);
-      const money = query.money ?? getForecaster(catalog)(input, query.today).money;
-      return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery({growth, money, catalog}, uncertainty);
-    }
-
     const forecast = getForecaster(catalog)(input, query.today);
-    if (query.type === "largerStart")
-      return (
-        findEarlyScaleOut(forecast) &&
-        (await import("../search/offers.js")).offerLargerStart(input, catalog, query.today)
-      );
+    if (query.type === "budget")
+      return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery(forecast, uncertainty);
+    if (query.type === "path") return (await import("../growth/growth-path.js")).traceGrowth(forecast);
     if (query.type === "pools") return (await import("./pool-outlook.js")).computePoolOutlook(forecast);
     if (query.type === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
     if (query.type === "hosting") return (await import("./hosting-cost.js")).computeHostingCost(forecast);
@@ -167,6 +158,6 @@ function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQ
     const pending = cache.get(key) ?? load(setting);
     cache.set(key, pending);
     pending.catch(() => cache.delete(key)); // The next query retries a failed load.
-    return pending.then((priced) => applyOverrides(priced, setting.input));
+    return pending.then((priced) => withDate(applyOverrides(priced, setting.input), setting.input, setting.today));
   };
 }

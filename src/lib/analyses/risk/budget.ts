@@ -1,13 +1,19 @@
 // Estimates the P90 budget of a forecast, which is the TCO that 90% of simulations stay below.
 
-import {max, sum} from "d3-array";
+import {greatest, max, range, sum} from "d3-array";
 import {extendLazily} from "../../common/engine/lazy-copy.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {reuseBinPacking} from "../../model/cost/hosts.js";
+import {
+  isFleetSmallerOrEqual,
+  type MonthlyFleetSize,
+  projectFleetAtMonth,
+  withFleetSize
+} from "../../model/fleet/projection.js";
+import type {Period} from "../../model/plan/periods.js";
 import {plan} from "../../model/plan/plan.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import {buildPlanForForecastMonth} from "../growth/monthly-plans.js";
 import {runMonteCarloForEachMonth} from "./growth-risk.js";
 import {parseSimulationUrlQuery} from "./link.js";
 import {keepValidDistributionOverrides} from "./overrides.js";
@@ -15,31 +21,35 @@ import {defaultSimulationSettings, listUncertainModelParameters, type Simulation
 import {type CostsPerSimulation, simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
-/** The parts of a growth forecast needed to simulate its 90th percentile total cost of ownership (the P90 budget). */
-export type ForecastInputsForP90Budget = Pick<GrowthForecast, "growth" | "money" | "catalog">;
-
 /**
  * Returns the P90 budget in USD, which is the TCO that 90% of simulations stay below, or `undefined` without prices.
  * The budget is rounded to three significant digits and is never below the planned TCO.
  */
 export function simulateP90Budget(
-  {growth, money, catalog}: ForecastInputsForP90Budget,
+  {growth, periods, money, catalog}: GrowthForecast,
   uncertainty: SimulationSettings = defaultSimulationSettings
 ): number | undefined {
   if (!money) return undefined;
 
-  // Simulate only the first and last month. Each simulation then scales the planned purchases, monthly payments and
-  // depreciation by its ratio to the plan in those two months. New servers keep the planned server model and the
+  // Simulate only the first and last period. Each simulation then scales the planned purchases, monthly payments and
+  // depreciation by its ratio to the plan in those two periods. New servers keep the planned server model and the
   // planned capacity lost to fragmentation.
-  const ends = [0, money.months].map((month) => {
-    const {scenario, cost} = buildPlanForForecastMonth(month, growth, catalog);
-    const packing = reuseBinPacking(cost?.hosts);
-    const simulate: typeof simulateCosts = (input, tables, draws) => simulateCosts(input, tables, draws, packing);
-    const [results] = runMonteCarloForEachMonth([month], growth, catalog, uncertainty, simulate) as [
-      CostsPerSimulation
-    ];
-    return {results, cost: plan(scenario, catalog, packing).cost};
-  });
+  const ends = [...new Set([periods[0], periods.at(-1) as Period])].map(
+    ({start, end, design, plan: {cost, scenario: sizedFor}}) => {
+      const fleets = range(start, end + 1).map((month) => projectFleetAtMonth(month, growth));
+      const peak = greatest(
+        fleets.filter((fleet) => isFleetSmallerOrEqual(fleet, sizedFor)),
+        ({machines}) => machines
+      ) as MonthlyFleetSize;
+      const minCounts = Object.fromEntries(design.subfleets.map(({name, clusters}) => [name, clusters.length]));
+      const packing = {...reuseBinPacking(cost?.hosts), minCounts};
+      const simulate: typeof simulateCosts = (input, tables, draws) => simulateCosts(input, tables, draws, packing);
+      const [results] = runMonteCarloForEachMonth([peak.month], growth, catalog, uncertainty, simulate) as [
+        CostsPerSimulation
+      ];
+      return {results, cost: plan(withFleetSize(growth.scenario, peak), catalog, packing).cost};
+    }
+  );
 
   const simulatedResults = ends.map(({results}) => results);
   const planned = ends.map(({cost}) => cost);
@@ -58,18 +68,19 @@ export function simulateP90Budget(
     // Hosts that are added to existing ones are in no plan's upfront cost, so they scale with the amortized cost.
     const purchases = costRatio("upfront", draw, max) || costRatio("month", draw, max) || 1;
     const payments =
-      (money.atStart + money.later) * purchases + money.allMonths * (costRatio("eachMonth", draw, sum) || 1);
+      (money.atStart + money.later) * purchases +
+      (money.allMonths + (money.owedAfterward ?? 0)) * (costRatio("eachMonth", draw, sum) || 1);
     return payments + (money.depreciation && money.depreciation * hardwareRatio(draw));
   });
   return Math.max(Math.round(money.tco), roundSimulatedValue(summarizeSamples(totals)?.p90 ?? 0));
 }
 
 /** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
-export function simulateP90BudgetFromUrlQuery(forecast: ForecastInputsForP90Budget, query: string): number | undefined {
+export function simulateP90BudgetFromUrlQuery(forecast: GrowthForecast, query: string): number | undefined {
   const {uncertainty} = parseSimulationUrlQuery(query);
   const marks = keepValidDistributionOverrides(
     uncertainty.marks,
-    listUncertainModelParameters(plan(forecast.growth.scenario, forecast.catalog), forecast.catalog, {})
+    listUncertainModelParameters(forecast.current, forecast.catalog, {})
   );
   return simulateP90Budget(forecast, {...uncertainty, marks});
 }

@@ -24,9 +24,7 @@ import {computeCostTotals} from "../../model/cost/cost.js";
 import {createPricingContext} from "../../model/cost/pricing.js";
 import type {DesignConstraints} from "../../model/design/design.js";
 import {sizeFleet, type TraceableUnpricedPlan} from "../../model/fleet/size-fleet.js";
-import {chooseHubCount} from "../../model/plan/hub-count.js";
-import {plan} from "../../model/plan/plan.js";
-import {getServerModel} from "../growth/steps.js";
+import {getServerModel, plan} from "../../model/plan/plan.js";
 import {
   createMonteCarloInputReaders,
   type ScalarOrMonteCarloSamples,
@@ -121,7 +119,7 @@ export function simulateCosts(
   const empty = () => new Float64Array(draws.count);
   const costs = {month: empty(), upfront: empty(), eachMonth: empty()};
   const evaluate = (scenario: Scenario) =>
-    computePlanCosts(sizeFleet(scenario, catalog, chooseHubCount(scenario, catalog)), catalog, constraints);
+    computePlanCosts(sizeFleet(scenario, catalog, constraints.minCounts), catalog, constraints);
   runSimulations(input, catalog, draws, evaluate, (usd, group, positions) => {
     for (const key of simulatedCostFieldNames) copyResults(costs[key], usd[key] ?? Number.NaN, group, positions);
   });
@@ -323,7 +321,7 @@ export function computeFleetSizingWithCostTotals(
   catalog: Catalog,
   constraints: DesignConstraints = {}
 ): FleetSizingWithCostTotals {
-  const figures = sizeFleet(scenario, catalog, chooseHubCount(scenario, catalog));
+  const figures = sizeFleet(scenario, catalog, constraints.minCounts);
   // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
   const {tier, management, totals, limits, needed} = figures;
   return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog, constraints)};

@@ -1,7 +1,7 @@
 // Forecasts one design and reduces it to plain figures. Every design, named layout and saving that Headroom offers is
 // priced and checked here, so applying one gives exactly the figures that were shown.
 
-import {max} from "d3-array";
+import {max, sum} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {memoizeByValue} from "../../common/engine/memoize-by-value.js";
 import {evaluateAsNumbers} from "../../common/engine/value.js";
@@ -15,7 +15,6 @@ import {getRegionProvider, usesHybridHub} from "../../inputs/scenario/region-pro
 import {getCapacityLimitRow} from "../../model/base/context.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {isWorkable} from "../../model/evaluation/violations.js";
-import {computeDeliveryDate} from "../../model/fleet/projection.js";
 import {type FailoverReserve, resolveFailoverReserve} from "../../model/placement/failover-policy.js";
 import {includesStandby, type ManagementClusterLayoutId} from "../../model/placement/placement.js";
 import type {Plan} from "../../model/plan/plan.js";
@@ -24,9 +23,8 @@ import {choosesServers} from "../../notices/server-notices.js";
 import {countLargestRegionShare, countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import type {GrowthForecastMonth} from "../growth/forecast-month.js";
+import {countMovedClusters, type EarlyScaleOut, findEarlyScaleOut} from "../growth/migrations.js";
 import {sumQuantity} from "../growth/orders/describe.js";
-import {type EarlyScaleOut, findEarlyScaleOut} from "../growth/rebalancing.js";
-import {getServerModel} from "../growth/steps.js";
 import {getLayoutNameAndDescription} from "../layout/compare.js";
 import {listCrossRegionConnections, listRegionPairRtts} from "../layout/latency.js";
 import {explainWhyLayoutIsRuledOut} from "../layout/layouts.js";
@@ -35,6 +33,7 @@ import {
   findRequirementMisses,
   formatLaterDate,
   getBudgetedUsd,
+  listPeaks,
   type RequirementMiss
 } from "./requirements.js";
 import {describeTradeOff, hasOnlyControlPlaneNodes} from "./trade-offs.js";
@@ -51,7 +50,8 @@ export interface DesignAssessment {
   /** The number of management clusters at the planning horizon. */
   readonly finalManagementClusters: number;
   readonly failoverReserve: FailoverReserve;
-  /** The scale-outs that move workload clusters within the first purchase period, or `null` if there are none. */
+  /** The number of workload clusters that must move to another management cluster within the horizon. */
+  readonly movedClusters: number;
   readonly earlyScaleOut: EarlyScaleOut | null;
   /** A description of the hardware to acquire upfront and by the planning horizon. */
   readonly hardware: string;
@@ -102,7 +102,7 @@ export function describeDesignVerdict({fault, misses, drawback, tradeOff}: Desig
 }
 
 /**
- * Forecasts a scenario and checks every month.
+ * Forecasts a scenario and checks every period.
  *
  * @throws Error if the catalog has no price book
  */
@@ -122,11 +122,11 @@ const getAssessor = memoize((catalog: Catalog) =>
 
 /** Assesses a forecast that the caller already has. */
 export function assessForecast(forecast: GrowthForecast): DesignAssessment {
-  const {months, money, catalog} = forecast;
+  const {current: plan, money, catalog} = forecast;
   if (!money) throw new Error("designs cannot be compared without a price book");
 
-  const {plan} = months[0] as GrowthForecastMonth;
-  const last = months.at(-1) as GrowthForecastMonth;
+  const months = listPeaks(forecast);
+  const last = forecast.months.at(-1) as GrowthForecastMonth;
   const misses = findRequirementMisses(months, catalog);
   const fault = explainRejection(months, catalog);
 
@@ -134,8 +134,9 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     ...describeDesign(plan, last, catalog),
     layout: plan.management.layout,
     managementClusters: plan.management.clusters,
-    finalManagementClusters: last.plan.management.clusters,
+    finalManagementClusters: last.period.plan.management.clusters,
     failoverReserve: getKeptReserve(plan),
+    movedClusters: sum(forecast.periods, (period) => countMovedClusters(period, forecast)),
     earlyScaleOut: findEarlyScaleOut(forecast),
     hardware: describePurchases(forecast),
     upfront: money.atStart,
@@ -150,7 +151,7 @@ export function assessForecast(forecast: GrowthForecast): DesignAssessment {
     meetsRequirements: !misses.length && !fault,
     misses,
     fault,
-    drawback: fault ? "" : findDrawback(months, catalog) || findEarlyShortage(forecast),
+    drawback: fault ? "" : findDrawback(months, catalog),
     tradeOff: describeTradeOff(months, catalog)
   };
 }
@@ -165,7 +166,7 @@ function describeDesign(plan: Plan, last: GrowthForecastMonth, catalog: Catalog)
   const {management, scenario} = plan;
   const text = (id: string, params = {}) => formatMessage(catalog, `design/${id}`, params);
   const reserve = getKeptReserve(plan);
-  const finalCount = last.plan.management.clusters;
+  const finalCount = last.period.plan.management.clusters;
   const hasLayoutName = management.clusters > 1 || management.layout === "sharded";
   const hubProvider = usesHybridHub(scenario) && getProviderMetadata(getRegionProvider(GLOBAL_REGION, scenario));
   const hub = hubProvider && text("hub", {provider: hubProvider.name});
@@ -217,29 +218,15 @@ export function findDrawback(months: readonly CheckedMonth[], catalog: Catalog):
   return region ? formatMessage(catalog, "design/latency", {region}) : "";
 }
 
-/** Returns a phrase if a design needs another management cluster or more hardware within the lead time, or else "". */
-function findEarlyShortage({growth, months, scaleOuts, orders, catalog}: GrowthForecast): string {
-  const arrival = computeDeliveryDate(growth.scenario, growth.start);
-  const firstModel = getServerModel((months[0] as GrowthForecastMonth).plan);
-
-  const full = months.find(
-    ({fleet: {month, date}, plan}) =>
-      month > 0 &&
-      date < arrival &&
-      (getServerModel(plan) !== firstModel ||
-        scaleOuts.some((scaleOut) => scaleOut.month === month) ||
-        orders.some((order) => order.month === month && order.late))
-  );
-  return full ? formatMessage(catalog, "design/full", {date: formatForecastDate(full.fleet.date)}) : "";
-}
-
 /**
  * Describes the hardware that a design needs now and by the planning horizon: servers to buy, host capacity to reserve,
  * or cloud instances to run.
  */
-function describePurchases({months, orders, money, catalog}: GrowthForecast): string {
-  const {plan} = months[0] as GrowthForecastMonth;
-  const {fleet, plan: last} = months.at(-1) as GrowthForecastMonth;
+function describePurchases({periods: [{plan}], months, orders, money, catalog}: GrowthForecast): string {
+  const {
+    fleet,
+    period: {plan: last}
+  } = months.at(-1) as GrowthForecastMonth;
   const servers = sumQuantity(orders, "server");
 
   const [purchaseKind, usageKind] =

@@ -7,9 +7,8 @@ import {formatMessage} from "../../inputs/catalog/messages.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {usesNewOnPremServers} from "../../inputs/scenario/scenario.js";
-import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {formatTcoLabel} from "../../model/cost/cost.js";
-import {applyChanges, assessDesign, type DesignAssessment} from "./assess.js";
+import type {DesignAssessment} from "./assess.js";
 import {type DesignSearchResult, screenForCheaperDesign, searchDesignsInSteps} from "./search.js";
 import type {Steps} from "./steps.js";
 
@@ -47,22 +46,6 @@ export function* findCheaperDesign(input: ScenarioInput, catalog: Catalog, today
   const isWorthSearching = usesNewOnPremServers(input) || (yield* screenForCheaperDesign(input, catalog, today));
   if (!isWorthSearching) return null;
   return offerCheaperDesign(yield* searchDesignsInSteps(input, catalog, today, {skipsTradeOffs: true}), catalog);
-}
-
-/**
- * Offers to start with the management clusters that the fleet needs within its first purchase period. Returns `null` if
- * no workload cluster moves in that period, or if a larger start would not prevent it.
- */
-export function offerLargerStart(input: ScenarioInput, catalog: Catalog, today: string): DesignOffer | null {
-  const current = assessDesign(input, catalog, today);
-  if (!current.earlyScaleOut) return null;
-
-  const {managementClusters: count, movedClusters: moved, date} = current.earlyScaleOut;
-  const changes = {minManagementClusters: count};
-  const larger = assessDesign(applyChanges(input, changes), catalog, today);
-  if (larger.earlyScaleOut || larger.fault) return null;
-
-  return createOffer("larger-start", {count, moved, date: formatForecastDate(date)}, changes, larger, current, catalog);
 }
 
 function createOffer(

@@ -7,7 +7,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import {countClustersWithinBudget} from "./budget.js";
-import {type DesignOffer, offerCheaperDesign, offerLargerStart} from "./offers.js";
+import {type DesignOffer, offerCheaperDesign} from "./offers.js";
 import {findWaysToSave, type WaysToSave} from "./savings.js";
 import {
   type DesignSearchResult,
@@ -24,8 +24,6 @@ export interface DesignReport extends DesignSearchResult, WaysToSave {
   readonly headline: string;
   /** The recommended design, or `null` unless the current plan costs over 5% more. */
   readonly cheaperDesign: DesignOffer | null;
-  /** The offer to avoid a scale-out within the first purchase period, or `null` if there is none. */
-  readonly largerStart: DesignOffer | null;
   /** The number of workload clusters that the budget covers with the current settings, or `null` without a budget. */
   readonly clustersWithinBudget: number | null;
 }
@@ -62,7 +60,6 @@ export function* buildDesignReportInSteps(
     ...search,
     ...waysToSave,
     cheaperDesign: offerCheaperDesign(search, catalog),
-    largerStart: offerLargerStart(input, catalog, today),
     clustersWithinBudget: countClustersWithinBudget(completeScenario(input, catalog), catalog) ?? null
   };
 }

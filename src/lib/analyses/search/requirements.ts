@@ -1,6 +1,6 @@
 // Checks a plan, or every month of a forecast, against the scenario's requirements.
 
-import {greatest} from "d3-array";
+import {greatest, sort} from "d3-array";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {formatCount, formatNumber, formatUsd} from "../../common/text/format.js";
 import {formatMessage} from "../../inputs/catalog/messages.js";
@@ -9,6 +9,9 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import type {Plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
+import type {GrowthForecast} from "../growth/forecast.js";
+import type {GrowthForecastMonth} from "../growth/forecast-month.js";
+import {findLastCoveredMonth} from "../growth/orders/schedule.js";
 import {findSurvivalObstacle, survivedFailureLabels} from "./survival.js";
 
 /** The scenario fields that state a requirement, in display order. */
@@ -19,7 +22,7 @@ type NumericRequirementId = Exclude<RequirementId, "survive">;
 /** A plan to check. A month of a forecast also has its date, and a cost that includes hardware bought earlier. */
 export interface CheckedMonth {
   readonly plan: Plan;
-  readonly fleet?: {readonly date: string};
+  readonly fleet?: {readonly month: number; readonly date: string};
   readonly cost?: LowPlanHigh | undefined;
 }
 
@@ -87,6 +90,38 @@ export const formatRequirementValue = (id: NumericRequirementId, value: number):
 export const hasRequirements = (scenario: Pick<Scenario, RequirementId>): boolean =>
   requirementIds.some((id) => scenario[id] !== "none");
 
+/** Lists today's plan and the peak of each period. A design that passes them passes every month. */
+export function listPeaks(forecast: GrowthForecast): CheckedMonth[] {
+  const {current, periods, months} = forecast;
+  const peaks = periods.map((period) => ({
+    plan: period.plan,
+    fleet: findLastCoveredMonth(forecast, period.start).fleet,
+    cost: greatest(
+      months.filter((month) => month.period === period),
+      ({cost}) => cost?.plan ?? 0
+    )?.cost
+  }));
+  const {fleet, cost} = months[0] as GrowthForecastMonth;
+  return [{plan: current, fleet, cost}, ...peaks];
+}
+
+/** Lists the requirements that a forecast misses, each with its exact month. */
+export function findForecastMisses(forecast: GrowthForecast): RequirementMiss[] {
+  const {months, catalog} = forecast;
+  const peaks = listPeaks(forecast);
+  const misses = findRequirementMisses(peaks, catalog);
+  if (misses.every(({month}) => month === 0)) return misses;
+
+  const everyMonth = [
+    ...peaks.map((peak, index) => (index ? {...peak, cost: months[peak.fleet?.month ?? 0]?.cost} : peak)),
+    ...months.slice(1)
+  ];
+  return findRequirementMisses(
+    sort(everyMonth, ({fleet}) => fleet?.month),
+    catalog
+  );
+}
+
 /** Lists the requirements that any of the months misses. Pass one month to check only today's plan. */
 export function findRequirementMisses(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss[] {
   const scenario = months[0]?.plan.scenario;
@@ -105,7 +140,7 @@ export function findRequirementMisses(months: readonly CheckedMonth[], catalog: 
 
 /** Formats a month's date for a message. Today's fleet has none. */
 export const formatLaterDate = ({fleet}: CheckedMonth, index: number): string =>
-  index > 0 && fleet ? formatForecastDate(fleet.date) : "";
+  index > 0 && fleet?.month ? formatForecastDate(fleet.date) : "";
 
 function checkSurvival(months: readonly CheckedMonth[], catalog: Catalog): RequirementMiss | undefined {
   for (const [index, month] of months.entries()) {
@@ -115,7 +150,7 @@ function checkSurvival(months: readonly CheckedMonth[], catalog: Catalog): Requi
     const params = {failure: survivedFailureLabels[month.plan.scenario.survive], date: formatLaterDate(month, index)};
     return {
       requirement: "survive",
-      month: index,
+      month: month.fleet?.month ?? 0,
       date: month.fleet?.date ?? null,
       needed: null,
       message: `${formatMessage(catalog, "requirement-miss/survive", {...params, reason})}.`,
@@ -158,10 +193,10 @@ function checkNumber(
 
   return {
     requirement: id,
-    month: first.index,
+    month: first.month.fleet?.month ?? 0,
     date: first.month.fleet?.date ?? null,
     needed: Math.ceil(worst.value),
-    message: `${describe(first.index ? "later" : "today", format(target))}.`,
+    message: `${describe(params.date ? "later" : "today", format(target))}.`,
     summary: describe("brief")
   };
 }
@@ -174,5 +209,5 @@ function checkPrices(months: readonly CheckedMonth[], catalog: Catalog): Require
 
   const summary = formatMessage(catalog, "requirement-miss/unpriced", {date: formatLaterDate(month, index)});
   const date = month.fleet?.date ?? null;
-  return {requirement: "budget", month: index, date, needed: null, message: `${summary}.`, summary};
+  return {requirement: "budget", month: month.fleet?.month ?? 0, date, needed: null, message: `${summary}.`, summary};
 }

@@ -12,9 +12,9 @@ import {
   resolveForecastInputs,
   withFleetSize
 } from "../../model/fleet/projection.js";
-import {type Plan, plan} from "../../model/plan/plan.js";
+import {outgrowsServers} from "../../model/plan/periods.js";
+import {getServerModel, type Plan, plan} from "../../model/plan/plan.js";
 import {countLargestShare, findSlowestRecovery} from "../failure/resilience.js";
-import {getServerModel, outgrowsServers} from "../growth/steps.js";
 import {explainRejection, findDrawback, getKeptReserve} from "./assess.js";
 import {findRequirementMisses, type RequirementMiss} from "./requirements.js";
 import {describeTradeOff} from "./trade-offs.js";

@@ -11,18 +11,15 @@ import {createPricingContext, selectOnPremisesPart} from "../../model/cost/prici
 import {chooseServerModel} from "../../model/cost/server-choice.js";
 import {findConfiguration} from "../../model/cost/server-models.js";
 import {selectOnPremisesLines} from "../../model/plan/later-bills.js";
+import {getServerModel} from "../../model/plan/plan.js";
 import {choosesServers} from "../../notices/server-notices.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import type {GrowthForecastMonth} from "../growth/forecast-month.js";
-import {getServerModel} from "../growth/steps.js";
 
 /** Returns the setting for a server that costs less over the forecast than the automatic one, or `undefined`. */
 export function findBetterServer(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput | undefined {
   if (!usesNewOnPremServers(input) || choosesServers(input) || getOwnedHardware(input)) return undefined;
 
-  const {months} = forecastGrowth(input, catalog, today);
-  const {plan} = months[0] as GrowthForecastMonth;
-  const steps = months.filter(({change}, month) => change || month === months.length - 1);
+  const {months, current: plan, periods: steps} = forecastGrowth(input, catalog, today);
   const bills = steps.map((step) => selectOnPremisesLines(step.plan.bill, plan.scenario));
   const pricing = createPricingContext(plan.scenario, catalog, {}, () => ({months: months.length - 1, bills}));
   const part = pricing && selectOnPremisesPart(plan, pricing);

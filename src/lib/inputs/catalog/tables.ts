@@ -174,6 +174,8 @@ export type RowsByTableName<T extends Record<string, {row: z.ZodType}>> = {
 export type Catalog = RowsByTableName<typeof sizingTableDefinitions> & {
   readonly version: string;
   readonly largestInstances: Readonly<Record<CloudProvider, LargestCloudInstanceType>>;
+  /** The ISO date of the plan. It is set only for a scenario whose growth has dates; see `withDate()`. */
+  readonly today?: string;
   readonly prices?: PriceBook;
   /** The price books of a hybrid fleet's other providers. */
   readonly otherPrices?: readonly PriceBook[];

@@ -39,6 +39,9 @@ export interface OwnedClusters {
   readonly count: number;
   /** Whether the environment's management clusters include a standby. */
   readonly hasStandby?: boolean;
+  /** The workload clusters and other regions that each one kept when management clusters were last added. */
+  readonly retained?: number;
+  readonly remoteRegions?: readonly string[];
   readonly pools: readonly OwnedPool[];
 }
 
@@ -109,6 +112,8 @@ export interface Approval {
   readonly machines: number;
   /** The TCO in USD. It is absent if the plan had no prices. */
   readonly tco?: number;
+  /** The month of the forecast from which purchase periods count. Approvals from before 0.6.0 have none. */
+  readonly periodsFrom?: number;
   readonly order: readonly ApprovedItem[];
   /** The hardware once the order is delivered. */
   readonly design: OwnedHardware;
@@ -153,6 +158,8 @@ const isHardware = hasFields<OwnedHardware>({
       priceBook: optional(isText),
       count: isCountIn(1, 1_000),
       hasStandby: optional(isFlag),
+      retained: optional(isCountIn(0, 1e6)),
+      remoteRegions: optional(isListOf(isText)),
       pools: isListOf(hasFields<OwnedPool>(poolFields), 1, 10)
     })
   ),
@@ -191,6 +198,7 @@ const isApproval = hasFields<Approval>({
   clusters: isListOf(isCountIn(1, 1e6), 1),
   machines: isCountIn(1, 1e8),
   tco: optional(isAmount),
+  periodsFrom: optional(isCountIn(-1_200, 1_200)),
   order: isListOf(
     hasFields<ApprovedItem>({
       name: isText,

@@ -512,7 +512,7 @@ type FieldValues = {readonly [K in FieldKey]: FieldValue<(typeof scenarioFields)
 
 /** The fields whose "auto" option is replaced with a concrete choice, based on the provider, before planning. */
 export const autoResolvedChoiceFieldKeys = ["priceBook", "hosts", "capiVersion"] as const satisfies readonly FieldKey[];
-type DerivedChoice = (typeof autoResolvedChoiceFieldKeys)[number];
+type DerivedChoice = "purchaseMonths" | (typeof autoResolvedChoiceFieldKeys)[number];
 
 /** A complete scenario, in which every field has a value. */
 export type Scenario = Omit<FieldValues, DerivedChoice> & {

@@ -31,7 +31,8 @@ import {parseFieldFromJson} from "./parse.js";
 import {
   findConflictBetweenScenarioFields,
   formatFieldValidationError,
-  omitFieldsAtDerivedDefaults
+  omitFieldsAtDerivedDefaults,
+  resolvePriceBookId
 } from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
@@ -97,6 +98,10 @@ function extractPlanScenario(
   const withDefaults = {
     ...planned,
     ...applyLegacyDefaults(stated, planned.platform ? 3 : 1),
+    // Up to version 12, a cloud plan listed a purchase period that it did not use.
+    ...(version <= 12 &&
+      planned.purchaseMonths === 12 &&
+      resolvePriceBookId(planned) !== "onprem" && {purchaseMonths: 6}),
     ...(keepsComponents && {components: planned.components ?? {}})
   };
   return catalog ? omitFieldsAtDerivedDefaults(withDefaults, catalog) : withDefaults;

@@ -79,9 +79,9 @@ export const growthFields = {
   )`
     Clusters that join the fleet at once, on top of its other growth, as comma-separated date:clusters pairs such as 2027-06:150. A negative number removes clusters. An event that has passed is part of the current fleet size.`,
   start: defineField("Growth", "Start date", {type: "date"}, "auto")`
-    Start date of the forecast. Auto uses the first day of next month. If the plan requires new servers, Auto uses the first day of the month after delivery.`,
-  startsOnDelivery: defineField("Growth", "Start the forecast after server delivery", booleanFieldConstraints, true)`
-    Start the forecast after new servers are delivered. Ignored if you set a target cluster count or milestones.`,
+    Start date of the forecast. Auto uses the first day of next month.`,
+  startsOnDelivery: defineField("Growth", "Start the forecast after server delivery", booleanFieldConstraints, false)`
+    Hold the fleet at its current size until new servers are delivered, and start the forecast then. Ignored if you set a target cluster count or milestones.`,
   horizon: defineField("Growth", "Planning horizon", defineIntegerConstraints(1, 120, "months"), 36)`
     Number of months to plan for if no end date is set, up to 10 years.`,
   leadMonths: defineField("Growth", "Hardware lead time", defineIntegerConstraints(0, 60, "months"), 3)`

@@ -44,7 +44,8 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {vmManagerScope: "management-cluster"}, // 8, release 0.3.0
   {vmSizes: [ANY_VM_SIZE], tieredRetention: false}, // 9
   {}, // 10, release 0.4.0: see getVersion10FleetSize()
-  {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}} // 11
+  {failoverReserve: "spread", minManagementClusters: 1, components: {"nkp-autoscaler": 0}}, // 11
+  {startsOnDelivery: true} // 12, release 0.5.0
 ];
 
 /**
@@ -168,7 +169,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     ...defaults
   } = retired;
 
-  // A legacy default is applied only if it affects this scenario. For example, clouds have no procurement cycle.
+  // A legacy default is applied only if it affects this scenario. For example, clouds ignored the purchase period.
   const series = input.centraliseMetrics && seriesPerCluster && {seriesPerCluster};
   const {basis = "demand", centraliseMetrics} = {...defaults, ...input};
   const retention = tieredRetention === false && (centraliseMetrics || basis !== "demand") && {tieredRetention};
@@ -177,7 +178,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const isOnPrem = resolvePriceBookId({...defaults, ...input}) === "onprem";
   const purchases = isOnPrem && purchaseMonths && {purchaseMonths};
   const sizes = isOnPrem && vmSizes && {vmSizes};
-  const start = startsOnDelivery === false && usesNewOnPremServers({...defaults, ...input}) && {startsOnDelivery};
+  const start = startsOnDelivery && usesNewOnPremServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && getVersion5CapiDefault(input);
   const fleetSize = version <= 10 && getVersion10FleetSize(input);
   const controlPlane = controlPlaneMachines && getDefaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};

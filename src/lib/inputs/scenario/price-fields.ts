@@ -129,8 +129,8 @@ export const priceFields = {
     {}
   )`
     Capacity available for VMs in each region with one host down (N+1), such as "64 vCPU, 256 GiB" or "64 vCPU, 256 GiB, 5 TB on 4 hosts". No further headroom is deducted.`,
-  purchaseMonths: defineField("Hosts and prices", "Procurement cycle", defineIntegerConstraints(1, 60, "months"), 12)`
-    Months of growth to cover each time you reserve capacity on existing hosts or buy more servers. Enter 1 to add capacity only as it is needed.`,
+  purchaseMonths: defineField("Hosts and prices", "Purchase period", defineIntegerConstraints(1, 60, "months"), "auto")`
+    Months of growth that each order covers. Auto uses 12, or 6 if everything runs in a cloud. Enter 1 to add capacity only as it is needed.`,
   commitment: defineField(
     "Hosts and prices",
     "Commitment",

@@ -45,6 +45,7 @@ const completed = new WeakSet<ScenarioInput>();
 function fillScenario(original: ScenarioInput, catalog: Catalog): Scenario {
   const input = normalizeRegionProviders(withoutUnknownReferences(expandRegionShorthands(original)));
   const complete = Object.assign(fillDefaults(input), resolveDerivedChoices(input));
+  if (complete.purchaseMonths === "auto") complete.purchaseMonths = getDefaultPurchaseMonths(complete.priceBook);
   if (input.classes?.length) return {...complete, ...sumClustersAndMachinesInProfiles(input.classes)} as Scenario;
 
   const clusters = input.clusters ?? getDefaultClusterCount(input);
@@ -60,6 +61,9 @@ function fillScenario(original: ScenarioInput, catalog: Catalog): Scenario {
 export function getDefaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
   return hostedControlPlanes === "managed" || classes.length ? scenarioFields.controlPlaneMachines.default : 0;
 }
+
+/** Returns the default purchase period in months. A hybrid fleet with any hardware on premises has that price book. */
+const getDefaultPurchaseMonths = (priceBook: PriceBookId): number => (priceBook === "onprem" ? 12 : 6);
 
 /** Returns the sum of the environments' cluster counts, or the default cluster count if they specify none. */
 const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
@@ -133,6 +137,8 @@ export function omitFieldsAtDerivedDefaults(planned: ScenarioInput, catalog: Cat
   const derivedKeys: FieldKey[] = autoResolvedChoiceFieldKeys.filter((key) => planned[key] === derived[key]);
   if (planned.controlPlaneMachines === getDefaultControlPlaneMachines(planned))
     derivedKeys.push("controlPlaneMachines");
+  if (planned.purchaseMonths === getDefaultPurchaseMonths(resolvePriceBookId(planned)))
+    derivedKeys.push("purchaseMonths");
 
   const remaining = derivedKeys.length ? omitFields(planned, derivedKeys) : planned;
   if (clusters === undefined || classes?.length) return remaining;
@@ -342,6 +348,7 @@ export function pickNonDefaultFields(input: ScenarioInput, catalog: Catalog): Sc
     if (key === "clusters")
       return scenario.mode === "milestones" || scenario.clusters !== getDefaultClusterCount(scenario);
     if (key === "controlPlaneMachines") return scenario[key] !== getDefaultControlPlaneMachines(scenario);
+    if (key === "purchaseMonths") return scenario[key] !== getDefaultPurchaseMonths(scenario.priceBook);
     if (key === "provider") return scenario[key] !== scenarioFields[key].default;
     return !isDeepEqual(scenario[key], base[key]);
   });

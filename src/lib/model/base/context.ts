@@ -112,8 +112,8 @@ export interface ClusterContext extends FormulaContext<ClusterSettingKey> {
 export interface SizingContext extends ClusterContext {
   readonly scenario: Scenario;
   readonly input: (key: FieldKey) => ModelValue;
-  /** Whether Headroom set the minimum management cluster count, so that cheaper servers can be used. */
-  readonly splitsForServers?: boolean;
+  /** Whether Headroom set the minimum management cluster count, so that the plan lasts its first purchase period. */
+  readonly coversGrowth?: boolean;
 }
 
 /** Returns the accessors for constants, rules and limits. */

@@ -1,6 +1,6 @@
 // Sizes management clusters from their shares of the fleet.
 
-import {greatest, rollup} from "d3-array";
+import {greatest, group} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
 import {
   getModelValueCacheKey,
@@ -10,8 +10,7 @@ import {
   type ModelValue,
   toNumberFromOneSample
 } from "../../common/engine/value.js";
-import type {ScalingGuideTierId} from "../../inputs/catalog/vocabulary.js";
-import {scalingGuideTierIds} from "../../inputs/catalog/vocabulary.js";
+import {type ScalingGuideTierId, scalingGuideTierIds} from "../../inputs/catalog/vocabulary.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {BomLineHardware} from "../base/bill.js";
 import {
@@ -33,8 +32,7 @@ import {
 import {countHostedControlPlanes} from "../demand/hosted-control-planes.js";
 import {selectPerformanceTargets, type TraceablePerformanceTarget} from "../demand/targets.js";
 import type {ClusterDemand} from "../design/demand.js";
-import type {ClusterChoices} from "../nodes/cluster-choices.js";
-import {findClusterChoices, hasChoices} from "../nodes/cluster-choices.js";
+import {type ClusterChoices, findClusterChoices, hasChoices} from "../nodes/cluster-choices.js";
 import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 import {buildHostingPool} from "../nodes/worker-pools.js";
 import type {ManagementClusterPlacement} from "../placement/placement.js";
@@ -145,20 +143,22 @@ export function sizeManagementClusters(
 }
 
 /**
- * Gives all management clusters in a region the pools of the largest one. Their shares differ only by rounding, and
+ * Gives the management clusters of a region whose shares differ only by rounding the pools of the largest one, because
  * operators build them from one template.
  */
 function sharePoolsWithinRegions(sized: readonly SizedManagementCluster[]): SizedManagementCluster[] {
   const compareShares = ({fleetShare: a}: SizedManagementCluster, {fleetShare: b}: SizedManagementCluster) =>
     toNumberFromOneSample(a.clusters) - toNumberFromOneSample(b.clusters) ||
     toNumberFromOneSample(a.machines) - toNumberFromOneSample(b.machines);
-  const largestByRegion = rollup(
-    sized,
-    (inRegion) => greatest(inRegion, compareShares),
+  const countClusters = ({fleetShare}: SizedManagementCluster) => toNumberFromOneSample(fleetShare.clusters);
+  const largestFirst = group(
+    sized.toSorted((a, b) => compareShares(b, a)),
     ({fleetShare}) => fleetShare.region
   );
+
   return sized.map((cluster) => {
-    const largest = largestByRegion.get(cluster.fleetShare.region) ?? cluster;
+    const peers = largestFirst.get(cluster.fleetShare.region);
+    const largest = peers?.find((peer) => countClusters(peer) <= countClusters(cluster) + 1) ?? cluster;
     if (largest.rows === cluster.rows) return cluster;
     return {
       ...cluster,

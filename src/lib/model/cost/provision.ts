@@ -36,7 +36,6 @@ export function provisionDesign(design: TraceableDesign, hardware: TraceableProv
   const pools = toNumbersFromOneSample<Omit<TraceableDesign, "hosted" | "hosts">>({
     subfleets: design.subfleets.map((subfleet) => ({...subfleet, clusters: provisionClusters(subfleet.clusters)})),
     ...(canary && {canary}),
-    ...(design.hubCount && {hubCount: design.hubCount}),
     globalTier: design.globalTier.map((line) => provision(line, line.id))
   });
   return {...pools, hosted: design.hosted, hosts: design.hosts};

@@ -1,11 +1,12 @@
 // Declares a design: the management clusters, node pools, global tier and hosts that run a fleet. It is plain data,
 // so it can be stored, edited and evaluated against any fleet.
 
-import {group} from "d3-array";
-import type {ModelValue, ModelValuesAsNumbers} from "../../common/engine/value.js";
+import {group, sum} from "d3-array";
+import {type ModelValue, type ModelValuesAsNumbers, toNumberFromOneSample} from "../../common/engine/value.js";
 import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
 import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
 import type {ManagementClusterLayoutId} from "../placement/placement.js";
+import type {PlacedCluster} from "../placement/retained.js";
 import type {HostedLoad, RegionHosts} from "./hosts.js";
 
 /** A group of identical nodes. `vcpu` and `memoryGiB` are the specified size of one node. */
@@ -14,9 +15,8 @@ export interface NodePool extends BomLineHardware {
   readonly provisioned?: CpuAndMemory<number>;
 }
 
-export interface ManagementClusterDesign {
+export interface ManagementClusterDesign extends PlacedCluster {
   readonly id: string;
-  readonly region: string;
   readonly pools: readonly NodePool[];
 }
 
@@ -34,8 +34,6 @@ export interface TraceableDesign {
   readonly subfleets: readonly SubfleetDesign[];
   /** The management cluster that is upgraded first. It manages none of the fleet. */
   readonly canary?: ManagementClusterDesign;
-  /** The starting count of management clusters, if it exceeds the fewest so that cheaper servers can be used. */
-  readonly hubCount?: number;
   /** The services that all management clusters share, such as Thanos, its bucket and any priced vCenters. */
   readonly globalTier: readonly (TraceableBomLine & NodePool)[];
   /** The VMs that the on-premises pools run on. The list is empty in a cloud and without a price book. */
@@ -48,7 +46,7 @@ export type Design = ModelValuesAsNumbers<TraceableDesign>;
 
 /** The layout of a subfleet and the region of each management cluster. */
 export interface SubfleetPlacement extends Pick<SubfleetDesign, "name" | "layout" | "hasStandby"> {
-  readonly clusters: readonly {readonly region: string}[];
+  readonly clusters: readonly PlacedCluster[];
 }
 
 /** The decisions that a caller makes for the planner. Whatever is left out is automatic. */
@@ -60,6 +58,8 @@ export interface DesignConstraints {
   readonly deployed?: Design | undefined;
   /** The pools in `deployed` that stay as they are even if they are too small: all, or the owned and chosen ones. */
   readonly keeps?: "all" | "fixed";
+  /** Whether `deployed` is not built yet, so that a pool can be replaced by a smaller one. */
+  readonly isDraft?: boolean;
   /** Whether a management cluster in `deployed` is downsized if its load has fallen. */
   readonly downsizes?: boolean;
   /** Whether a pool that the user chose is enlarged if it is too small. By default, it is if `deployed` is set. */
@@ -68,8 +68,11 @@ export interface DesignConstraints {
   readonly bucket?: BucketContents | undefined;
   /** The management clusters to plan for, even if the fleet needs more. */
   readonly placement?: readonly SubfleetPlacement[] | undefined;
-  /** The fewest management clusters to plan for. By default, it is that of `deployed`, or else the prices decide. */
-  readonly hubCount?: number | undefined;
+  /**
+   * The fewest management clusters of each subfleet, by name. By default, a new automatic plan has those that its first
+   * purchase period needs. Pass `{}` to plan for the fleet alone.
+   */
+  readonly minCounts?: Readonly<Record<string, number>> | undefined;
   /** The hosts to evaluate the VMs against. By default, they are the fewest that carry them. Prices do not change. */
   readonly hosts?: readonly RegionHosts[] | undefined;
   /** The ID of the server model to buy. */
@@ -106,10 +109,10 @@ export function getNodeSize(pool: NodePool, resource: CpuOrMemoryKey): ModelValu
  * Returns the counterpart in `subfleet` of each of `clusters`, or `undefined` for a new one. Adding a management cluster
  * renumbers the others, so they are matched by their position within a region instead of by ID.
  */
-export function matchClusters(
+export function matchClusters<Cluster extends PlacedCluster>(
   clusters: readonly {readonly region: string}[],
-  subfleet: SubfleetDesign | undefined
-): readonly (ManagementClusterDesign | undefined)[] {
+  subfleet: {readonly clusters: readonly Cluster[]} | undefined
+): readonly (Cluster | undefined)[] {
   const designed = subfleet?.clusters ?? [];
   if (clusters.length === designed.length && clusters.every(({region}, index) => region === designed[index]?.region))
     return designed;
@@ -124,4 +127,11 @@ export interface VmToServerBinPackingResult {
   readonly hasDrives: boolean;
   /** The extra servers in each region, beyond what its total load requires, because VMs do not fill servers exactly. */
   readonly gapsByRegion: ReadonlyMap<string, number>;
+}
+
+/** Returns whether `pools` have no more vCPU and no more memory than `others`. */
+export function isSmaller(pools: readonly NodePool[], others: readonly NodePool[]): boolean {
+  const total = (list: readonly NodePool[], key: CpuOrMemoryKey) =>
+    sum(list, (pool) => toNumberFromOneSample(pool.total[key].plan));
+  return (["vcpu", "memoryGiB"] as const).every((key) => total(pools, key) <= total(others, key));
 }

@@ -357,7 +357,10 @@ function checkNodesPerWorkloadCluster({demand, context}: CapacityLimitCheckInput
   const largest = Math.max(0, ...scenario.classes.map((row) => row.controlPlaneMachines + row.workers));
   const nodes = scenario.classes.length
     ? createValueCitingScenarioField("classes", "Nodes per cluster in the largest profile", "nodes", largest)
-    : figure("Nodes per workload cluster", "nodes")`{machines}${demand.machines} / {clusters}${demand.clusters}`;
+    : figure(
+        "Nodes per workload cluster",
+        "nodes"
+      )`{machines}${demand.machines} / max(1, {clusters}${demand.clusters})`;
   const id = "nodes-per-workload-cluster";
   return createCapacityLimitUsage(id, createExactLowLikelyHigh(nodes), limit(id), "nodes", context);
 }

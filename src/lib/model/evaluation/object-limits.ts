@@ -30,7 +30,7 @@ import {type CapacityLimitUsage, createCapacityLimitUsage, selectByMaxValue} fro
 import {listApiLoadPerNonCapiOperator, type OperatorApiServerLoad} from "../demand/platform.js";
 import type {CapacityLimitCheckInput, CountLimitCheckInput} from "./limit-check.js";
 
-const averageFormula = formula("{total} / {count}");
+const averageFormula = formula("{total} / max(1, {count})");
 
 const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
 const LARGEST_RUNS_FILE = "demand/largest-runs.csv";

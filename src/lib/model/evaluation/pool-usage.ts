@@ -1,22 +1,23 @@
 // Compares node pools with the size that their load requires.
 
 import {greatest} from "d3-array";
-import type {ModelValue} from "../../common/engine/value.js";
-import {toLikelyNumber, toNumberFromOneSample} from "../../common/engine/value.js";
+import {type ModelValue, toLikelyNumber, toNumberFromOneSample} from "../../common/engine/value.js";
 import {isQuorumPool} from "../../inputs/scenario/pool-choices.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
-import type {BomLineHardware, TraceableBomLine} from "../base/bill.js";
-import {getNodeOrInstanceCount, isReplaceableByManagedControlPlane} from "../base/bill.js";
+import {
+  type BomLineHardware,
+  getNodeOrInstanceCount,
+  isReplaceableByManagedControlPlane,
+  type TraceableBomLine
+} from "../base/bill.js";
 import {isWithinUsableCapacity, utilizationFormula} from "../base/limits.js";
 import {mapCpuAndMemory} from "../base/resources.js";
 import type {ClusterDemand} from "../design/demand.js";
-import type {NodePool, TraceableDesign} from "../design/design.js";
-import {getNodeSize, isOwnedPool} from "../design/design.js";
+import {getNodeSize, isOwnedPool, isSmaller, type NodePool, type TraceableDesign} from "../design/design.js";
 import {computeServiceShare, countServiceReplicas, scalesOut} from "../nodes/global-pools.js";
 import {countNodesForPlacement, listNodeSizesForLargePods} from "../nodes/pod-placement.js";
 import type {PodGroup} from "../nodes/pods.js";
-import type {PoolLoad} from "../nodes/pool-load.js";
-import {computeSizeForTotalLoad, countNodesForReplicas} from "../nodes/pool-load.js";
+import {computeSizeForTotalLoad, countNodesForReplicas, type PoolLoad} from "../nodes/pool-load.js";
 import {getWorkerPoolLoad} from "../nodes/pool-pods.js";
 import {computeQuorumNodeSize, computeRequiredDisk} from "../nodes/required-size.js";
 import type {PoolUtilization} from "./violations.js";
@@ -34,8 +35,11 @@ export function measurePools(pools: readonly NodePool[], demand: ClusterDemand):
   const findPool = ({role}: Pick<NodePool, "role">) => pools.find((pool) => pool.role === role);
 
   // The NKP scaling guide decides what its own pools need, but a pool that the user chose or owns must carry its load.
+  const guidePools = pools.some(isOwnedPool) ? undefined : demand.prescribedPools();
+  if (guidePools && isForLargerTier(pools, guidePools)) return [];
+
   const usages =
-    (pools.some(isOwnedPool) ? undefined : demand.prescribedPools())?.flatMap((prescribed) => {
+    guidePools?.flatMap((prescribed) => {
       const pool = findPool(prescribed);
       return pool && prescribed.choice ? compareWithLoad(pool, pools, demand) : compareWithPrescribed(pool, prescribed);
     }) ?? pools.flatMap((pool) => compareWithLoad(pool, pools, demand));
@@ -44,11 +48,25 @@ export function measurePools(pools: readonly NodePool[], demand: ClusterDemand):
     .map((usage) => markIfChosen(usage, findPool(usage)));
 }
 
+/** The guide names other pools in each scale tier. Those of a larger tier also carry a smaller fleet. */
+function isForLargerTier(pools: readonly NodePool[], prescribed: readonly NodePool[]): boolean {
+  const lacksRoleOf = (a: readonly NodePool[], b: readonly NodePool[]) =>
+    b.some(({role}) => a.every((pool) => pool.role !== role));
+  return (
+    lacksRoleOf(pools, prescribed) &&
+    lacksRoleOf(prescribed, pools) &&
+    isSmaller(prescribed, pools) &&
+    !pools.some(({choice}) => choice)
+  );
+}
+
 /** Measures the VMs of the global tier. A bucket has no nodes, so it is left out. */
 export function measureGlobalTier(
   lines: TraceableDesign["globalTier"],
   required: readonly TraceableBomLine[]
 ): PoolUtilization[] {
+  if (required.some(({basis}) => basis === "guide") && isForLargerTier(lines, required)) return [];
+
   const linesById = new Map(lines.map((line) => [line.id, line]));
   return required
     .filter(({objectTB}) => !objectTB)

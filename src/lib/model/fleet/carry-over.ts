@@ -1,6 +1,6 @@
 // Carries deployed hardware into a new design. A node pool is kept for as long as it passes evaluation.
 
-import {bisector, range, sum} from "d3-array";
+import {bisector, range} from "d3-array";
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
 import {memoize} from "../../common/engine/memoize.js";
 import {
@@ -19,9 +19,8 @@ import {
   getNodeOrInstanceCount,
   type TraceableBomLine
 } from "../base/bill.js";
-import type {NodeGroupSizeField} from "../base/guide.js";
-import {mapNodeGroupSizeFields, nodeGroupSizeFieldLabels} from "../base/guide.js";
-import {type CpuOrMemoryKey, mapCpuAndMemory} from "../base/resources.js";
+import {mapNodeGroupSizeFields, type NodeGroupSizeField, nodeGroupSizeFieldLabels} from "../base/guide.js";
+import {mapCpuAndMemory} from "../base/resources.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import type {ClusterDemand} from "../design/demand.js";
 import {
@@ -29,6 +28,7 @@ import {
   type DesignConstraints,
   getNodeSize,
   isOwnedPool,
+  isSmaller,
   matchClusters,
   type NodePool
 } from "../design/design.js";
@@ -70,7 +70,7 @@ function carryOverCluster(
   deployed: readonly NodePool[],
   getAutomatic: SizedManagementCluster["rows"],
   demand: ClusterDemand,
-  {keeps, downsizes}: DesignConstraints
+  {keeps, downsizes, isDraft = false}: DesignConstraints
 ): readonly NodePool[] {
   if (keeps === "all") return isNumberEvaluatorActive() ? deployed : deployed.map(citeDeployedPool);
 
@@ -84,7 +84,8 @@ function carryOverCluster(
   }
 
   const automatic = getAutomatic();
-  const pools = downsizes && isSmaller(automatic, deployed) ? automatic : carryOverPools(deployed, automatic, demand);
+  const pools =
+    downsizes && isSmaller(automatic, deployed) ? automatic : carryOverPools(deployed, automatic, demand, isDraft);
   return keeps ? pools.map((pool) => keepIfEnlarged(pool, findPool(deployed, pool.role))) : pools;
 }
 
@@ -118,12 +119,19 @@ export function carryOverGlobalTier(
 
     // Disk targets follow the load.
     const {iops, writeMBps, latencyMs} = pool;
-    const old: TraceableBomLine = {...current, iops, ...(writeMBps !== undefined && {writeMBps}), latencyMs};
+    const old: TraceableBomLine = {
+      ...(keeps === "all" ? current : adoptChoice(current, pool)),
+      iops,
+      ...(writeMBps !== undefined && {writeMBps}),
+      latencyMs
+    };
     if (keeps === "all") return isNumberEvaluatorActive() ? old : citeDeployedPool(old);
 
-    if (isNewlyChosen(pool, current)) return pool;
+    if (isNewlyChosen(pool, old)) return pool;
 
     const usages = compareWithService(old, required[index] ?? pool);
+    if (lacksNodes(usages) && !downsizes && !pool.choice) return keepLargerNodes(pool, old);
+
     const isReplaced = lacksNodes(usages) || hasSameNodes(pool, old) || (downsizes && isSmaller([pool], [old]));
     const isSameDisk = pool.choice?.diskGB !== undefined || downsizes;
     const next = isReplaced
@@ -137,12 +145,6 @@ const planned = (range: LowPlanHigh<ModelValue>): number => toNumberFromOneSampl
 const findPool = (pools: readonly NodePool[], role: BomComponentRole) => pools.find((pool) => pool.role === role);
 const resources = ["vcpu", "memoryGiB"] as const;
 
-/** Returns whether `pools` have no more vCPU and no more memory than `others`. */
-export function isSmaller(pools: readonly NodePool[], others: readonly NodePool[]): boolean {
-  const total = (list: readonly NodePool[], key: CpuOrMemoryKey) => sum(list, (pool) => planned(pool.total[key]));
-  return resources.every((key) => total(pools, key) <= total(others, key));
-}
-
 const countMachines = (pool: NodePool): number => planned(getNodeOrInstanceCount(pool));
 
 function hasSameNodes(a: NodePool, b: NodePool): boolean {
@@ -155,20 +157,31 @@ const lacksNodes = (usages: readonly PoolUsage[]): boolean =>
 
 /** Keeps each deployed pool that carries its load, and enlarges the others to at most their automatic size. */
 function carryOverPools(
-  deployed: readonly NodePool[],
+  running: readonly NodePool[],
   automatic: readonly BomLineHardware[],
-  demand: ClusterDemand
+  demand: ClusterDemand,
+  isDraft: boolean
 ): readonly BomLineHardware[] {
+  const deployed = running.map((pool) => adoptChoice(pool, findPool(automatic, pool.role)));
   const hasSameRoles = deployed.length === automatic.length && automatic.every(({role}) => findPool(deployed, role));
+  const usages = measurePools(deployed, demand);
+  if (!hasSameRoles && contradictsSettings(deployed, automatic, demand)) return automatic;
 
   // Tiers move to dedicated nodes when the cluster has to change anyway.
-  const usages = measurePools(deployed, demand);
-  if (!hasSameRoles && (lacksNodes(usages) || contradictsSettings(deployed, automatic, demand))) return automatic;
+  if (lacksNodes(usages) && automatic.some(({role}) => !findPool(deployed, role))) {
+    if (isDraft) return automatic;
+    const pools = automatic.map((pool) => {
+      const old = findPool(deployed, pool.role) ?? pool;
+      return isQuorumPool(pool.role) ? keepLargerNodes(pool, old) : old;
+    });
+    return carryOverPools(pools, automatic, demand, false);
+  }
 
   const references =
     hasSameRoles || demand.prescribedPools()
       ? automatic
       : [
+          ...automatic.filter(({choice}) => choice),
           ...sizeNodeGroupsForEstimatedLoad(
             {demand: demand.load(), context: demand.context, choices: NO_CHOICES},
             findDedicatedTiers(deployed)
@@ -182,11 +195,48 @@ function carryOverPools(
     if (reference && hasSameRoles && hasSameNodes(pool, reference))
       return resizePool(reference, {storageGB: planned(pool.storageGB)});
     if (!reference || !lacksNodes(own)) return keepPool(pool, reference, own);
-    return addNodesOfSameSize(pool, reference, deployed, demand) ?? reference;
+    return addNodesOfSameSize(pool, reference, deployed, demand) ?? avoidShrinking(reference, pool);
   });
 }
 
-/** A recorded pool carries no choice, so a pool that the user chose replaces it. */
+/** Returns a replacement that has no less vCPU and memory than the pool that it replaces. */
+function avoidShrinking(replacement: NodePool, old: NodePool): NodePool {
+  if (replacement.choice) return replacement;
+  if (isQuorumPool(old.role) || hasSameSize(replacement, old)) return keepLargerNodes(replacement, old);
+
+  const nodes = Math.max(
+    countMachines(replacement),
+    ...resources.map((key) => Math.ceil(planned(old.total[key]) / planned(replacement[key])))
+  );
+  const storageGB = Math.ceil(planned(old.total.storageGB) / Math.max(nodes, countMachines(old)));
+  return resizePool(replacement, {nodes, storageGB});
+}
+
+const hasSameSize = (pool: NodePool, old: NodePool): boolean =>
+  resources.every((key) => planned(pool[key]) === planned(old[key]));
+
+/** Raises the size of a replacement's nodes to that of the old ones. */
+function keepLargerNodes<Pool extends NodePool>(replacement: Pool, old: NodePool): Pool {
+  return replacement.choice
+    ? replacement
+    : resizePool(
+        replacement,
+        mapNodeGroupSizeFields((key) => planned(old[key]))
+      );
+}
+
+/** A recorded pool carries no choice. It takes on one that it matches, so that it keeps its nodes for growth. */
+function adoptChoice<Pool extends NodePool>(pool: Pool, {choice}: Partial<NodePool> = {}): Pool {
+  if (!choice || pool.choice) return pool;
+  const {count, size, diskGB} = choice;
+  const matches =
+    (count ?? countMachines(pool)) === countMachines(pool) &&
+    (diskGB ?? planned(pool.storageGB)) === planned(pool.storageGB) &&
+    (!size || resources.every((key) => size[key] === planned(pool[key])));
+  return matches ? {...pool, choice} : pool;
+}
+
+/** A pool that the user chose replaces a recorded one that does not match it. */
 const isNewlyChosen = (pool: NodePool, deployed: NodePool): boolean => Boolean(pool.choice && !deployed.choice);
 
 const settingByRole = {
@@ -222,7 +272,7 @@ function addNodesOfSameSize(
   demand: ClusterDemand
 ): NodePool | undefined {
   if (isQuorumPool(pool.role) || pool.choice || demand.prescribedPools()) return undefined;
-  if (resources.every((key) => planned(pool[key]) === planned(replacement[key]))) return undefined;
+  if (hasSameSize(pool, replacement)) return undefined;
 
   const {offers} = getNodeCatalog(demand.context);
   const getPrice = (other: NodePool) =>
@@ -265,7 +315,7 @@ function keepPool<Pool extends NodePool>(
     pool,
     {
       ...mapCpuAndMemory((key) => Math.min(toNumberFromOneSample(getNodeSize(pool, key)), getRequired(key))),
-      storageGB: pool.choice?.diskGB ? diskGB : Math.max(diskGB, getRequired("storageGB"))
+      storageGB: pool.choice?.diskGB ? diskGB : getRequired("storageGB")
     },
     automatic ?? pool
   );
@@ -285,7 +335,7 @@ function resizePool<Pool extends NodePool>(
 ): Pool {
   const getSize = (key: NodeGroupSizeField) => Math.max(planned(pool[key]), minimum[key] ?? 0);
   const isRaised = (key: NodeGroupSizeField) => getSize(key) > planned(pool[key]);
-  if (!ranges && !isOwnedPool(pool) && !isRaised("storageGB")) return pool;
+  if (!ranges && !isOwnedPool(pool) && !(["nodes", "storageGB", ...resources] as const).some(isRaised)) return pool;
 
   const cite = (name: string, unit: string, value: number) =>
     createValueCitingScenarioField(

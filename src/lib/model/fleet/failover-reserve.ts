@@ -65,7 +65,11 @@ function spreadReserve(
       ...afterRegionLosses.flatMap((byRegion) => byRegion.get(region.name) ?? [])
     ];
     const largest = takeLargest(loads, `per management cluster in ${region.name}`);
-    return peers.map((share) => ({...share, ...largest}));
+    // An older management cluster can already have more than an even part.
+    return peers.map((share) => ({
+      ...share,
+      ...(region.retained ? takeLargest([largest, share], `on ${share.id}`) : largest)
+    }));
   });
 }
 

@@ -1,21 +1,22 @@
 // Turns the nodes of a running management cluster into a design, and enlarges them the way their operator would.
 
-import {bisector, max, range} from "d3-array";
+import {bisector, least, max, range} from "d3-array";
 import {toNumberFromOneSample} from "../../common/engine/value.js";
 import {getModelParameterRow} from "../../inputs/catalog/lookup.js";
 import type {BomComponentRole} from "../../inputs/tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
 import {mapNodeGroupSizeFields} from "../base/guide.js";
-import type {CpuAndMemory, CpuOrMemoryKey} from "../base/resources.js";
-import {mapCpuAndMemory} from "../base/resources.js";
+import {type CpuAndMemory, type CpuOrMemoryKey, mapCpuAndMemory} from "../base/resources.js";
 import type {ClusterDemand} from "../design/demand.js";
-import type {Design, NodePool} from "../design/design.js";
-import {isOwnedPool} from "../design/design.js";
-import type {PoolUsage} from "../evaluation/pool-usage.js";
-import {isPoolOverloaded, measurePools} from "../evaluation/pool-usage.js";
-import type {ExistingNodeGroup} from "../nodes/existing-nodes.js";
-import {convertExistingNodeGroupToBomLine, listExistingNodeGroups} from "../nodes/existing-nodes.js";
+import {type Design, isOwnedPool, type NodePool} from "../design/design.js";
+import {isPoolOverloaded, measurePools, type PoolUsage} from "../evaluation/pool-usage.js";
+import {
+  convertExistingNodeGroupToBomLine,
+  type ExistingNodeGroup,
+  listExistingNodeGroups
+} from "../nodes/existing-nodes.js";
+import {getNodeCatalog, holds} from "../nodes/node-catalog.js";
 
 /**
  * Returns the design of a scenario's existing nodes, or `undefined` if it has none. If the fleet is split by
@@ -65,7 +66,11 @@ export function enlargeOwnedPools(pools: readonly NodePool[], demand: ClusterDem
     nodes: 0,
     storageGB: 0
   };
-  const resized = resizeWorkers(current, defaultWorker, (pool) => measure([...controlPlanes, pool], "platform"));
+  const resized = roundUpToInstance(
+    resizeWorkers(current, defaultWorker, (pool) => measure([...controlPlanes, pool], "platform")),
+    current,
+    demand
+  );
   const workers = resized.nodes ? [resized] : [];
 
   // New workers take pods off the control plane, so it is measured with them.
@@ -73,9 +78,23 @@ export function enlargeOwnedPools(pools: readonly NodePool[], demand: ClusterDem
   const enlarged = controlPlanes.map((group) => {
     // An even number of etcd members tolerates no more failures than one member fewer.
     const odd = {...group, nodes: group.nodes | 1};
-    return enlargeNodes(odd, measure([odd, ...workers], "control-plane"), minimum);
+    return roundUpToInstance(enlargeNodes(odd, measure([odd, ...workers], "control-plane"), minimum), group, demand);
   });
   return toPools([...enlarged, ...workers]);
+}
+
+/** Gives resized nodes in a cloud the size of the cheapest instance type that holds them. */
+function roundUpToInstance(
+  resized: ExistingNodeGroup,
+  before: ExistingNodeGroup,
+  {context}: ClusterDemand
+): ExistingNodeGroup {
+  if (holds(before, resized) || context.scenario.priceBook === "onprem") return resized;
+  const offer = least(
+    getNodeCatalog(context).offers.filter((other) => holds(other, resized)),
+    ({price}) => price
+  );
+  return offer ? {...resized, vcpu: offer.vcpu, memoryGiB: offer.memoryGiB} : resized;
 }
 
 /** The most workers to try. Kubernetes supports no larger cluster. */

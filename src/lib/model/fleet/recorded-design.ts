@@ -15,11 +15,11 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {CANARY_ENVIRONMENT} from "../../inputs/scenario/pool-choices.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {getBomComponentRoleDefinition} from "../../inputs/tiers/registry.js";
-import type {BomLineIdentity} from "../base/bill.js";
-import {createBomLineHardware, findChosenNodeSize, getNodeOrInstanceCount} from "../base/bill.js";
+import {type BomLineIdentity, createBomLineHardware, findChosenNodeSize, getNodeOrInstanceCount} from "../base/bill.js";
 import type {SizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
 import {type Design, isOwnedPool} from "../design/design.js";
+import {toPlacedCluster} from "../placement/retained.js";
 
 type Pool = Design["subfleets"][number]["clusters"][number]["pools"][number];
 
@@ -60,14 +60,14 @@ export function recordPools(design: Design): Pick<OwnedHardware, "clusters" | "g
   const clusters = [...design.subfleets, ...(canary ? [canary] : [])].flatMap(
     ({name, layout, clusters, hasStandby}) => {
       const merged: OwnedClusters[] = [];
-      for (const {region, pools} of clusters) {
+      for (const cluster of clusters) {
         const next = {
           environment: name,
           layout,
-          region,
+          ...toPlacedCluster(cluster),
           count: 1,
           ...(hasStandby && {hasStandby}),
-          pools: pools.map(recordPool)
+          pools: cluster.pools.map(recordPool)
         };
         appendCluster(merged, next);
       }
@@ -158,7 +158,7 @@ export function restoreDesign(
     const {layout, hasStandby} = entries[0] as OwnedClusters;
     const clusters = entries.flatMap((entry) => {
       const pools = restorePools(entry, options);
-      return range(entry.count).map(() => ({id: `mc${++numbered}`, region: entry.region, pools}));
+      return range(entry.count).map(() => ({id: `mc${++numbered}`, ...toPlacedCluster(entry), pools}));
     });
     return {name, layout, clusters, ...(hasStandby && {hasStandby})};
   });

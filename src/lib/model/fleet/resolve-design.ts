@@ -18,17 +18,30 @@ import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {aggregateFleetDemand, copyDemandToIdenticalCluster} from "../demand/demand.js";
 import {selectPerformanceTargets} from "../demand/targets.js";
 import type {Demand, PricingDemand, ServiceDemand} from "../design/demand.js";
-import type {Design, DesignConstraints, TraceableDesign} from "../design/design.js";
-import {listClusters, matchClusters} from "../design/design.js";
+import {
+  type Design,
+  type DesignConstraints,
+  isSmaller,
+  listClusters,
+  matchClusters,
+  type TraceableDesign
+} from "../design/design.js";
 import {type Evaluation, evaluate} from "../evaluation/evaluate.js";
 import {clusterPoolRoles} from "../nodes/cluster-choices.js";
+import {listExistingNodeGroups} from "../nodes/existing-nodes.js";
 import {buildGlobalPool} from "../nodes/global-pools.js";
-import {includesStandby} from "../placement/placement.js";
-import {carryOverBucket, carryOverGlobalTier, isSmaller} from "./carry-over.js";
+import {findPeak, findPeriodEnd, resolveGrowth} from "./calendar.js";
+import {carryOverBucket, carryOverGlobalTier} from "./carry-over.js";
 import {buildGlobalTierStandby} from "./failover-reserve.js";
 import {findInstalledDesign} from "./owned-pools.js";
+import {isFleetSmallerOrEqual, withFleetSize} from "./projection.js";
 import {restoreDesign} from "./recorded-design.js";
-import {type AllSizedManagementClusters, lacksManagementClusters, sizeAllManagementClusters} from "./subfleets.js";
+import {
+  type AllSizedManagementClusters,
+  lacksManagementClusters,
+  sizeAllManagementClusters,
+  toPlacement
+} from "./subfleets.js";
 import {buildVmManagerBomLine, sizeVmManagers} from "./vm-managers.js";
 
 export interface DesignWithDemand {
@@ -40,6 +53,8 @@ export interface ResolvedDesign extends DesignWithDemand {
   /** The intermediate results of sizing, which explain the design. */
   readonly managed: AllSizedManagementClusters;
   readonly demand: PricingDemand;
+  /** The placement that was given or recorded, if the design keeps one. */
+  readonly placement: DesignConstraints["placement"];
 }
 
 /**
@@ -54,12 +69,40 @@ export function resolveDesign(scenario: Scenario, catalog: Catalog, given: Desig
   if (!recorded)
     return resolveUnder(context, {
       ...given,
+      minCounts: given.minCounts ?? (given.placement ? undefined : countForFirstPeriod(scenario, catalog)),
       deployed: keepsExistingNodes(scenario) ? findInstalledDesign(context) : undefined
     });
 
   const keepsPlacement = !given.placement && keepsRecordedClusters(recorded, scenario, catalog, given);
   return resolveUnder(context, {...given, deployed: recorded, ...(keepsPlacement && {placement: recorded.subfleets})});
 }
+
+/**
+ * Returns the fleet that decides the number of management clusters. For a new automatic plan, it is the largest of the
+ * first purchase period. Otherwise it is the scenario itself.
+ */
+export function findCountedFleet(scenario: Scenario, catalog: Catalog): Scenario {
+  const {basis, layout, managementClusters, minManagementClusters} = scenario;
+  const isChosen =
+    layout === "single" || layout === "sharded" || managementClusters !== "auto" || minManagementClusters !== "none";
+  const isBuilt = listExistingNodeGroups(scenario).length || getOwnedHardware(scenario)?.clusters.length;
+  if (basis !== "demand" || isChosen || isBuilt) return scenario;
+
+  const growth = resolveGrowth(scenario, catalog);
+  const peak = findPeak(0, findPeriodEnd(0, growth), growth);
+  return isFleetSmallerOrEqual(peak, scenario) ? scenario : withFleetSize(scenario, peak);
+}
+
+/** Counts each subfleet's management clusters at the peak of the first purchase period, if a new plan starts with them. */
+const countForFirstPeriod = memoize((scenario: Scenario, catalog: Catalog): DesignConstraints["minCounts"] => {
+  const counted = findCountedFleet(scenario, catalog);
+  if (counted === scenario) return undefined;
+
+  return evaluateAsNumbers(() => {
+    const {subfleets} = resolveDesign(counted, catalog, {minCounts: {}}).managed;
+    return Object.fromEntries(subfleets.map(({name, parts}) => [name, parts.length]));
+  });
+});
 
 /** Returns the design of the management clusters that were approved or that the user entered, if there are any. */
 export function findRecordedDesign(
@@ -103,7 +146,8 @@ function keepsRecordedClusters(
         recorded.subfleets.find((subfleet) => subfleet.name === name)
       )
     );
-    if (!counterparts.includes(undefined)) return counterparts.length < count;
+    const isEven = listClusters(recorded).every(({retained}) => !retained);
+    if (isEven && !counterparts.includes(undefined)) return counterparts.length < count;
 
     const held = resolveUnder(context, {...given, deployed: recorded, placement: recorded.subfleets});
     const {limits, placement} = evaluate(held.design, held.demand).violations;
@@ -140,7 +184,12 @@ function resolveUnder(context: SizingContext, constraints: DesignConstraints): R
   );
 
   const {design, demand} = separateDesignFromDemand(managed, globalTier, constraints);
-  return {design, demand: Object.assign(demand, {management, canary: canary?.clusterDemand, loads}), managed};
+  return {
+    design,
+    demand: Object.assign(demand, {management, canary: canary?.clusterDemand, loads}),
+    managed,
+    placement: constraints.placement
+  };
 }
 
 /**
@@ -202,12 +251,14 @@ function separateDesignFromDemand(
     {
       subfleets: () => {
         let numbered = 0;
-        return subfleets.map(({name, management, sized}) => ({
-          name,
-          layout: management.layout,
-          ...(includesStandby(management) && {hasStandby: true}),
-          clusters: sized.map((cluster) => toClusterDesign(`mc${++numbered}`, cluster))
-        }));
+        return subfleets.map((subfleet) => {
+          const placed = toPlacement(subfleet, constraints);
+          const clusters = subfleet.sized.map((cluster, index) => ({
+            ...toClusterDesign(`mc${++numbered}`, cluster),
+            ...placed.clusters[index]
+          }));
+          return {...placed, clusters};
+        });
       },
       ...(canary && {
         canary: () => {

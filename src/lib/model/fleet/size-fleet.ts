@@ -25,16 +25,15 @@ import {
 } from "../base/limits.js";
 import {buildDiskPerformanceTargets} from "../cluster/disk-writes.js";
 import {buildPlatformResourceBreakdown, type PlatformResourceBreakdown} from "../cluster/platform-breakdown.js";
-import type {SizedManagementCluster} from "../cluster/size-cluster.js";
-import {findLargestManagementCluster} from "../cluster/size-cluster.js";
+import {findLargestManagementCluster, type SizedManagementCluster} from "../cluster/size-cluster.js";
 import type {TraceablePerformanceTarget} from "../demand/targets.js";
 import type {FleetLoads} from "../design/demand.js";
+import type {DesignConstraints} from "../design/design.js";
 import {evaluate, type TraceableEvaluation} from "../evaluation/evaluate.js";
 import type {Violations} from "../evaluation/violations.js";
 import type {SizedManagementClusterPlacement} from "../placement/placement.js";
 import {buildBill, buildBillWithoutDiskWrites} from "./design-bill.js";
-import type {NodeUsageWithOneNodeDown, PoolLoadSummary} from "./pool-loads.js";
-import {listNodeLoads, listPoolLoads} from "./pool-loads.js";
+import {listNodeLoads, listPoolLoads, type NodeUsageWithOneNodeDown, type PoolLoadSummary} from "./pool-loads.js";
 import {type ResolvedDesign, resolveDesign} from "./resolve-design.js";
 import type {AllSizedManagementClusters} from "./subfleets.js";
 import {sizeVmManagers, type VmManagerGroup} from "./vm-managers.js";
@@ -99,8 +98,12 @@ export interface UnpricedPlanWithSizingDetails {
 }
 
 /** Designs and evaluates a fleet without prices, quotas or messages. */
-export function sizeFleet(scenario: Scenario, catalog: Catalog, hubCount?: number): TraceableUnpricedPlan {
-  const resolved = resolveDesign(scenario, catalog, {hubCount});
+export function sizeFleet(
+  scenario: Scenario,
+  catalog: Catalog,
+  minCounts?: DesignConstraints["minCounts"]
+): TraceableUnpricedPlan {
+  const resolved = resolveDesign(scenario, catalog, {minCounts});
   const {design, demand} = resolved;
   const bill = lazy(() => buildBill(design, demand));
   return summarizeDesign(resolved, evaluate(design, demand), bill).figures;

@@ -23,14 +23,16 @@ import {listDistinctScaleTiers} from "../base/guide.js";
 import {getSizingMethodImplementation} from "../cluster/basis.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
 import {copyDemandToIdenticalCluster} from "../demand/demand.js";
-import type {DesignConstraints, SubfleetPlacement} from "../design/design.js";
+import {type DesignConstraints, matchClusters, type SubfleetPlacement} from "../design/design.js";
 import {
+  includesStandby,
   keepManagementClustersInPlace,
   placeManagementClusters,
   type RegionManagementAssignment,
   type SizedManagementClusterPlacement,
   splitFleetAmongManagementClusters
 } from "../placement/placement.js";
+import {type PlacedCluster, toPlacedCluster} from "../placement/retained.js";
 import {carryOverClusters} from "./carry-over.js";
 import {
   type NamedSubfleet,
@@ -93,19 +95,22 @@ export function sizeAllManagementClusters(
 function solveFleet(
   subfleets: readonly SeparatelySizedSubfleet[],
   scenario: Scenario,
-  {hubCount, deployed}: DesignConstraints
+  {minCounts, deployed}: DesignConstraints
 ): SubfleetSizingResult[] {
-  const splitsForServers = hubCount !== undefined && scenario.minManagementClusters === "none";
-  const minimum = splitsForServers ? {minManagementClusters: hubCount} : {};
-  const solve: SubfleetSolver = ({name, context}, overrides) =>
-    sizeWithCheaperReserve(
-      overrides ? {...withScenarioOverrides(context, overrides), splitsForServers} : context,
-      deployed?.subfleets.find((subfleet) => subfleet.name === name)
+  const solve: SubfleetSolver = ({name, context}, overrides) => {
+    const running = deployed?.subfleets.find((subfleet) => subfleet.name === name);
+    const fewest = sizeWithCheaperReserve(overrides ? withScenarioOverrides(context, overrides) : context, running);
+    const minManagementClusters = minCounts?.[name] ?? 0;
+    if (overrides || fewest.parts.length >= minManagementClusters) return fewest;
+    return sizeWithCheaperReserve(
+      {...withScenarioOverrides(context, {minManagementClusters}), coversGrowth: true},
+      running
     );
+  };
 
   return isSplitIntoSubfleets(scenario)
-    ? solveEachSubfleet(subfleets, {...scenario, ...minimum}, solve)
-    : subfleets.map((subfleet) => solve(subfleet, splitsForServers ? minimum : undefined));
+    ? solveEachSubfleet(subfleets, scenario, solve)
+    : subfleets.map((subfleet) => solve(subfleet));
 }
 
 type SubfleetSolver = (subfleet: SeparatelySizedSubfleet, overrides?: Partial<Scenario>) => SubfleetSizingResult;
@@ -120,14 +125,14 @@ function sizeInPlace(
   if (!placed || !context.scenario.regions.some((region) => regions.includes(region.name)))
     return sizeWithCheaperReserve(context);
 
-  return getPlacedSizer(context)(placed.layout, regions, placed.hasStandby === true);
+  return getPlacedSizer(context)(placed.layout, placed.clusters.map(toPlacedCluster), placed.hasStandby === true);
 }
 
 /** A forecast evaluates several designs against each month's fleet, mostly on the same management clusters. */
 const getPlacedSizer = memoize((context: SizingContext) =>
-  memoizeByValue((layout: SubfleetPlacement["layout"], regions: readonly string[], hasStandby: boolean) => {
+  memoizeByValue((layout: SubfleetPlacement["layout"], clusters: readonly PlacedCluster[], hasStandby: boolean) => {
     const kept = hasStandby ? withAutomaticStandby(context) : context;
-    return sizeWithPlacement(keepManagementClustersInPlace(layout, regions, kept), kept);
+    return sizeWithPlacement(keepManagementClustersInPlace(layout, clusters, kept), kept);
   })
 );
 
@@ -241,4 +246,21 @@ function mergeSubfleets(
   const sizedAs = listDistinctScaleTiers(sized.map(({table}) => table));
   const raised = placements.some((entry) => entry.raised);
   return {management: {layout, clusters, regions, raised, shards, sizedAs, environments}, parts, sized};
+}
+
+/** Returns the layout of a sized subfleet and the placement of its management clusters. It needs no hardware. */
+export function toPlacement(
+  {name, management, parts}: NamedSubfleet,
+  {placement}: DesignConstraints = {}
+): SubfleetPlacement {
+  const given = matchClusters(
+    parts,
+    placement?.find((subfleet) => subfleet.name === name)
+  );
+  return {
+    name,
+    layout: management.layout,
+    ...(includesStandby(management) && {hasStandby: true}),
+    clusters: parts.map((part, index) => toPlacedCluster(given[index] ?? part))
+  };
 }

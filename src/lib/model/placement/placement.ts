@@ -23,14 +23,20 @@ import {type managementLayoutIds, type Scenario, scenarioFields} from "../../inp
 import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
 import {usesHybridHub} from "../../inputs/scenario/region-providers.js";
 import {getSizingMethodTraits} from "../base/basis-traits.js";
-import type {ManagementClusterFleetShare, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, ManagementClusterFleetShare, SizingContext} from "../base/context.js";
 import type {ScalingGuideRecommendedLayout} from "../base/guide.js";
 import {scaleProfilesAlongGrowth} from "../base/profile-scaling.js";
-import type {RegionClusterAndMachineCounts} from "../base/region-loads.js";
-import {allocateToRegions, getRegionLoads, getRegionShares, listRegionsByLoad} from "../base/region-loads.js";
+import {
+  allocateToRegions,
+  getRegionLoads,
+  getRegionShares,
+  listRegionsByLoad,
+  type RegionClusterAndMachineCounts
+} from "../base/region-loads.js";
 import {failsOverWithinRegion, resolveFailoverReserve} from "./failover-policy.js";
 import {assignManagingRegionToEachRegion} from "./managing-regions.js";
 import {isRestoreSlowerThanMaxOutage} from "./recovery-time.js";
+import {divideRetained, type PlacedCluster} from "./retained.js";
 
 /** How the management clusters are arranged, such as "single", "sharded" or "regional". It is never "auto". */
 export type ManagementClusterLayoutId = Exclude<(typeof managementLayoutIds)[number], "auto">;
@@ -79,6 +85,8 @@ export interface RegionManagementAssignment extends RegionClusterAndMachineCount
   readonly managedFrom: string;
   /** Whether the last of the region's management clusters is a standby, which manages no workload clusters. */
   readonly hasStandby?: boolean;
+  /** The workload clusters that each management cluster kept when others were added. It is absent for an even split. */
+  readonly retained?: readonly number[];
 }
 
 /** Returns whether a placement has a standby management cluster in any environment. */
@@ -294,8 +302,8 @@ function applyGrowthPolicy(minimum: ModelValue, layout: ManagementClusterLayoutI
       cite("survive", "Management clusters required for failover", "clusters", countForFailover(layout, scenario))
     );
   if (minManagementClusters !== "none") {
-    const [field, label] = context.splitsForServers
-      ? (["hosts", "Management clusters whose nodes fit on cheaper servers"] as const)
+    const [field, label] = context.coversGrowth
+      ? (["purchaseMonths", "Management clusters required by the end of the first purchase period"] as const)
       : (["minManagementClusters", "Minimum management clusters"] as const);
     raiseTo(cite(field, label, "clusters", minManagementClusters));
   }
@@ -450,7 +458,7 @@ function countShards(layout: ManagementClusterLayoutId, {scenario: {shards}, rul
 
 /**
  * Divides the fleet's workload clusters and machines among the management clusters. Within a region, the split is as
- * even as possible, with the largest part first.
+ * even as possible without moving workload clusters, with the largest part first.
  */
 export function splitFleetAmongManagementClusters({
   regions,
@@ -472,6 +480,8 @@ export function splitFleetAmongManagementClusters({
       ? figure(`Active management clusters in ${region.name}`, "clusters")`${region.managementClusters} − 1`
       : region.managementClusters;
     const count = toNumberBranchingOnSamples(active);
+    const uneven =
+      region.retained && divideRetained({clusters, machines}, sumRegions(regions), region.retained.slice(0, count));
     return range(toNumberBranchingOnSamples(region.managementClusters)).map((index) => {
       const divideEvenly = (label: string, unit: string, whole: ModelValue) => {
         if (index === count) return createValueCitingScenarioField("failoverReserve", `${label} (standby)`, unit, 0);
@@ -482,7 +492,8 @@ export function splitFleetAmongManagementClusters({
         id,
         region: region.name,
         clusters: divideEvenly(`Workload clusters managed by ${id}`, "clusters", clusters),
-        machines: divideEvenly(`Machines managed by ${id}`, "machines", machines)
+        machines: divideEvenly(`Machines managed by ${id}`, "machines", machines),
+        ...uneven?.[index]
       };
     });
   };
@@ -490,6 +501,19 @@ export function splitFleetAmongManagementClusters({
     ? environments.flatMap((environment) => environment.regions.flatMap(splitRegion))
     : regions.flatMap(splitRegion);
 }
+
+const sumRegions = (regions: readonly RegionManagementAssignment[]): ClusterAndMachineCounts => ({
+  clusters: sumValues(
+    "Workload clusters",
+    "clusters",
+    regions.map(({workloadClusters}) => workloadClusters)
+  ),
+  machines: sumValues(
+    "Machines",
+    "machines",
+    regions.map(({machines}) => machines)
+  )
+});
 
 /**
  * Returns the region entries of all environments, or the fleet's own if it has no environments. A region can appear
@@ -565,18 +589,18 @@ export function canAddManagementClusters(reason: "limits" | "size", context: Siz
   return !isFixed && getSizingMethodTraits(context.scenario).scaleOutTriggers.includes(reason);
 }
 
-/**
- * Assigns a fleet to management clusters that stay where they are.
- *
- * @param clusterRegions the region of each management cluster
- */
+/** Assigns a fleet to management clusters that stay where they are. */
 export function keepManagementClustersInPlace(
   layout: ManagementClusterLayoutId,
-  clusterRegions: readonly string[],
+  placed: readonly PlacedCluster[],
   context: SizingContext
 ): ManagementClusterPlacement {
   const {regions} = context.scenario;
-  const counts = regions.map(({name}) => clusterRegions.filter((region) => region === name).length);
+  const retained = regions.map(({name}) =>
+    placed.flatMap(({region, retained = 0}) => (region === name ? retained : []))
+  );
+  const counts = retained.map(({length}) => length);
+  const findManager = (name: string) => placed.find(({remoteRegions}) => remoteRegions?.includes(name))?.region;
   const host = counts.findIndex((count) => count > 0);
   const standbyIndex = resolveFailoverReserve(context.scenario) === "standby" && counts[host] !== 1 ? host : -1;
   const managingIndexes = assignManagingRegionToEachRegion(
@@ -593,7 +617,8 @@ export function keepManagementClustersInPlace(
       managementClusters: cite(`Running management clusters in ${name}`, counts[index]),
       workloadClusters,
       machines,
-      managedFrom: regions[managingIndexes[index] ?? index]?.name ?? name,
+      managedFrom: findManager(name) ?? regions[managingIndexes[index] ?? index]?.name ?? name,
+      ...(retained[index]?.some(Boolean) && {retained: retained[index]}),
       ...(index === standbyIndex && {hasStandby: true})
     })),
     raised: false,

@@ -2,7 +2,7 @@
 // comes from here.
 //
 // Only what is fixed can be full: limits, hosts, and pools that the user owns or chose. An automatic pool is enlarged
-// within those, so it only has a fleet size at which it grows.
+// within those, unless the search keeps all pools.
 
 import {greatest, max, rollup, sort} from "d3-array";
 import {memoize} from "../../common/engine/memoize.js";
@@ -36,6 +36,8 @@ export interface PoolCapacity {
 
 /** The capacity of a design. Each function searches on first use. */
 export interface Capacity {
+  /** Whether automatic pools count as fixed. */
+  readonly keepsPools: boolean;
   /** Returns the largest fleet within all resources of some kinds. By default, those are all kinds. */
   readonly within: (kinds?: readonly ResourceKind[]) => Ceiling;
   /** Returns the largest fleet within one resource. */
@@ -47,23 +49,23 @@ export interface Capacity {
 }
 
 export interface CapacityOptions {
+  /** Whether automatic pools count as fixed too. Their disks do not, because they are enlarged in place. */
+  readonly keepsPools?: boolean;
   /** The hosts that are bought or reserved. By default, they are those that the plan requires. */
   readonly hosts?: readonly RegionHosts[];
-  /** The plan that the same pools grow into before anything fixed is added. Searches start from its fleet. */
-  readonly grown?: Plan;
   /** Returns the fleet of a size. By default, it has the plan's machines per cluster. */
   readonly scale?: (clusters: number) => Scenario;
   /** The size of the fleet from which searches start, in the unit of `scale`. */
   readonly start?: number;
   /** A fleet that is likely to be too large for the hardware. It shortens the search. */
   readonly guess?: number | undefined;
-  /** Returns the contents of the metrics bucket once the fleet has a size. By default, the bucket is full. */
-  readonly getBucket?: (clusters: number) => BucketContents | undefined;
+  /** The contents of the metrics bucket. By default, it is full. */
+  readonly bucket?: BucketContents | undefined;
 }
 
 export function findCapacity(current: Plan, options: CapacityOptions = {}): Capacity {
-  const {grown = current, guess, getBucket} = options;
-  const {start = grown.scenario.clusters} = options;
+  const {guess, bucket, keepsPools = false} = options;
+  const {start = current.scenario.clusters} = options;
   const {scale = (clusters) => scaleScenarioToClusterCount(current.scenario, clusters)} = options;
   const {catalog} = getPlanOrigin(current);
   const inPlace = {
@@ -76,12 +78,12 @@ export function findCapacity(current: Plan, options: CapacityOptions = {}): Capa
   const planHardware = memoize((clusters: number) =>
     plan(scale(clusters), catalog, {
       ...inPlace,
-      deployed: grown.design,
-      keeps: "fixed",
+      deployed: current.design,
+      keeps: keepsPools ? "all" : "fixed",
       downsizes: clusters < start,
-      hosts: options.hosts ?? grown.design.hosts,
-      serverModel: findServerModel(grown.design.hosts),
-      bucket: getBucket?.(clusters)
+      hosts: options.hosts ?? current.design.hosts,
+      serverModel: findServerModel(current.design.hosts),
+      bucket
     })
   );
   const planAt = (clusters: number, kind: ResourceKind) =>
@@ -95,7 +97,8 @@ export function findCapacity(current: Plan, options: CapacityOptions = {}): Capa
   const within = memoize(
     (kinds: readonly ResourceKind[] = resourceKinds): Ceiling => {
       const limits = kinds.filter((kind) => limitKinds.includes(kind));
-      if (limits.length === kinds.length) return toCeiling(interpolate(measure(kinds), start), measure(kinds));
+      if (keepsPools || limits.length === kinds.length)
+        return toCeiling(interpolate(measure(kinds), start), measure(kinds));
 
       // Hardware grows in steps, so it is bisected below the limits.
       const exceedsAt = (clusters: number) => measure(kinds)(clusters).some(isExhausted);
@@ -135,7 +138,13 @@ export function findCapacity(current: Plan, options: CapacityOptions = {}): Capa
     return {clusters: clusters < MAX_WORKLOAD_CLUSTERS ? clusters : null, isFixed: fullAt <= growsAt};
   };
 
-  return {within, ofResource: ({id, kind}) => searchOne(measure([kind], (use) => use.id === id)), ofPool, planAt};
+  return {
+    keepsPools,
+    within,
+    ofResource: ({id, kind}) => searchOne(measure([kind], (use) => use.id === id)),
+    ofPool,
+    planAt
+  };
 }
 
 /** Returns the capacity of a plan as it is, with the hosts that it requires today. */
@@ -172,5 +181,5 @@ export function countManageableClusters(planned: Plan): number {
 /** Returns the number of management clusters that a fleet needs once it has outgrown those of a plan. */
 export function countNextManagementClusters(planned: Plan): number {
   const outgrown = scaleScenarioToClusterCount(planned.scenario, countManageableClusters(planned) + 1);
-  return plan(outgrown, getPlanOrigin(planned).catalog, {hubCount: 1}).management.clusters;
+  return plan(outgrown, getPlanOrigin(planned).catalog, {minCounts: {}}).management.clusters;
 }

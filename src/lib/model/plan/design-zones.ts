@@ -4,6 +4,7 @@ import type {Catalog} from "../../inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {completeScenario} from "../../inputs/scenario/scenario.js";
 import type {SliderRange} from "../../inputs/scenario/slider-range.js";
+import {findCountedFleet} from "../fleet/resolve-design.js";
 import {findCapacity} from "./capacity.js";
 import {plan} from "./plan.js";
 
@@ -43,7 +44,9 @@ export function findManagementClusterCountBreakpoints(
     const planned = plan(scale(stop), catalog);
     const managementClusters = planned.management.clusters;
     if (managementClusters !== zones.at(-1)?.managementClusters) zones.push({from: getValue(stop), managementClusters});
-    stop = Math.max(stop, findCapacity(planned, {scale, start: stop}).within(["management"]).clusters) + 1;
+    // The count follows the fleet that the plan is meant to last for.
+    const grow = (other: number) => findCountedFleet(scale(other), catalog);
+    stop = Math.max(stop, findCapacity(planned, {scale: grow, start: stop}).within(["management"]).clusters) + 1;
   }
   return zones;
 }

@@ -9,17 +9,14 @@ import type {Scenario} from "../../inputs/scenario/fields.js";
 import {createSizingContext} from "../base/context.js";
 import {hasExistingHostInventory} from "../cost/existing-hosts.js";
 import {listOwnedServers} from "../cost/owned-servers.js";
-import type {Design} from "../design/design.js";
-import {isOwnedPool, listClusters} from "../design/design.js";
-import type {ListedHosts, RegionHosts} from "../design/hosts.js";
-import {findServerModel} from "../design/hosts.js";
+import {type Design, isOwnedPool, listClusters} from "../design/design.js";
+import {findServerModel, type ListedHosts, type RegionHosts} from "../design/hosts.js";
 import {findInstalledDesign, listOwnedNodeGroups} from "../fleet/owned-pools.js";
 import {findRecordedDesign} from "../fleet/resolve-design.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../nodes/existing-nodes.js";
 import {scaleScenarioToClusterCount} from "../placement/placement.js";
-import type {Capacity} from "./capacity.js";
-import {findCapacity} from "./capacity.js";
-import {getPlanOrigin, plan} from "./plan.js";
+import {type Capacity, findCapacity} from "./capacity.js";
+import {findInstanceType, getPlanOrigin, plan} from "./plan.js";
 import type {Plan} from "./values.js";
 
 /**
@@ -96,7 +93,7 @@ export interface NodePoolResize {
 }
 
 /** Lists the differences between the owned pools of two designs. With several environments, the largest counts. */
-export function listNodePoolResizes(before: Design, after: Design, catalog: Catalog): NodePoolResize[] {
+export function listNodePoolResizes(before: Design, after: Plan, catalog: Catalog): NodePoolResize[] {
   const findLargest = (design: Design, role: ExistingNodeGroup["role"]) =>
     greatest(
       listOwnedNodeGroups(listClusters(design).flatMap(({pools}) => pools)).filter((group) => group.role === role),
@@ -104,11 +101,15 @@ export function listNodePoolResizes(before: Design, after: Design, catalog: Cata
     );
 
   return (["control-plane", "worker"] as const).flatMap((role) => {
-    const needed = findLargest(after, role);
+    const needed = findLargest(after.design, role);
     if (!needed) return [];
     const current = findLargest(before, role) ?? {...needed, nodes: 0};
     const isSame = (["nodes", "vcpu", "memoryGiB"] as const).every((key) => current[key] === needed[key]);
-    return isSame ? [] : {current, needed, what: describeNodePoolResize(current, needed, catalog)};
+    const line = after.bill.find(
+      (pool) => isOwnedPool(pool) && (pool.role === "control-plane") === (role === "control-plane")
+    );
+    const type = line && findInstanceType(line.id, after);
+    return isSame ? [] : {current, needed, what: describeNodePoolResize(current, needed, catalog, type)};
   });
 }
 
@@ -119,7 +120,7 @@ export function findRequiredNodePoolResizes(planned: Plan, clusters = planned.sc
   const {catalog} = getPlanOrigin(planned);
   const {design: deployed, scenario} = installed;
   const fleet = clusters === scenario.clusters ? scenario : scaleScenarioToClusterCount(scenario, clusters);
-  return listNodePoolResizes(deployed, plan(fleet, catalog, {deployed, placement: deployed.subfleets}).design, catalog);
+  return listNodePoolResizes(deployed, plan(fleet, catalog, {deployed, placement: deployed.subfleets}), catalog);
 }
 
 /**
@@ -128,7 +129,8 @@ export function findRequiredNodePoolResizes(planned: Plan, clusters = planned.sc
 export function describeNodePoolResize(
   current: ExistingNodeGroup,
   needed: ExistingNodeGroup,
-  catalog: Catalog
+  catalog: Catalog,
+  instanceType?: string
 ): string {
   const from = `${current.vcpu} vCPU and ${current.memoryGiB} GiB`;
   const replacesWorkers =
@@ -138,6 +140,7 @@ export function describeNodePoolResize(
   return formatMessage(catalog, `nodes/${replacesWorkers ? "larger-workers" : current.role}`, {
     ...needed,
     from,
+    instanceType,
     more: needed.nodes - current.nodes,
     isMore: current.nodes > 0
   });

@@ -1,9 +1,9 @@
 // Runs the model's pipeline: demand, design, evaluation and prices. See docs/contributing/architecture.md.
 
 import type {LowPlanHigh} from "../../common/engine/estimates.js";
-import type {Evaluator} from "../../common/engine/value.js";
 import {
   defineLazyProperties,
+  type Evaluator,
   evaluateAsNumbers,
   getActiveEvaluator,
   lazy,
@@ -29,10 +29,8 @@ import {evaluate} from "../evaluation/evaluate.js";
 import {findLimitForcingMoreManagementClusters} from "../fleet/cluster-count.js";
 import {checkProviderQuotas, sumManagementResourcesByRegion} from "../fleet/quotas.js";
 import {resolveDesign} from "../fleet/resolve-design.js";
-import type {UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
-import {summarizeDesign} from "../fleet/size-fleet.js";
-import {includesStandby} from "../placement/placement.js";
-import {chooseHubCount} from "./hub-count.js";
+import {summarizeDesign, type UnpricedPlanWithSizingDetails} from "../fleet/size-fleet.js";
+import {toPlacement} from "../fleet/subfleets.js";
 import {sampleLaterBills} from "./later-bills.js";
 import type {Plan, TraceablePlan} from "./values.js";
 
@@ -59,11 +57,8 @@ export function buildTraceablePlan(
   const catalog = applyOverrides(tables, input);
   const scenario = completeScenario(input, catalog);
 
-  const {deployed, placement} = constraints;
-  const hubCount =
-    constraints.hubCount ?? (deployed || placement ? deployed?.hubCount : chooseHubCount(scenario, catalog));
-  const resolved = resolveDesign(scenario, catalog, {...constraints, hubCount});
-  const forecast = lazy(() => sampleLaterBills(scenario, resolved.design, catalog, hubCount));
+  const resolved = resolveDesign(scenario, catalog, constraints);
+  const forecast = lazy(() => sampleLaterBills(scenario, resolved.design, catalog));
   const pricing = createPricingContext(scenario, catalog, constraints, forecast);
   const {bill, ...priced} = price(resolved.design, resolved.demand, pricing);
 
@@ -73,15 +68,18 @@ export function buildTraceablePlan(
       scenario.hosts === "new" ? (constraints.serverModel ?? priced.cost?.().hosts[0]?.server ?? "") : undefined;
     return listHostedLoads(toNumbersFromOneSample(bill()), pricing, serverModel);
   });
-  const design: TraceableDesign = defineLazyProperties(hubCount ? {hubCount} : {}, {
-    subfleets: () => resolved.design.subfleets,
-    ...("canary" in resolved.design && {canary: () => resolved.design.canary as ManagementClusterDesign}),
-    globalTier: () => resolved.design.globalTier,
-    hosted,
-    hosts: () =>
-      constraints.hosts ??
-      (pricing ? findRequiredHosts(hosted(), pricing, (scenario.hosts === "new" && priced.cost?.().hosts) || []) : [])
-  });
+  const design: TraceableDesign = defineLazyProperties(
+    {},
+    {
+      subfleets: () => resolved.design.subfleets,
+      ...("canary" in resolved.design && {canary: () => resolved.design.canary as ManagementClusterDesign}),
+      globalTier: () => resolved.design.globalTier,
+      hosted,
+      hosts: () =>
+        constraints.hosts ??
+        (pricing ? findRequiredHosts(hosted(), pricing, (scenario.hosts === "new" && priced.cost?.().hosts) || []) : [])
+    }
+  );
   const evaluation = evaluate(design, resolved.demand);
 
   const sizing = summarizeDesign(resolved, evaluation, bill);
@@ -101,7 +99,7 @@ export function buildTraceablePlan(
     quotas: () => quotaReport().quotas,
     uncheckedQuotas: () => quotaReport().unchecked
   });
-  origins.set(evaluation, {planned, sizing, catalog, evaluator: getActiveEvaluator()});
+  origins.set(evaluation, {planned, sizing, placement: resolved.placement, catalog, evaluator: getActiveEvaluator()});
   return planned;
 }
 
@@ -110,6 +108,7 @@ export interface PlanOrigin {
   readonly planned: TraceablePlan;
   readonly sizing: UnpricedPlanWithSizingDetails;
   readonly catalog: Catalog;
+  readonly placement: DesignConstraints["placement"];
   readonly evaluator: Evaluator;
 }
 
@@ -135,13 +134,13 @@ function findPublishedSizes(
 
 /** Returns the layout of each subfleet and the regions of its management clusters. It needs no hardware. */
 export function getPlacement(planned: Pick<TraceablePlan, "evaluation">): SubfleetPlacement[] {
-  const {subfleets} = getPlanOrigin(planned).sizing;
-  return subfleets.map(({name, management, parts}) => ({
-    name,
-    layout: management.layout,
-    ...(includesStandby(management) && {hasStandby: true}),
-    clusters: parts.map(({region}) => ({region}))
-  }));
+  const {sizing, placement} = getPlanOrigin(planned);
+  return sizing.subfleets.map((subfleet) => toPlacement(subfleet, {placement}));
+}
+
+/** Returns whether a plan has more management clusters than today's fleet needs, to last its first purchase period. */
+export function hasClustersForGrowth(planned: Plan): boolean {
+  return getPlanOrigin(planned).sizing.subfleets.some(({context}) => context.coversGrowth);
 }
 
 /** The total nodes, vCPU, memory and disk of a plan. */
@@ -225,3 +224,11 @@ export function targetConfigFilesAtManagementCluster(plan: Plan, id: string): Pl
  */
 export const arePromqlMetricsAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}): boolean =>
   !plan.scenario.managedControlPlane || !/\b(?:etcd|scheduler)_|"kube-scheduler"/.test(expr);
+
+/** Returns the ID of the server model that a plan buys, or `undefined` if it buys no servers. */
+export const getServerModel = ({cost}: Plan): string | undefined => cost?.hosts[0]?.server;
+
+/** Returns the instance type of a BOM line's nodes, or `undefined` outside a cloud. */
+export function findInstanceType(lineId: string, {provisioned}: Plan): string | undefined {
+  return provisioned?.lines.find((line) => line.lineId === lineId && line.hosts === null)?.item;
+}

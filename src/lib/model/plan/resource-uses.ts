@@ -45,7 +45,11 @@ export function listResourceUses(plan: Plan, kind: ResourceKind): ResourceUse[] 
   if (limitKinds.includes(kind)) return listLimitUses(plan).filter((use) => use.kind === kind);
 
   const hosts = listHostUses(plan).filter((use) => use.kind === kind);
-  return kind === "hardware" ? [...plan.evaluation.pools.map(toPoolUse), ...hosts] : hosts;
+  if (kind !== "hardware") return hosts;
+
+  // An automatic disk is enlarged in place, so it never runs out.
+  const pools = plan.evaluation.pools.filter(({resource, isChosen}) => resource !== "storageGB" || isChosen);
+  return [...pools.map(toPoolUse), ...hosts];
 }
 
 function listLimitUses(plan: Plan): ResourceUse[] {

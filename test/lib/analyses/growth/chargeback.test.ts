@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../../src/lib/analyses/bom/bom.js";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/table.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {onprem} from "../../../support/priced.js";

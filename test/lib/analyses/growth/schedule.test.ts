@@ -7,7 +7,7 @@ import {forecastAnnualCosts} from "../../../../src/lib/analyses/growth/annual-co
 import {getFiscalPeriod} from "../../../../src/lib/analyses/growth/fiscal-year.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {OrderItem} from "../../../../src/lib/analyses/growth/orders/item.js";
-import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {buildOrderSchedule} from "../../../../src/lib/analyses/growth/orders/table.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {validateScenario} from "../../../../src/lib/inputs/scenario/file.js";
 import {formatForecastDate} from "../../../../src/lib/model/base/forecast-dates.js";

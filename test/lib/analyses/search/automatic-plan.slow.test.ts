@@ -5,7 +5,7 @@ import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {assessDesign} from "../../../../src/lib/analyses/search/assess.js";
-import {findCheaperDesign, offerCheaperDesign, offerLargerStart} from "../../../../src/lib/analyses/search/offers.js";
+import {findCheaperDesign, offerCheaperDesign} from "../../../../src/lib/analyses/search/offers.js";
 import {buildDesignReport, getCurrentDesign} from "../../../../src/lib/analyses/search/report.js";
 import {
   type DesignSearchResult,

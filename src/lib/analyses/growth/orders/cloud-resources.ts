@@ -53,7 +53,15 @@ function getInstanceUsage(pool: VmsProvisionedForBomLine, lines: readonly CostLi
   const size = {vcpu: pool.vcpu.plan, memoryGiB: pool.memoryGiB.plan};
   const specification = `${formatNumber(size.vcpu)} vCPU, ${formatNumber(size.memoryGiB)} GiB RAM`;
   return {
-    product: {kind: "instance", name: pool.item, specification, ...locate(pool.region, plan), unit: "instances", size},
+    product: {
+      kind: "instance",
+      name: pool.item,
+      specification,
+      ...locate(pool.region, plan),
+      unit: "instances",
+      size,
+      role: pool.role
+    },
     quantity: pool.count.plan,
     monthly: sumMonthly(lines.filter(({kind}) => kind === "compute"))
   };

@@ -9,11 +9,11 @@ import type {HostCapacity} from "./host-capacity.js";
 import {type OrderItem, type OrderItemKind, roundQuantity} from "./item.js";
 
 /** Adds up the quantities of one kind of item over all regions. */
-export function sumQuantity(items: readonly OrderItem[], kind: OrderItemKind): number {
+export function sumQuantity(items: readonly Pick<OrderItem, "kind" | "quantity">[], kind: OrderItemKind): number {
   return roundQuantity(sum(items, (item) => (item.kind === kind ? item.quantity : 0)));
 }
 
-export function sumCapacity(items: readonly OrderItem[]): HostCapacity {
+export function sumCapacity(items: readonly Pick<OrderItem, "kind" | "quantity">[]): HostCapacity {
   return {
     vcpu: sumQuantity(items, "vcpu"),
     memoryGiB: sumQuantity(items, "memoryGiB"),

@@ -21,10 +21,8 @@ export type HostCapacity = Readonly<Record<CapacityKind, number>>;
 /**
  * Lists the capacity that is reserved or bought by the TB. Only object storage has a price, because the VMs carry the
  * rest.
- *
- * @param first The plan whose VMs are reserved on listed hosts.
  */
-export function listCapacityHoldings(allHosts: readonly RegionHosts[], plan: Plan, first: Plan): Holding[] {
+export function listCapacityHoldings(allHosts: readonly RegionHosts[], plan: Plan): Holding[] {
   return allHosts.flatMap((hosts) => {
     const {region} = hosts;
     const toHolding = (kind: CapacityKind, quantity: number, specification: string): Holding | [] =>
@@ -37,7 +35,7 @@ export function listCapacityHoldings(allHosts: readonly RegionHosts[], plan: Pla
         : [];
 
     const separate = hosts.kind === "reserved" ? [] : toHolding("objectTB", hosts.objectTB, "");
-    const load = hosts.kind === "listed" ? first.design.hosted.find((other) => other.region === region) : undefined;
+    const load = hosts.kind === "listed" ? plan.design.hosted.find((other) => other.region === region) : undefined;
     const reserved =
       hosts.kind === "reserved" ? hosts : load && {...sumReservedCapacity(load), ...(hosts.objectTB && {objectTB: 0})};
     const onHosts = capacityKinds.flatMap((kind) =>

@@ -1,6 +1,7 @@
 // Defines an order item, which is a difference between the hardware of two designs.
 
 import {groups, sum} from "d3-array";
+import type {BomComponentRole} from "../../../inputs/tiers/registry.js";
 import type {FiscalPeriod} from "../fiscal-year.js";
 import {roundToNearestCent} from "../prepayments.js";
 
@@ -9,8 +10,8 @@ export const capacityKinds = ["vcpu", "memoryGiB", "diskGiB", "objectTB"] as con
 export type CapacityKind = (typeof capacityKinds)[number];
 
 /**
- * `node` is a node of a running management cluster, `vm` has a chargeback price, and `service` is billed by the hour,
- * like a load balancer.
+ * `node` is a node of a running management cluster, and `service` is billed by the hour, like a load balancer.
+ * `recurring` is a monthly cost that belongs to no other item.
  */
 export type OrderItemKind =
   | CapacityKind
@@ -25,6 +26,7 @@ export type OrderItemKind =
   | "renewal"
   | "node"
   | "management-cluster"
+  | "recurring"
   | "one-time";
 
 /** Something that can be ordered in one region. */
@@ -38,6 +40,10 @@ export interface Product {
   /** The provider's name for the region. It is set only in a cloud. */
   readonly cloudRegion?: string;
   readonly unit: string;
+  /** The node pool that a VM, instance or node belongs to. */
+  readonly role?: BomComponentRole;
+  /** Why the product has no price: it runs on or comes with hardware that is paid for, or the price is unknown. */
+  readonly priceNote?: "Included" | "Not priced";
   /** The size of one instance or node. */
   readonly size?: {readonly vcpu: number; readonly memoryGiB: number};
   /** The instance family that a commitment covers. */
@@ -77,8 +83,8 @@ export interface Holding {
   readonly unitMonthly: number;
 }
 
-export const getProductKey = ({kind, name, specification, region}: Product): string =>
-  [kind, name, specification, region].join("\n");
+export const getProductKey = ({kind, name, specification, region, role}: Product): string =>
+  [kind, name, specification, region, role].join("\n");
 
 /** Returns a product's region, followed by the cloud region if that has a different name. */
 export function formatScheduleRegion({region, cloudRegion = region}: Product): string {
@@ -113,3 +119,6 @@ export function mergeHoldings(holdings: readonly Holding[]): Holding[] {
     return quantity ? {product: (identical[0] as Holding).product, quantity, unitMonthly: monthly / quantity} : [];
   });
 }
+
+/** Returns whether a product is a VM on the plan's own servers, which is created instead of ordered. */
+export const isVmOnServer = ({kind, priceNote}: Product): boolean => kind === "vm" && priceNote === "Included";

@@ -3,7 +3,7 @@
 import {sum} from "d3-array";
 import type {Catalog} from "../../../inputs/catalog/tables.js";
 import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
-import {getHypervisorName, HYPERVISOR_LICENSE_NAME} from "../../../model/cost/licenses.js";
+import {getHypervisorName, HYPERVISOR_LICENSE_NAME, hasHypervisorLicensePrice} from "../../../model/cost/licenses.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {roundToNearestCent} from "../prepayments.js";
 import type {Holding, UndatedItem} from "./item.js";
@@ -27,6 +27,7 @@ export function addHypervisorLicense(item: UndatedItem, {cost, scenario}: Plan, 
     specification: getHypervisorName(region, scenario, catalog),
     region,
     unit: "cores",
+    ...(!hasHypervisorLicensePrice(scenario, catalog.prices) && {priceNote: "Not priced"}),
     quantity: quantity * servers.cores,
     total: total && total * servers.cores,
     upfront: 0,

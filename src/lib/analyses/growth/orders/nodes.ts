@@ -6,9 +6,9 @@ import {getNodeOrInstanceCount} from "../../../model/base/bill.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
 import {findLineCost} from "../../../model/cost/bom-costs.js";
 import {isOwnedPool} from "../../../model/design/design.js";
+import {findInstanceType} from "../../../model/plan/plan.js";
 import type {Plan} from "../../../model/plan/values.js";
-import type {Holding} from "./item.js";
-import {mergeHoldings} from "./item.js";
+import {type Holding, mergeHoldings} from "./item.js";
 
 export function listNodeHoldings(plan: Plan): Holding[] {
   const lines = plan.bill.filter((line) => isOwnedPool(line) || (!plan.cost && !line.objectTB));
@@ -16,12 +16,13 @@ export function listNodeHoldings(plan: Plan): Holding[] {
     const size = {vcpu: line.vcpu.plan, memoryGiB: line.memoryGiB.plan};
     const quantity = getNodeOrInstanceCount(line).plan;
     const name = line.role === "platform" ? "Worker node" : `${getBomRoleDisplayName(line.role)} node`;
-    const specification = `${formatNumber(size.vcpu)} vCPU, ${formatNumber(size.memoryGiB)} GiB RAM`;
+    const type = findInstanceType(line.id, plan);
+    const specification = `${type ? `${type}, ` : ""}${formatNumber(size.vcpu)} vCPU, ${formatNumber(size.memoryGiB)} GiB RAM`;
     const region = getHostRegion(line.region, plan.scenario);
     // New servers are paid for as servers.
     const monthly = plan.cost?.hosts.length ? 0 : (findLineCost(plan, line.id)?.eachMonth.plan ?? 0);
     return {
-      product: {kind: "node", name, specification, region, unit: "nodes", size},
+      product: {kind: "node", name, specification, region, unit: "nodes", size, role: line.role},
       quantity,
       unitMonthly: monthly / quantity
     };

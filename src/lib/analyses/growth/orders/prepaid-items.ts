@@ -8,15 +8,12 @@ import {listExpenses} from "../../../model/cost/bom-costs.js";
 import {serverCostCategories} from "../../../model/cost/pricing.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {listOneTimePrepayments} from "../owned-lots.js";
-import type {Lot, MonthlyServerAndCommitmentCost, ServerOrCloudCommitment} from "../prepayments.js";
+import type {MonthlyServerAndCommitmentCost, ServerOrCloudCommitment} from "../prepayments.js";
 import {isHardwareAsset, roundToNearestCent} from "../prepayments.js";
 import type {Holding, Product, UndatedItem} from "./item.js";
 import {mergeHoldings} from "./item.js";
 
-/**
- * Lists the servers, drives and cloud commitments that are bought or renewed in a month.
- *
- */
+/** Lists the servers, drives and cloud commitments that are bought or renewed in a month. */
 export function listAssetItems(
   {newAssets, renewedAssets, lots}: MonthlyServerAndCommitmentCost,
   plan: Plan
@@ -45,9 +42,10 @@ export function listAssetItems(
   return [...added, ...renewed];
 }
 
-/** Lists the servers, drives and commitments that are already paid for. */
-export function listLotHoldings(lots: readonly Lot[], plan: Plan): Holding[] {
-  const describe = (lot: Lot) => (isHardwareAsset(lot) ? describeHardware(lot, plan) : describeCommitment(lot, plan));
+/** Lists the servers, drives and commitments of some purchases. */
+export function listLotHoldings(lots: readonly ServerOrCloudCommitment[], plan: Plan): Holding[] {
+  const describe = (lot: ServerOrCloudCommitment) =>
+    isHardwareAsset(lot) ? describeHardware(lot, plan) : describeCommitment(lot, plan);
   return mergeHoldings(lots.map((lot) => ({product: describe(lot), quantity: lot.units, unitMonthly: 0})));
 }
 

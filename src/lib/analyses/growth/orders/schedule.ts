@@ -1,14 +1,26 @@
 // Reads the order ledger: what to show in the schedule, which months buy something, and how long each purchase lasts.
 
-import type {GrowthForecastInputs, OrderDeadline} from "../../../model/fleet/projection.js";
-import {computeOrderDeadline} from "../../../model/fleet/projection.js";
+import {groups, min} from "d3-array";
+import {isSameData} from "../../../common/engine/memoize-by-value.js";
+import {isDueWithinOneMonth} from "../../../model/base/forecast-dates.js";
+import {
+  computeOrderDeadline,
+  type GrowthForecastInputs,
+  isFleetSmallerOrEqual,
+  type OrderDeadline
+} from "../../../model/fleet/projection.js";
+import type {Periods, Stock} from "../../../model/plan/periods.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {listNodes} from "../../../model/plan/stock.js";
 import type {GrowthForecastMonth} from "../forecast-month.js";
-import {countMonthsCoveredByOrder} from "../monthly-hosts.js";
-import type {Holding, OrderItem, OrderItemKind} from "./item.js";
-import {getProductKey} from "./item.js";
+import {getProductKey, type Holding, type OrderItem, type OrderItemKind} from "./item.js";
 
 export interface Ledger {
   readonly growth: GrowthForecastInputs;
+  /** The plan for today's fleet, whose BOM is what is required today. */
+  readonly current: Plan;
+  readonly stock: Stock;
+  readonly periods: Periods["periods"];
   /** The months from the start up to and including the planning horizon. */
   readonly months: readonly GrowthForecastMonth[];
   /** What the user has before the first order. */
@@ -17,9 +29,31 @@ export interface Ledger {
   readonly orders: readonly OrderItem[];
 }
 
-/** Returns the order schedule, which is the ledger without the prepayments that fall after the planning horizon. */
-export function buildOrderSchedule({orders}: Ledger): OrderItem[] {
-  return orders.filter(({upfront, paidOn}) => !upfront || paidOn);
+/** Returns whether the first order has other nodes or more servers than today's fleet requires. */
+export function coversGrowth({current, periods: [{plan}]}: Pick<Ledger, "current" | "periods">): boolean {
+  return (
+    !isSameData(listNodes(plan.design), listNodes(current.design)) ||
+    plan.cost?.upfront.plan !== current.cost?.upfront.plan
+  );
+}
+
+/** The items of one forecast month, which are ordered together. */
+export interface Order {
+  readonly month: number;
+  readonly items: readonly OrderItem[];
+  readonly deadline: string;
+  /** Whether it is the first order, or must be placed within a month. */
+  readonly isDue: boolean;
+}
+
+export function listOrders({orders, growth}: Ledger): Order[] {
+  return groups(
+    orders.filter(({paidOn}) => paidOn),
+    ({month}) => month
+  ).map(([month, items]) => {
+    const deadline = min(items, ({orderBy}) => orderBy) as string;
+    return {month, items, deadline, isDue: !month || isDueWithinOneMonth(deadline, growth.today)};
+  });
 }
 
 /** Returns the items of one month's order. */
@@ -41,6 +75,7 @@ const incidentalKinds: readonly OrderItemKind[] = [
   "volume",
   "service",
   "vm",
+  "recurring",
   "management-cluster",
   "one-time"
 ];
@@ -56,27 +91,25 @@ export function isPurchase(
   if (quantity <= 0 || incidentalKinds.includes(kind)) return false;
   if (kind === "node") return month > 0;
   if (cloudRegion === undefined) return true;
-  return (
-    month > 0 && (upfront > 0 || (growth.scenario.priceBook !== "onprem" && months[month]?.change?.cause !== "release"))
-  );
+  return month > 0 && (upfront > 0 || (growth.scenario.priceBook !== "onprem" && !months[month]?.period.releases));
 }
 
 export const listPurchaseMonths = (forecast: Ledger): number[] => [
   ...new Set(forecast.orders.filter((item) => isPurchase(item, forecast)).map(({month}) => month))
 ];
 
-/** Returns the last month that the servers, hosts or reservation of a month last for. */
+/** Returns the last month whose fleet the order of a month is sized for. */
 export function findLastCoveredMonth({months}: Ledger, month: number): GrowthForecastMonth {
-  const {hosts} = (months[month] as GrowthForecastMonth).design;
-  return months.findLast(({design}) => design.hosts === hosts) as GrowthForecastMonth;
+  const {end, plan} = (months[month] as GrowthForecastMonth).period;
+  return months
+    .slice(0, end + 1)
+    .findLast(({fleet}) => isFleetSmallerOrEqual(fleet, plan.scenario)) as GrowthForecastMonth;
 }
 
 /** Returns the month of the later purchase that was made to cover `month`, or `undefined` if it needs none. */
 export function findCoveringPurchase(forecast: Ledger, month: number): number | undefined {
-  const purchase = listPurchaseMonths(forecast).findLast((earlier) => earlier > 0 && earlier <= month);
-  if (purchase === undefined) return undefined;
-  const isReserved = forecast.months[purchase]?.design.hosts[0]?.kind === "reserved";
-  return month < purchase + countMonthsCoveredByOrder(purchase, forecast.growth, isReserved) ? purchase : undefined;
+  const {start} = (forecast.months[month] as GrowthForecastMonth).period;
+  return start > 0 && listPurchaseMonths(forecast).includes(start) ? start : undefined;
 }
 
 /** Returns the deadline to order the hardware that a month needs. It is that of the purchase that covers the month. */

@@ -1,62 +1,61 @@
-// Lists the VMs that a plan requests on existing hosts.
+// Lists the VMs that a plan runs on premises.
 
+import {sum} from "d3-array";
+import {isSameData} from "../../../common/engine/memoize-by-value.js";
 import {formatNumber} from "../../../common/text/format.js";
 import {getOwnedHardware} from "../../../inputs/scenario/approval.js";
 import type {Scenario} from "../../../inputs/scenario/fields.js";
+import {usesBareMetalNodes} from "../../../inputs/scenario/scenario.js";
 import {listCustomVmSizes, type NodeShape} from "../../../inputs/scenario/vm-sizes.js";
 import {getHostRegion} from "../../../model/base/host-region.js";
-import {findLineCost, findMachines} from "../../../model/cost/bom-costs.js";
-import type {CostLineItem} from "../../../model/cost/cost.js";
-import {isChargebackLine} from "../../../model/cost/hosts.js";
+import {findLineCost} from "../../../model/cost/bom-costs.js";
 import {isOwnedPool} from "../../../model/design/design.js";
-import type {RegionHosts} from "../../../model/design/hosts.js";
 import type {Plan} from "../../../model/plan/values.js";
 import {type Holding, mergeHoldings, type Product} from "./item.js";
 
-function describeVm(size: NodeShape, region: string, {vmSizes}: Scenario): Product {
-  const listed = listCustomVmSizes(vmSizes).find(
+function describeVm(size: NodeShape, region: string, scenario: Scenario): Product {
+  const listed = listCustomVmSizes(scenario.vmSizes).find(
     ({vcpu, memoryGiB}) => vcpu === size.vcpu && memoryGiB === size.memoryGiB
   );
   const specification = `${formatNumber(size.vcpu)} vCPU, ${formatNumber(size.memoryGiB)} GiB RAM`;
+  if (usesBareMetalNodes(scenario)) return {kind: "vm", name: "Node", specification, region, unit: "nodes", size};
   return {kind: "vm", name: listed?.name ?? "VM", specification, region, unit: "VMs", size};
 }
 
-/** Lists the VMs of each size in each region, among the cost lines that `isIncluded` selects. */
-function listVms(plan: Plan, isIncluded: (line: CostLineItem) => boolean): Holding[] {
-  const {cost, bill, scenario} = plan;
-  const pools = (cost?.lines ?? []).filter(isIncluded).flatMap(({lineId, region}): Holding | [] => {
-    const machines = findMachines(plan, lineId);
-    if (!machines || bill.some((pool) => pool.id === lineId && isOwnedPool(pool))) return [];
+/** Lists the VMs of each pool and size in each region. Running nodes are listed separately. */
+export function listVmHoldings(plan: Plan): Holding[] {
+  const {cost, bill, scenario, provisioned} = plan;
+  const owned = bill.filter(isOwnedPool).map(({id}) => id);
+  const pools = provisioned?.lines.filter(({hosts, lineId}) => hosts !== null && !owned.includes(lineId)) ?? [];
+  const isOnServers = Boolean(cost?.hosts.length);
 
-    const size = {vcpu: machines.vcpu.plan, memoryGiB: machines.memoryGiB.plan};
-    const quantity = machines.count.plan;
-    const monthly = findLineCost(plan, lineId ?? "")?.eachMonth.plan ?? 0;
+  const holdings = pools.map(({lineId, role, region, count, vcpu, memoryGiB}): Holding => {
+    const vm = describeVm({vcpu: vcpu.plan, memoryGiB: memoryGiB.plan}, getHostRegion(region, scenario), scenario);
+    const monthly = isOnServers ? 0 : (findLineCost(plan, lineId)?.eachMonth.plan ?? 0);
     return {
-      product: describeVm(size, getHostRegion(region, scenario), scenario),
-      quantity,
-      unitMonthly: monthly / quantity
+      product: {...vm, role, ...(isOnServers && {priceNote: "Included"})},
+      quantity: count.plan,
+      unitMonthly: monthly / count.plan
     };
   });
-  return mergeHoldings(pools);
+  return mergeHoldings(holdings);
 }
 
-/** Lists the VMs that have chargeback prices. Like cloud instances, they are billed from the month they run. */
-export const listChargebackHoldings = (plan: Plan): Holding[] => listVms(plan, isChargebackLine);
+/** Adds the VMs that a reservation lists by size, but not by pool, to the pools that need them. */
+export function assignReservedVms(held: readonly Holding[], needed: readonly Holding[], scenario: Scenario): Holding[] {
+  const count = (holdings: readonly Holding[], matches: (product: Product) => boolean) =>
+    sum(holdings, ({product, quantity}) => (matches(product) ? quantity : 0));
+  const assigned = [...held];
 
-/** Lists the other VMs of a plan, in the regions that reserve capacity for them. */
-export function listReservedVmHoldings(hosts: readonly RegionHosts[], plan: Plan): Holding[] {
-  const vms = listVms(plan, (line) => line.kind === "hosts" && !isChargebackLine(line));
-  return vms.filter(({product}) => hosts.some(({region}) => region === product.region));
-}
-
-/** Lists the VMs of the reservations that the user has. */
-export function listRecordedVmHoldings(scenario: Scenario): Holding[] {
-  const vms = (getOwnedHardware(scenario)?.hosts ?? []).flatMap(({region, vms = []}) =>
-    vms.map(([quantity, vcpu, memoryGiB]) => ({
-      product: describeVm({vcpu, memoryGiB}, region, scenario),
-      quantity,
-      unitMonthly: 0
-    }))
-  );
-  return mergeHoldings(vms);
+  for (const {region, vms = []} of getOwnedHardware(scenario)?.hosts ?? [])
+    for (const [reserved, vcpu, memoryGiB] of vms) {
+      const hasSize = (product: Product) =>
+        product.kind === "vm" && product.region === region && isSameData(product.size, {vcpu, memoryGiB});
+      for (const holding of needed.filter(({product}) => hasSize(product))) {
+        const missing =
+          holding.quantity - count(assigned, (product) => hasSize(product) && product.role === holding.product.role);
+        assigned.push({...holding, quantity: Math.max(0, Math.min(missing, reserved - count(assigned, hasSize)))});
+      }
+    }
+  return mergeHoldings(assigned);
 }

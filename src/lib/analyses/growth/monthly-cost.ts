@@ -1,0 +1,68 @@
+// Prices each month of a forecast: its period's hardware, plus metered storage and traffic.
+
+import {group, sum} from "d3-array";
+import {exactCostSumFormula} from "../../common/engine/common-formulas.js";
+import {buildLowPlanHigh, lowPlanHighKeys} from "../../common/engine/estimates.js";
+import {memoize} from "../../common/engine/memoize.js";
+import type {CostLineItem} from "../../model/cost/cost.js";
+import {type BucketFillCurve, getFullTB, sumBucketTB, sumRetainedTB} from "../../model/plan/bucket-fill.js";
+import {getUsageShare} from "../../model/plan/periods.js";
+import {computeExistingHostDepreciation, sumHostDepreciation} from "./depreciation.js";
+import type {GrowthForecastMonth, MonthlyCost} from "./forecast-month.js";
+import type {OrderItem} from "./orders/item.js";
+import {sumPrepayments} from "./payments.js";
+import {type MonthlyServerAndCommitmentCost, roundToNearestCent} from "./prepayments.js";
+
+type Month = Pick<GrowthForecastMonth, "fleet" | "period">;
+
+/**
+ * Returns each month's cost and payments. Totals are summed in cents so that they are exact.
+ *
+ * @param ownedUsd The value of what is already paid for, which is spread over the forecast.
+ */
+export function priceMonths(
+  months: readonly Month[],
+  prepayments: readonly MonthlyServerAndCommitmentCost[],
+  orders: readonly OrderItem[],
+  fill: BucketFillCurve,
+  ownedUsd: number
+): MonthlyCost[] {
+  const ordersByMonth = group(orders, ({month}) => month);
+  const fullTB = months.map(({fleet, period: {plan}}) => getUsageShare(fleet, plan.scenario) * getFullTB(plan));
+  const getDepreciation = memoize(computeExistingHostDepreciation);
+  const cents = {low: 0, plan: 0, high: 0};
+
+  return months.map(({fleet, period: {plan}}, index) => {
+    const planned = plan.cost;
+    if (!planned) return {cost: undefined, idle: 0, depreciation: 0, metered: 0, spent: undefined, paid: undefined};
+
+    // The period's plan prices the usage of its largest fleet and a full bucket. The month pays for its share.
+    const storedTB = sumRetainedTB(fullTB.slice(0, index + 1), 0, fill);
+    const bucketShare = sumBucketTB(plan) ? Math.min(1, storedTB / sumBucketTB(plan)) : 1;
+    const getShare = ({kind, unit}: CostLineItem) =>
+      kind === "object" && unit.endsWith("B-month") ? bucketShare : getUsageShare(fleet, plan.scenario);
+    const lines = planned.lines.filter(isMetered);
+    const metered = buildLowPlanHigh((bound) =>
+      roundToNearestCent(sum(lines, (line) => getShare(line) * line.month[bound]))
+    );
+
+    const {idle, rounding, share} = prepayments[index] as MonthlyServerAndCommitmentCost;
+    const cost = buildLowPlanHigh((bound) =>
+      roundToNearestCent(
+        planned.month[bound] - sum(lines, ({month}) => month[bound]) + metered[bound] + idle + rounding
+      )
+    );
+    const spent = buildLowPlanHigh((bound) => cents[bound] / 100);
+    for (const bound of lowPlanHighKeys) cents[bound] += Math.round(cost[bound] * 100);
+
+    // Prepayments and the depreciation of existing hosts are costs of this month, but not its payments.
+    const byMonth = exactCostSumFormula.apply(cost.plan, -share, -sumHostDepreciation(planned));
+    const paid = {...sumPrepayments(ordersByMonth.get(index) ?? []), byMonth};
+    const depreciation = getDepreciation(plan) + ownedUsd / Math.max(1, months.length - 1);
+    return {cost, idle, depreciation, metered: metered.plan, spent, paid};
+  });
+}
+
+/** Returns whether a cost is billed by use. */
+export const isMetered = ({kind}: CostLineItem): boolean =>
+  kind === "object" || kind === "transfer" || kind === "metrics";

@@ -1,0 +1,74 @@
+// Divides the planning horizon into purchase periods, and finds the largest fleet of each.
+
+import {greatest, groups, max, range} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario, ScenarioInput} from "../../inputs/scenario/fields.js";
+import type {GrowthEvent} from "../../inputs/scenario/growth-events.js";
+import {sumClustersAndMachinesInProfiles} from "../../inputs/scenario/parse.js";
+import {countMonthsUntil} from "../base/forecast-dates.js";
+import {type FleetSize, type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "./projection.js";
+
+/** Any date serves as today for a fleet that grows at a rate. */
+const ARBITRARY_DATE = "2026-12-31";
+
+/**
+ * Returns a catalog that knows today's date, if the scenario's growth has dates. The model has no clock, but a plan
+ * looks ahead to choose its management clusters and servers.
+ */
+export function withDate(catalog: Catalog, input: ScenarioInput, today: string | undefined): Catalog {
+  const hasDates =
+    (input.by ?? "none") !== "none" || input.mode === "milestones" || input.growthEvents?.length || input.approved;
+  return today && hasDates && catalog.today !== today ? getDatedCatalog(catalog, today) : catalog;
+}
+
+const getDatedCatalog = memoize((catalog: Catalog, today: string): Catalog => ({...catalog, today}));
+
+/** Resolves a scenario's growth as of the catalog's date. Without that or a start date, dated growth is left out. */
+export function resolveGrowth(scenario: Scenario, {today}: Catalog): GrowthForecastInputs {
+  const date = today ?? (scenario.start === "auto" ? scenario.approved?.date : scenario.start);
+  if (date) return resolveForecastInputs(scenario, date);
+  return resolveForecastInputs({...scenario, by: "none", milestones: [], growthEvents: []}, ARBITRARY_DATE);
+}
+
+/** Returns the month in which an event starts a period. Nothing changes on the horizon date, so that one is early. */
+function getEventMonth({date}: GrowthEvent, {start, settings: {horizon}}: GrowthForecastInputs): number {
+  const month = Math.max(1, countMonthsUntil(date, start));
+  return month === horizon ? month - 1 : month;
+}
+
+/**
+ * Returns the month in which a period ends and the next one starts.
+ *
+ * @param origin the month from which periods count
+ */
+export function findPeriodEnd(start: number, growth: GrowthForecastInputs, origin = 0): number {
+  const {step, horizon} = growth.settings;
+  const events = growth.events.map((event) => getEventMonth(event, growth)).filter((month) => month > start);
+  return Math.min(horizon, start + step - ((start - origin) % step), ...events);
+}
+
+/**
+ * Returns the largest fleet from month `start` through month `end`. A fleet grows until the day on which its period
+ * ends, but an event on that day belongs to the next period.
+ */
+export function findPeak(start: number, end: number, growth: GrowthForecastInputs): FleetSize {
+  const events = growth.events.filter((event) => getEventMonth(event, growth) < Math.max(end, start + 1));
+  return takeLargest(range(start, end + 1).map((month) => projectFleetAtMonth(month, {...growth, events})));
+}
+
+/** Returns the fleet that has the most clusters and machines, or a combination if they peak in different months. */
+function takeLargest(fleets: readonly FleetSize[]): FleetSize {
+  const clusters = max(fleets, (fleet) => fleet.clusters) ?? 0;
+  const machines = max(fleets, (fleet) => fleet.machines) ?? 0;
+  const largest = fleets.find((fleet) => fleet.clusters === clusters && fleet.machines === machines);
+  if (largest || fleets.some(({classes}) => !classes.length))
+    return {clusters, machines, classes: largest?.classes ?? []};
+
+  const profiles = groups(
+    fleets.flatMap(({classes}) => classes),
+    ({name}) => name
+  );
+  const classes = profiles.flatMap(([, sizes]) => greatest(sizes, (profile) => profile.clusters) ?? []);
+  return {...sumClustersAndMachinesInProfiles(classes), classes};
+}

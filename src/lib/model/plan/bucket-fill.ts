@@ -1,0 +1,97 @@
+// Follows the contents of the metrics bucket through a forecast. A new bucket fills over its retention period, and the
+// samples of a growing fleet come partly from months in which it was smaller.
+
+import {sum} from "d3-array";
+import {memoize, memoizeUnbounded} from "../../common/engine/memoize.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {createSizingContext} from "../base/context.js";
+import {countMonthsUntil} from "../base/forecast-dates.js";
+import {estimateBucketFill} from "../demand/long-term-metrics.js";
+import type {BucketContents} from "../design/design.js";
+import {isCalculatedMetricsBucket} from "../fleet/carry-over.js";
+import type {GrowthForecastInputs} from "../fleet/projection.js";
+import {listExistingNodeGroups} from "../nodes/existing-nodes.js";
+import type {Plan} from "./values.js";
+
+const DAYS_PER_MONTH = 365 / 12;
+
+const listBuckets = ({bill}: Plan) => bill.filter(isCalculatedMetricsBucket);
+
+/** Returns the planned size of all metrics buckets. Data residency can require more than one. */
+export const sumBucketTB = (plan: Plan): number => sum(listBuckets(plan), ({objectTB}) => objectTB?.plan);
+
+function getBucketShares(plan: Plan): Pick<BucketContents, "shares"> {
+  const buckets = listBuckets(plan);
+  if (buckets.length < 2) return {};
+  return {shares: Object.fromEntries(buckets.map(({id, objectTB}) => [id, (objectTB?.plan ?? 0) / sumBucketTB(plan)]))};
+}
+
+/** Returns the size of the buckets once they hold a full retention period of a plan's samples. */
+export const getFullTB = (plan: Plan): number =>
+  listBuckets(plan).length ? plan.demand.fleet.objectStorageTB.likely : 0;
+
+export interface BucketFillCurve {
+  /** Returns the fraction of a full bucket that is written in a number of months. */
+  (months: number): number;
+  /** The months for which the bucket has already been filling in month 0. */
+  readonly age: number;
+}
+
+export const getBucketFill = memoize(({scenario, start}: GrowthForecastInputs, catalog: Catalog): BucketFillCurve => {
+  const fill = memoizeUnbounded((months: number) =>
+    estimateBucketFill(months * DAYS_PER_MONTH, createSizingContext(scenario, catalog))
+  );
+  // The bucket of a running management cluster is assumed to start full.
+  const isRunning =
+    listExistingNodeGroups(scenario).length > 0 || (!scenario.approved && Boolean(scenario.owned?.globalTier.length));
+  const age = isRunning
+    ? Number.POSITIVE_INFINITY
+    : Math.max(0, countMonthsUntil(start, scenario.approved?.start ?? start));
+  return Object.assign(fill, {age});
+});
+
+/**
+ * Returns the TB that remain of some months' samples, after `monthsLater` more months.
+ *
+ * @param fullTB the size of a full bucket for each month's fleet, starting with month 0
+ */
+export function sumRetainedTB(fullTB: readonly number[], monthsLater: number, fill: BucketFillCurve): number {
+  const oldest = fullTB.length + monthsLater;
+  const written = sum(fullTB, (size, month) => size * (fill(oldest - month) - fill(oldest - month - 1)));
+  const filled = Number.isFinite(fill.age) ? fill(oldest + fill.age) : 1;
+  return written + (fullTB[0] ?? 0) * (filled - fill(oldest));
+}
+
+/** Returns the contents with which a plan's bucket keeps its size, or `undefined` without a bucket. */
+export function keepBucket(plan: Plan): BucketContents | undefined {
+  const provisionedTB = sumBucketTB(plan);
+  return provisionedTB ? {provisionedTB, earlierTB: 0, currentShare: 0, ...getBucketShares(plan)} : undefined;
+}
+
+/**
+ * Returns what the bucket holds at the end of a period, or `undefined` without a bucket.
+ *
+ * @param earlierTB the size of a full bucket for the fleet of each month before the period
+ * @param shares the fleet of each month in the period, as a fraction of the fleet that the period is sized for
+ */
+export function projectBucket(
+  previous: Plan,
+  earlierTB: readonly number[],
+  shares: readonly number[],
+  fill: BucketFillCurve
+): BucketContents | undefined {
+  const kept = keepBucket(previous);
+  return (
+    kept && {
+      ...kept,
+      earlierTB: sumRetainedTB(earlierTB, shares.length, fill),
+      currentShare: sumRetainedTB([...earlierTB.map(() => 0), ...shares], 0, fill)
+    }
+  );
+}
+
+/** Returns the contents of a plan's bucket for other fleet sizes, in proportion to the fleet. */
+export function scaleBucket(plan: Plan): BucketContents | undefined {
+  const kept = keepBucket(plan);
+  return kept && {...kept, currentShare: Math.min(1, kept.provisionedTB / getFullTB(plan))};
+}

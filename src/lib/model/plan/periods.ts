@@ -1,0 +1,279 @@
+// Designs the hardware of each purchase period. See "The forecast" in docs/model.md for the rules.
+
+import {bisector, range} from "d3-array";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import type {Scenario} from "../../inputs/scenario/fields.js";
+import {completeScenario} from "../../inputs/scenario/scenario.js";
+import {createSizingContext} from "../base/context.js";
+import {countMonthsUntil} from "../base/forecast-dates.js";
+import {commitmentTermMonths} from "../cost/cost.js";
+import {exceedsPrometheusPair} from "../demand/thanos-receive.js";
+import {type BucketContents, type Design, type DesignConstraints, isOwnedPool, listClusters} from "../design/design.js";
+import {findServerModel, type RegionHosts, takeLargestHosts} from "../design/hosts.js";
+import {findOversizedVm, type HostUtilization, measureHosts} from "../evaluation/host-usage.js";
+import {findPeak, findPeriodEnd} from "../fleet/calendar.js";
+import {
+  type FleetSize,
+  type GrowthForecastInputs,
+  isFleetSmallerOrEqual,
+  projectFleetAtMonth,
+  withFleetSize
+} from "../fleet/projection.js";
+import {evaluateFleet} from "../fleet/resolve-design.js";
+import {getBucketFill, getFullTB, keepBucket, projectBucket, sumBucketTB} from "./bucket-fill.js";
+import {type PlacedPlan, placeFleet} from "./scale-out.js";
+import type {Plan} from "./values.js";
+
+/** Months that share one design. Its plan is sized and priced for the period's largest fleet. */
+export interface Period extends PlacedPlan {
+  readonly start: number;
+  /** The month in which the next period starts, or the planning horizon. */
+  readonly end: number;
+  /** The plan's node pools, on all servers, hosts or reservations that are held. Periods share unchanged `hosts`. */
+  readonly design: Design;
+  /** Whether the period gives up nodes, because the fleet stays smaller through the horizon. */
+  readonly releases: boolean;
+}
+
+export interface Periods {
+  readonly periods: readonly [Period, ...Period[]];
+  /** The month from which periods count. It is 0, or the month in which the opening stock runs out. */
+  readonly periodsFrom: number;
+}
+
+/** What the user has or chose. A forecast orders no more of it until it runs out. */
+export interface Stock {
+  readonly hosts: readonly RegionHosts[];
+  /** Whether management clusters are already running or approved. */
+  readonly isBuilt: boolean;
+  /** Whether today's fleet already needs more than the user has. */
+  readonly isShort: boolean;
+  /** Returns whether a plan needs no more than the stock. It is absent without stock, or if that is already short. */
+  readonly covers?: (planned: Plan) => boolean;
+}
+
+export interface PeriodInputs {
+  /** The plan for today's fleet. */
+  readonly current: Plan;
+  readonly stock: Stock;
+  readonly growth: GrowthForecastInputs;
+  readonly catalog: Catalog;
+  readonly planFleet: (scenario: Scenario, constraints: DesignConstraints) => Plan;
+}
+
+/** Divides the planning horizon into periods, and designs each one on the hardware of the one before. */
+export function planPeriods(inputs: PeriodInputs): Periods {
+  const {growth, stock} = inputs;
+  const {horizon} = growth.settings;
+  const approved = findApprovedCalendar(growth);
+  const periods: Period[] = [];
+
+  // Until the stock runs out, periods count from the start of the plan.
+  const origin = approved?.origin ?? 0;
+  let periodsFrom = approved?.periodsFrom ?? (stock.covers ? horizon : 0);
+  let covers = approved?.isOrderDue ? undefined : stock.covers;
+  let start = 0;
+
+  do {
+    const isOnStock = start < periodsFrom;
+    const end = isOnStock
+      ? Math.min(periodsFrom, findPeriodEnd(start, growth, origin))
+      : findPeriodEnd(start, growth, periodsFrom);
+    const last = end === periodsFrom && end < horizon ? end - 1 : end;
+    const period = planPeriod({start, end, last}, periods, inputs);
+
+    if (covers && !covers(period.plan)) {
+      const isShort = (month: number) =>
+        !covers?.(planPeriod({start, end: month + 1, last: month}, periods, inputs).plan);
+      periodsFrom = Math.max(start, Math.min(horizon - 1, findFirst(range(start, last), isShort) ?? last));
+      covers = undefined;
+    } else {
+      periods.push(period);
+      start = end;
+      if (approved) covers = undefined;
+    }
+  } while (start < horizon || !periods.length);
+
+  return {periods: periods as [Period, ...Period[]], periodsFrom};
+}
+
+/** Finds the first item that passes a test by bisection. Every later item must pass too. */
+export function findFirst<Item>(items: readonly Item[], passes: (item: Item) => boolean): Item | undefined {
+  return items[bisector((item: Item) => Number(passes(item))).left(items, 1)];
+}
+
+/** A fleet is on its approved forecast if it is within this fraction of it. */
+const FORECAST_TOLERANCE = 0.05;
+
+/** Returns the calendar of an approved plan that is on its forecast, in the months of the new forecast. */
+function findApprovedCalendar({scenario: {approved, clusters}, start, settings}: GrowthForecastInputs) {
+  if (approved?.periodsFrom === undefined) return undefined;
+
+  const elapsed = Math.max(0, countMonthsUntil(start, approved.start));
+  const expected = approved.clusters[elapsed] ?? 0;
+  if (Math.abs(clusters - expected) > FORECAST_TOLERANCE * expected) return undefined;
+
+  const periodsFrom = approved.periodsFrom - elapsed;
+  const nextOrder =
+    approved.periodsFrom > 0 ? approved.periodsFrom : settings.step + (approved.periodsFrom % settings.step);
+  return {origin: -elapsed, periodsFrom, isOrderDue: elapsed >= nextOrder};
+}
+
+interface Span extends Pick<Period, "start" | "end"> {
+  /** The last month whose fleet the period must carry. It is `end`, unless the stock runs out in that month. */
+  readonly last: number;
+}
+
+function planPeriod(span: Span, earlier: readonly Period[], inputs: PeriodInputs): Period {
+  const {start, end, last} = span;
+  const {growth, current, stock} = inputs;
+  const previous = earlier.at(-1)?.plan ?? current;
+
+  const remaining = findPeak(start, growth.settings.horizon, growth);
+  const releases = canRelease(start, remaining, earlier);
+  const peak = releases ? remaining : findPeak(start, last, growth);
+  const bucket = sizeBucket(span, peak, earlier, inputs);
+
+  // A fleet that stays the same keeps its plan, even if the user chose hardware that is too small.
+  const {clusters, machines, classes} = previous.scenario;
+  const isSame = !releases && isSameData(peak, {clusters, machines, classes}) && (previous === current || !bucket);
+  const placed = isSame
+    ? {plan: previous, moved: 0}
+    : resize(previous, peak, start, {bucket, downsizes: releases}, inputs);
+
+  const plan =
+    !isSame && hasSteppedPods(placed.plan, inputs.catalog) ? fitEachMonth(placed.plan, span, inputs) : placed.plan;
+
+  const hosts = addHosts(earlier.at(-1)?.design.hosts ?? stock.hosts, plan, releases);
+  return {start, end, releases, plan, moved: placed.moved, design: {...plan.design, hosts}};
+}
+
+/**
+ * Returns whether Thanos Receive runs on shared workers. A smaller fleet divides its metrics among fewer pods, so its
+ * pods can be larger than those at the peak.
+ */
+function hasSteppedPods({design, demand, scenario}: Plan, catalog: Catalog): boolean {
+  const context = createSizingContext(scenario, catalog);
+  return listClusters(design).some(
+    ({pools}, index) =>
+      pools.every(({role}) => role !== "observability") &&
+      evaluateAsNumbers(() =>
+        exceedsPrometheusPair((demand.afterFailover ?? demand.managementClusters)[index]?.series.likely ?? 0, context)
+      )
+  );
+}
+
+/** Enlarges a period's pools until they carry the fleet of each of its months. */
+function fitEachMonth(atPeak: Plan, {start, end}: Span, {growth, catalog, planFleet}: PeriodInputs): Plan {
+  let deployed = atPeak.design;
+  for (const month of range(start, end)) {
+    const scenario = withFleetSize(growth.scenario, projectFleetAtMonth(month, growth));
+    if (evaluateFleet(deployed, scenario, catalog).violations.pools.length)
+      deployed = planFleet(scenario, {...atPeak.constraints, deployed, downsizes: false}).design;
+  }
+  return deployed === atPeak.design
+    ? atPeak
+    : planFleet(atPeak.scenario, {...atPeak.constraints, deployed, downsizes: false});
+}
+
+/** Returns whether the fleet stays below the size that its nodes are for. Committed instances serve out their term. */
+function canRelease(start: number, remaining: FleetSize, earlier: readonly Period[]): boolean {
+  const sinceRelease = earlier.slice(
+    Math.max(
+      0,
+      earlier.findLastIndex(({releases}) => releases)
+    )
+  );
+  return sinceRelease.some(({plan: {scenario, cost}}) => {
+    const term = (cost?.fits.length && commitmentTermMonths[scenario.commitment]) || 1;
+    return (
+      start % term === 0 && isFleetSmallerOrEqual(remaining, scenario) && !isFleetSmallerOrEqual(scenario, remaining)
+    );
+  });
+}
+
+function resize(
+  previous: Plan,
+  peak: FleetSize,
+  start: number,
+  given: DesignConstraints,
+  inputs: PeriodInputs
+): PlacedPlan {
+  const {growth, catalog, stock, planFleet} = inputs;
+  const scenario = completeScenario(withFleetSize(growth.scenario, peak), catalog);
+  const isBuilt = start > 0 || stock.isBuilt;
+  const constraints = {
+    ...given,
+    deployed: previous.design,
+    serverModel: findServerModel(previous.design.hosts),
+    isDraft: !isBuilt
+  };
+
+  const running = isBuilt ? Math.min(previous.scenario.clusters, projectFleetAtMonth(start, growth).clusters) : 0;
+  const {plan, moved} = placeFleet(
+    previous,
+    running,
+    (placement) => planFleet(scenario, {...constraints, placement}),
+    catalog
+  );
+
+  const replacesServers = constraints.serverModel !== undefined && outgrowsServers(plan);
+  return {plan: replacesServers ? planFleet(scenario, {...plan.constraints, serverModel: undefined}) : plan, moved};
+}
+
+/** Returns whether a plan has a node that is larger than its servers. */
+export const outgrowsServers = ({cost, design}: Plan): boolean =>
+  Boolean(cost?.unpriced.length) || design.hosts.some((hosts) => findOversizedVm(design, hosts));
+
+/** Returns a month's metered usage, such as samples and traffic, as a fraction of that at the period's peak. */
+export const getUsageShare = (fleet: FleetSize, peak: FleetSize): number => fleet.machines / peak.machines;
+
+function sizeBucket(
+  span: Span,
+  peak: FleetSize,
+  earlier: readonly Period[],
+  inputs: PeriodInputs
+): BucketContents | undefined {
+  const {growth, catalog, current} = inputs;
+  const previous = earlier.at(-1)?.plan ?? current;
+  if (!sumBucketTB(previous)) return undefined;
+
+  const listShares = ({start, end}: Period | Span, sizedFor: FleetSize) =>
+    range(start, end).map((month) => getUsageShare(projectFleetAtMonth(month, growth), sizedFor));
+  const earlierTB = earlier.flatMap((period) =>
+    listShares(period, period.plan.scenario).map((share) => share * getFullTB(period.plan))
+  );
+  return projectBucket(previous, earlierTB, listShares(span, peak), getBucketFill(growth, catalog));
+}
+
+/** Returns the hosts that are held once a plan's are added. Servers are kept, but a reservation can be released. */
+function addHosts(held: readonly RegionHosts[], planned: Plan, releases: boolean): readonly RegionHosts[] {
+  const {design, scenario} = planned;
+  const isReserved = design.hosts[0]?.kind === "reserved";
+  // Nobody reserves capacity for a running management cluster. Reservations start with the next one.
+  if (isReserved && listClusters(design).every(({pools}) => pools.some(isOwnedPool))) return held;
+
+  const replaces = findServerModel(design.hosts) !== findServerModel(held) || (isReserved && releases);
+  if (!replaces && held.length && !scenario.serverCount.length && !listShortages(planned, held).length) return held;
+
+  const hosts = replaces ? design.hosts : takeLargestHosts([held, design.hosts]);
+  return isSameData(hosts, held) ? held : hosts;
+}
+
+/** Lists what some hosts lack to run a plan's VMs. */
+export const listShortages = ({design: {hosted}}: Plan, hosts: readonly RegionHosts[]): HostUtilization[] =>
+  measureHosts({hosted, hosts}).filter(({isExceeded}) => isExceeded);
+
+/** Returns the constraints under which any fleet is planned on exactly the hardware of a plan. */
+export function holdHardware(planned: Plan): DesignConstraints {
+  const {design} = planned;
+  return {
+    deployed: design,
+    placement: design.subfleets,
+    keeps: "all",
+    serverModel: findServerModel(design.hosts),
+    bucket: keepBucket(planned)
+  };
+}

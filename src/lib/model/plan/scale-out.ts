@@ -1,0 +1,136 @@
+// Adds management clusters to a design that a fleet outgrows. Workload clusters move only if their region gets its first
+// management cluster, or if they outgrow the one that they are on.
+
+import {sum} from "d3-array";
+import {evaluateAsNumbers} from "../../common/engine/value.js";
+import type {Catalog} from "../../inputs/catalog/tables.js";
+import {matchClusters, type SubfleetPlacement} from "../design/design.js";
+import {evaluate} from "../evaluation/evaluate.js";
+import type {Violations} from "../evaluation/violations.js";
+import {resolveDesign} from "../fleet/resolve-design.js";
+import {toPlacement} from "../fleet/subfleets.js";
+import {resolveFailoverReserve} from "../placement/failover-policy.js";
+import {includesStandby, isSingleRegionLayout} from "../placement/placement.js";
+import type {Plan} from "./values.js";
+
+export interface PlacedPlan {
+  readonly plan: Plan;
+  /** The number of workload clusters that must move to another management cluster. */
+  readonly moved: number;
+}
+
+/**
+ * Plans a fleet on the management clusters of an earlier plan, and adds more if a limit requires them.
+ *
+ * @param running the number of workload clusters that the earlier plan manages by now. It is 0 if nothing is built yet.
+ * @param planOn plans the new fleet on some management clusters
+ */
+export function placeFleet(
+  previous: Plan,
+  running: number,
+  planOn: (placement: readonly SubfleetPlacement[]) => Plan,
+  catalog: Catalog
+): PlacedPlan {
+  const inPlace = planOn(previous.design.subfleets);
+  if (!inPlace.evaluation.violations.limits.length) return {plan: inPlace, moved: 0};
+
+  const {required, unresolved} = solveFromScratch(inPlace, catalog);
+  const isResolved = ({evaluation}: Plan) =>
+    evaluation.violations.limits.every((violation) => unresolved.includes(getViolationId(violation)));
+  if (isResolved(inPlace) && sum(required, ({clusters}) => clusters.length) <= previous.management.clusters)
+    return {plan: inPlace, moved: 0};
+
+  const enlarged = required.map((subfleet) => addToExisting(subfleet, previous));
+  if (!running) return {plan: planOn(enlarged), moved: 0};
+
+  const share = running / previous.scenario.clusters;
+  const place = (placement: readonly SubfleetPlacement[], balanced?: Plan): PlacedPlan => {
+    const kept = placement.map((subfleet) => retainLoads(subfleet, previous, share, balanced));
+    return {plan: planOn(kept.map(({subfleet}) => subfleet)), moved: sum(kept, ({moved}) => moved)};
+  };
+
+  // If the new management clusters do not relieve a remotely managed region, that region gets its own.
+  for (const placement of [enlarged, enlarged.map((subfleet) => manageLocally(subfleet, previous))]) {
+    const placed = place(placement);
+    if (isResolved(placed.plan)) return placed;
+  }
+  return place(enlarged, planOn(enlarged));
+}
+
+const getViolationId = (violation: Violations["limits"][number]): string =>
+  violation.code === "limit" ? violation.limit : violation.code;
+
+/** Returns the management clusters that a plan's fleet needs, and the limits that it exceeds even with those. */
+function solveFromScratch({scenario, management, constraints: {deployed}}: Plan, catalog: Catalog) {
+  // Changing the kind of reserve would turn an active management cluster into a standby.
+  const failoverReserve = includesStandby(management) ? "standby" : resolveFailoverReserve(scenario);
+  return evaluateAsNumbers(() => {
+    const {managed, design, demand} = resolveDesign({...scenario, failoverReserve}, catalog, {deployed, minCounts: {}});
+    return {
+      required: managed.subfleets.map((subfleet) => toPlacement(subfleet)),
+      unresolved: evaluate(design, demand).violations.limits.map(getViolationId)
+    };
+  });
+}
+
+const findSubfleet = ({design}: Plan, name: string) => design.subfleets.find((subfleet) => subfleet.name === name);
+
+const listRegions = ({management}: Plan, name: string) =>
+  (management.environments?.find((environment) => environment.name === name) ?? management).regions;
+
+/** Returns the existing management clusters of a subfleet, followed by the required ones that it lacks. */
+function addToExisting(required: SubfleetPlacement, previous: Plan): SubfleetPlacement {
+  const existing = findSubfleet(previous, required.name);
+  if (!existing) return required;
+
+  const counterparts = matchClusters(required.clusters, existing);
+  const added = required.clusters.filter((_, index) => !counterparts[index]);
+  const clusters = [...existing.clusters, ...added].map(({region}) => ({region}));
+  return {...(added.length ? required : existing), clusters};
+}
+
+function manageLocally(subfleet: SubfleetPlacement, previous: Plan): SubfleetPlacement {
+  if (isSingleRegionLayout(subfleet.layout)) return subfleet;
+  const remote = listRegions(previous, subfleet.name).filter(({name}) =>
+    subfleet.clusters.every(({region}) => region !== name)
+  );
+  return {...subfleet, clusters: [...subfleet.clusters, ...remote.map(({name}) => ({region: name}))]};
+}
+
+/** Returns the workload clusters that each of a subfleet's management clusters has in a plan, or 0 for a new one. */
+function listLoads({name, clusters}: SubfleetPlacement, planned: Plan): number[] {
+  const loads = new Map(planned.demand.managementClusters.map((load) => [load.id, load.clusters]));
+  return matchClusters(clusters, findSubfleet(planned, name)).map((cluster) => loads.get(cluster?.id ?? "") ?? 0);
+}
+
+/**
+ * Records what each management cluster keeps, and counts the workload clusters that leave it.
+ *
+ * @param share the fraction of the previous plan's fleet that is running
+ * @param balanced a plan with even loads, if no management cluster can keep more than that
+ */
+function retainLoads(subfleet: SubfleetPlacement, previous: Plan, share: number, balanced: Plan | undefined) {
+  const loads = listLoads(subfleet, previous).map((load) => Math.round(share * load));
+  const limits = balanced && listLoads(subfleet, balanced);
+  const hasOwn = (name: string) => subfleet.clusters.some(({region}) => region === name);
+
+  const clusters = subfleet.clusters.map(({region}, index) => {
+    const managed = listRegions(previous, subfleet.name).filter(({managedFrom}) => managedFrom === region);
+    const kept = managed.filter(({name}) => name === region || !hasOwn(name));
+    const keptShare = sum(kept, (each) => each.workloadClusters) / sum(managed, (each) => each.workloadClusters) || 0;
+    return {
+      region,
+      retained: Math.min(Math.round(keptShare * (loads[index] ?? 0)), limits?.[index] ?? Infinity),
+      remoteRegions: balanced ? [] : kept.flatMap(({name}) => (name === region ? [] : name))
+    };
+  });
+  return {subfleet: {...subfleet, clusters}, moved: sum(loads) - sum(clusters, ({retained}) => retained)};
+}
+
+/** Counts the workload clusters that change their management cluster between two plans for the same fleet. */
+export function countMoves(before: Plan, after: Plan): number {
+  return sum(before.design.subfleets, (subfleet) => {
+    const remaining = listLoads(subfleet, after);
+    return sum(listLoads(subfleet, before), (load, index) => Math.max(0, load - (remaining[index] ?? 0)));
+  });
+}

@@ -1,0 +1,118 @@
+// Describes the opening stock of a forecast: the hardware that the user has, approved or chose.
+
+import {isSameData} from "../../common/engine/memoize-by-value.js";
+import {getOwnedHardware} from "../../inputs/scenario/approval.js";
+import {findChosenServerCount} from "../../inputs/scenario/server-spec.js";
+import {getNodeOrInstanceCount} from "../base/bill.js";
+import {type Design, getNodeSize, isOwnedPool, listClusters, type NodePool} from "../design/design.js";
+import {findServerModel, type RegionHosts} from "../design/hosts.js";
+import type {HostUtilization} from "../evaluation/host-usage.js";
+import {hasOwnedPools, listOwnedHosts, planInstalledNodes} from "./existing-design.js";
+import {listShortages, type Stock} from "./periods.js";
+import type {Plan} from "./values.js";
+
+type Check = (planned: Plan) => boolean;
+
+/** Returns the opening stock of today's plan. */
+export function findStock(current: Plan): Stock {
+  const installed = findInstalled(current);
+  const hosts = listOwnedHosts(current);
+
+  // If anything that the user has is already short, the first order is due now and covers a whole period.
+  const owned = [
+    ...(installed ? checkInstalled(installed, current) : []),
+    ...(hosts.length ? [checkHosts(hosts)] : [])
+  ];
+  const isShort = !owned.every((check) => check(current));
+  const checks = [...(isShort ? [] : owned), ...checkChoices(current)];
+
+  return {
+    hosts,
+    isShort,
+    isBuilt: installed !== undefined,
+    ...(checks.length > 0 && {covers: (planned) => checks.every((check) => check(planned))})
+  };
+}
+
+/** Returns the plan of the running or approved nodes that today's plan builds on, or `undefined` if there are none. */
+export function findInstalled(current: Plan): Plan | undefined {
+  return hasOwnedPools(current) || getOwnedHardware(current.scenario)?.clusters.length
+    ? planInstalledNodes(current)
+    : undefined;
+}
+
+/** Returns whether a plan's hardware is servers or listed hosts, on which VMs can be added without an order. */
+export function runsOnKnownHosts({design, cost}: Plan): boolean {
+  return design.hosts.some(({kind}) => kind !== "reserved") && !cost?.fits.length;
+}
+
+/**
+ * Returns whether automatic pools can grow within what the user has. That holds next to existing nodes, and within a
+ * reservation that does not say which pools it is for, such as one that was approved before 0.6.0.
+ */
+export function hasFlexiblePools(current: Plan): boolean {
+  const {scenario} = current;
+  const recordsPools = Boolean(getOwnedHardware(scenario)?.clusters.length);
+  const isUnassigned = !recordsPools || (scenario.approved !== null && scenario.approved.periodsFrom === undefined);
+  return runsOnKnownHosts(current) || (isUnassigned && (hasOwnedPools(current) || listOwnedHosts(current).length > 0));
+}
+
+const listPools = (design: Design) => [
+  ...listClusters(design).flatMap(({pools}) => pools),
+  ...design.globalTier.filter(({objectTB}) => !objectTB)
+];
+
+/** Lists the count and size of the nodes in a design's pools, for comparison with another design. */
+export function listNodes(design: Design, isListed: (pool: NodePool) => boolean = () => true): string[] {
+  return listPools(design)
+    .filter(isListed)
+    .map((pool) =>
+      [pool.role, getNodeOrInstanceCount(pool).plan, getNodeSize(pool, "vcpu"), getNodeSize(pool, "memoryGiB")].join()
+    )
+    .sort();
+}
+
+/** Lists the distinct sizes of a design's pools, in the dimensions that the user chose. */
+export function listChoices(design: Design): string[] {
+  const sizes = listPools(design).flatMap((pool) => {
+    if (!pool.choice || isOwnedPool(pool)) return [];
+    const {count, size, diskGB} = pool.choice;
+    return [
+      pool.role,
+      count && getNodeOrInstanceCount(pool).plan,
+      size && [pool.vcpu.plan, pool.memoryGiB.plan],
+      diskGB && pool.storageGB.plan
+    ].join();
+  });
+  return [...new Set(sizes)];
+}
+
+function checkInstalled(installed: Plan, current: Plan): Check[] {
+  const isStock = hasFlexiblePools(current) ? isOwnedPool : undefined;
+  const nodes = listNodes(installed.design, isStock);
+  return [
+    ({management}) => management.clusters <= installed.management.clusters,
+    ({design, constraints}) => constraints.downsizes || isSameData(listNodes(design, isStock), nodes)
+  ];
+}
+
+/** Object storage and reserved disk space are enlarged in place, so they do not move the calendar. */
+function checkHosts(hosts: readonly RegionHosts[]): Check {
+  const isElastic = ({resource}: HostUtilization) =>
+    hosts[0]?.kind === "reserved" ? resource === "objectTB" || resource === "storageGB" : resource === "objectTB";
+  return (planned) =>
+    findServerModel(planned.design.hosts) === findServerModel(hosts) && listShortages(planned, hosts).every(isElastic);
+}
+
+/** The first order is what the user chose, even if that does not last a whole period. */
+function checkChoices({design, scenario}: Plan): Check[] {
+  const listChosen = (other: Design) => [
+    ...listChoices(other),
+    ...other.hosts.flatMap((hosts) => {
+      if (hosts.kind !== "servers" || !design.hosts.some((own) => own.kind === "servers" && own.isChosen)) return [];
+      return findChosenServerCount(scenario.serverCount, hosts.region) ? `${hosts.count} ${hosts.model}` : hosts.model;
+    })
+  ];
+  const chosen = listChosen(design);
+  return chosen.length ? [(planned) => listChosen(planned.design).every((choice) => chosen.includes(choice))] : [];
+}
