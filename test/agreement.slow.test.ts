@@ -4,7 +4,7 @@ import {describe, expect, test} from "vitest";
 import {comparePlansOnAllMetrics, comparePlanTotals} from "../src/lib/analyses/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/analyses/compare/memo.js";
 import {analyzeZoneClusterAndRegionOutages} from "../src/lib/analyses/failure/failure.js";
-import {forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
+import {buildForecast, forecastGrowth} from "../src/lib/analyses/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/analyses/layout/layouts.js";
 import {convertPlanToSweepRow} from "../src/lib/analyses/sweep/rows.js";
 import {formatCount, formatNumber, formatUsd} from "../src/lib/common/text/format.js";
@@ -40,7 +40,8 @@ function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Re
   const compared = withFailures ? comparePlansOnAllMetrics(twice) : comparePlanTotals([planned, planned]);
   const inComparison = (figure: string, level = "total") =>
     compared.find((row) => row.figure === figure && row.level === level)?.values[1]?.plan ?? 0;
-  const [first] = forecastThroughMonth(1, resolveForecastInputs(planned.scenario, TODAY), catalog).months;
+  const growth = resolveForecastInputs(planned.scenario, TODAY);
+  const [first] = buildForecast({...growth, settings: {...growth.settings, horizon: 0}}, catalog).months;
   const swept = convertPlanToSweepRow(planned);
   const groups = sumBomByTier(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
@@ -109,15 +110,16 @@ describe("consistency between outputs", () => {
 
   test("includes the Thanos VMs in the node totals of the forecast and the layout comparison", () => {
     const centralised = scenarioPresets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
-    const withPods = [...scenarioPresets, ...centralised].filter(({input}) => {
+    const withPods = [...scenarioPresets, ...centralised].filter((preset) => {
+      const input = {...preset.input, to: "none", growthPercent: 0} as const;
       const planned = plan(input, books.onprem);
       const nodeCount = formatNumber(getPlanHardwareTotals(planned).nodes.plan);
       const [month = ""] =
         formatForecastReport(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(
-          /^\d{4}-.*$/m
+          /^\w{3} \d{4} {2}.*$/m
         ) ?? [];
       const present = planAllLayouts(input, books.onprem).filter(({isCurrent}) => isCurrent);
-      expect(month.split(/ {2,}/)[5]).toBe(nodeCount);
+      expect(month.split(/ {2,}/)[3]).toBe(nodeCount);
       expect(present.map((layout) => formatNumber(getPlanHardwareTotals(layout.plan).nodes.plan))).toEqual([nodeCount]);
       expect(formatNumber(planned.totals.nodes.plan)).toBe(nodeCount);
       return planned.bill.some(({instances}) => instances !== undefined);

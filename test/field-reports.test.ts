@@ -175,7 +175,8 @@ describe("the model, compared with public reports from production,", () => {
 
   test("adds a management cluster above 100 clusters on Google Distributed Cloud or 32 on Azure Local", () => {
     const managers = (platform: "gdc" | "aks-local" | "cluster-api", clusters: number) =>
-      plan({clusters, machines: 10 * clusters, provider: "metal3", platform}, catalog).management.clusters;
+      plan({growthPercent: 0, clusters, machines: 10 * clusters, provider: "metal3", platform}, catalog).management
+        .clusters;
     expect([managers("gdc", 100), managers("gdc", 101), managers("aks-local", 33)]).toEqual([1, 2, 2]);
     expect(managers("cluster-api", 101)).toBe(1);
   });

@@ -69,12 +69,14 @@ describe("platform sizing, compared with published sizes,", () => {
     const published = reference.otherSystems.filter(({system}) => system === "Rancher");
     expect(published).toHaveLength(3);
     for (const {clusters = 0, machines, vcpu, memoryGiB} of published)
-      expect(totalSize(planOf({clusters: clusters ?? 0, machines: machines ?? 0, platform: "rancher"}))).toEqual({
+      expect(
+        totalSize(planOf({growthPercent: 0, clusters: clusters ?? 0, machines: machines ?? 0, platform: "rancher"}))
+      ).toEqual({
         vcpu,
         memoryGiB
       });
     const workers = (clusters: number) => {
-      const {bill} = planOf({clusters, machines: 10 * clusters, platform: "palette"});
+      const {bill} = planOf({growthPercent: 0, clusters, machines: 10 * clusters, platform: "palette"});
       return bill.filter(({role}) => role === "platform").map(({total}) => [total.vcpu.plan, total.memoryGiB.plan]);
     };
     expect([100, 300, 500].map(workers)).toEqual([[[24, 48]], [[48, 96]], [[96, 192]]]);

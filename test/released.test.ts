@@ -11,7 +11,7 @@ import {
 import {parseSavedScenarios, parseScenarioFile} from "../src/lib/inputs/scenario/file.js";
 import {usesOnlyVersion2Fields} from "../src/lib/inputs/scenario/legacy-defaults.js";
 import {parseSavedScenarioQuery, parseScenarioQuery} from "../src/lib/inputs/scenario/link.js";
-import {completeScenario} from "../src/lib/inputs/scenario/scenario.js";
+import {completeScenario, usesNewOnPremServers} from "../src/lib/inputs/scenario/scenario.js";
 import {plan} from "../src/lib/model/plan/plan.js";
 import {catalog} from "./support/library.js";
 
@@ -101,6 +101,16 @@ describe("the current version, given data from released versions,", () => {
   });
 });
 
+/** Leaves out the former defaults that had no effect on a scenario. They take today's values. */
+function omitUnused(scenario: ScenarioInput): object {
+  const {startsOnDelivery, purchaseMonths, ...rest} = scenario;
+  return {
+    ...rest,
+    ...((usesNewOnPremServers(scenario) || !startsOnDelivery) && {startsOnDelivery}),
+    ...((scenario.priceBook === "onprem" || purchaseMonths !== 12) && {purchaseMonths})
+  };
+}
+
 /** A random scenario as commit 7e9a9775 stored it, with the completed settings that differed from its defaults. */
 interface Version7Scenario {
   readonly link: string;
@@ -124,10 +134,9 @@ describe("scenarios stored with defaults version 7", () => {
   ])("open from %s with their original settings", (_, open) => {
     expect(scenarios).toHaveLength(100);
     for (const stored of scenarios)
-      expect(completeScenario(open(stored).input, catalog), stored.link).toMatchObject({
-        ...defaults,
-        ...stored.settings
-      });
+      expect(completeScenario(open(stored).input, catalog), stored.link).toMatchObject(
+        omitUnused({...defaults, ...stored.settings})
+      );
   });
 });
 
@@ -158,7 +167,7 @@ describe.each(["0.3.0", "0.4.0"])("links and scenario files from release %s", (r
     expect(scenarios.length).toBeGreaterThan(20);
     for (const {link, file = "", settings} of scenarios) {
       const {input} = link ? parseScenarioQuery(link, catalog) : parseScenarioFile(file, catalog);
-      const expected = withEarlierMeaning({...shared, ...settings});
+      const expected = omitUnused(withEarlierMeaning({...shared, ...settings}));
       expect(completeScenario(input, catalog), link ?? file).toMatchObject(expected);
     }
   });

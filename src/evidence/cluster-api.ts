@@ -192,7 +192,7 @@ const predictions: Readonly<Record<string, Prediction>> = {
 export function capiBenchmarks(catalog: Catalog, reference: Reference): Measured[] {
   const runs = reference.capiRuns.filter(({clusters}) => clusters > 0);
   return runs.flatMap((run) => {
-    const demand = demandIn(plan(labFleetToScenario(run), catalogForRun(run, catalog, reference)));
+    const demand = demandIn(plan(labFleetToScenario(run), catalogForRun(run, catalog, reference), {minCounts: {}}));
     return reference.capiFigures
       .filter((figure) => figure.run === run.id && !isListedAsUnpredicted("capiFigures", figure.id, reference))
       .map((figure) => compareFigure(figure, {run, demand, catalog, reference}));

@@ -166,7 +166,7 @@ const metal3Fleet: ScenarioInput = {
 
 /** Compares S003's idle usage of 1,000 single-machine clusters with the model's demand for that fleet. */
 export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
-  const demand = demandIn(plan(metal3Fleet, catalog));
+  const demand = demandIn(plan(metal3Fleet, catalog, {minCounts: {}}));
   const figure = (name: string, component: string, predicted: LowLikelyHigh): Measured => {
     const pods = metal3Idle.filter((row) => row.component === component);
     const memoryMiB = sum(pods, (pod) => pod.memoryMiB);
@@ -233,7 +233,7 @@ function predictReport(
   catalog: Catalog
 ): LowLikelyHigh {
   const bySeries = (program: string) => memoryBySeries(program, series ?? 0, seriesChurn ?? 1, catalog);
-  const planned = () => plan(parseScenarioQuery(scenario, catalog).input, catalog);
+  const planned = () => plan(parseScenarioQuery(scenario, catalog).input, catalog, {minCounts: {}});
   const operator = (id: AuxiliaryControllerId) => findOperator(demandIn(planned()), id);
   switch (figure) {
     case "prometheus-memory":

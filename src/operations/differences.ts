@@ -84,7 +84,10 @@ export function describeDriftFromDeployedPlan(
   const quota = ownNodes.etcdQuotaGiB;
   const targetQuota = findNumericPerformanceTarget(baseline.targets, "quota") ?? 0;
 
-  const {demand} = compareMeasurementsWithPlan(plan(detected, catalog), [snapshot.answers], {...tables, catalog});
+  const {demand} = compareMeasurementsWithPlan(plan(detected, catalog, {minCounts: {}}), [snapshot.answers], {
+    ...tables,
+    catalog
+  });
   const figures = metricKeysMeasurableWithoutPrometheus.flatMap((key) => {
     const row = demand.find(({id}) => tables.queries.some((query) => query.id === id && query.figure === key));
     if (!row?.measured || row.place === "inside") return [];

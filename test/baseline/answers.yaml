@@ -34,7 +34,7 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
+          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027). Today's 60 clusters already need this amount"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
         managedAfter:
@@ -56,7 +56,7 @@
       changes:
         survive: management-cluster
         failoverReserve: auto
-    decision: Approve the selected design without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029).
+    decision: Approve the selected design without failover capacity, and reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2027).
     excludedCosts:
       - $50/month, amortized, for Prism Central VMs.
       - "Not estimated: workload clusters, licenses, software support and staff."
@@ -221,7 +221,7 @@
           - label: Hosts
             value: Existing hosts
             isDefault: true
-          - label: Procurement cycle
+          - label: Purchase period
             value: 12 months
             isDefault: true
           - label: Price overrides
@@ -338,14 +338,14 @@
           atStart: 35860
           ownAtStart: 0
           eachMonth: 290.38
-          lastMonth: 529.33
+          lastMonth: 547.57
           amortizedMonthly: 1286.5
           ownEachMonth: 0
-          allMonths: 14908
-          later: 44375
-          total: 95143
+          allMonths: 15262
+          later: 28238
+          total: 79360
           depreciation: 0
-          tco: 95143
+          tco: 79360
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -355,14 +355,14 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,684 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
-          - "By October 2027: Order 1 × m6a.2xlarge. Platform worker memory must grow in October 2027"
-          - "By March 2028: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory must grow in March 2028"
-          - "By August 2028: Order 1 × m6a.2xlarge. Platform worker memory must grow in August 2028"
-          - "By December 2028: Add 1 management cluster to serve us-east-1, and move 489 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. After the move, the next resize can free 24 vCPU and 192 GiB RAM. Until then, the management plane requires 168 vCPU and 768 GiB RAM"
-          - "By December 2028: Order 9 × m6a.2xlarge. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+          - "Now: Launch 10 × m6a.2xlarge. This is sized for 767 clusters"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,672 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
+          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
+          - "By June 2028: Add 1 management cluster to serve us-east-1. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. Existing workload clusters stay where they are"
+          - "By June 2028: Order 3 × m6a.2xlarge and 3 × m6a.xlarge. Platform worker memory runs out in August 2028, at 947 workload clusters. This amount also covers growth to 1,008 clusters (December 2028)"
+          - "By June 2029: Order 1 × m6a.2xlarge. Platform worker memory runs out in September 2029, at 1,151 workload clusters. This amount also covers growth to 1,210 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
@@ -380,14 +380,14 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 2813.3
-          lastMonth: 5330.4
+          lastMonth: 6231
           amortizedMonthly: 2813.3
           ownEachMonth: 0
-          allMonths: 154000
+          allMonths: 166400
           later: 0
-          total: 154000
+          total: 166400
           depreciation: 0
-          tco: 154000
+          tco: 166400
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -397,14 +397,14 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 10 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
-          - "By October 2027: Order 1 × m6a.2xlarge. Platform worker memory must grow in October 2027"
-          - "By March 2028: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory must grow in March 2028"
-          - "By August 2028: Order 1 × m6a.2xlarge. Platform worker memory must grow in August 2028"
-          - "By December 2028: Add 1 management cluster to serve eu-west-1, and move 489 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. After the move, the next resize can free 24 vCPU and 192 GiB RAM. Until then, the management plane requires 168 vCPU and 768 GiB RAM"
-          - "By December 2028: Order 9 × m6a.2xlarge. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+          - "Now: Launch 10 × m6a.2xlarge. This is sized for 767 clusters"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,628 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,111 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By June 2027: Order 1 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
+          - "By December 2027: Order 3 × r6i.2xlarge to replace 3 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
+          - "By June 2028: Add 1 management cluster to serve eu-west-1, and move 460 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+          - "By June 2028: Order 8 × m6a.2xlarge. Platform worker memory runs out in August 2028, at 947 workload clusters. This amount also covers growth to 1,008 clusters (December 2028)"
+          - "By December 2028: Order 1 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,035 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 1
         redundancyGap: "No failover capacity. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
@@ -422,14 +422,14 @@
           atStart: 0
           ownAtStart: 0
           eachMonth: 5863.3
-          lastMonth: 10572
+          lastMonth: 12481
           amortizedMonthly: 5863.3
           ownEachMonth: 0
-          allMonths: 315030
+          allMonths: 338280
           later: 0
-          total: 315030
+          total: 338280
           depreciation: 0
-          tco: 315030
+          tco: 338280
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -439,14 +439,14 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 20 × m6a.2xlarge. Today's 700 clusters need this hardware"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,684 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By July 2027: Apply this plan's controller flags. A limit is exceeded without them: the core CAPI controller takes 10 minutes to catch up after a restart; the limit is 10 minutes"
-          - "By October 2027: Order 2 × m6a.2xlarge. Platform worker memory must grow in October 2027"
-          - "By March 2028: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory must grow in March 2028"
-          - "By August 2028: Order 2 × m6a.2xlarge. Platform worker memory must grow in August 2028"
-          - "By December 2028: Add 2 management clusters to serve us-east-1 and eu-west-1, and move 489 workload clusters. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. After the move, the next resize can free 48 vCPU and 384 GiB RAM. Until then, the management plane requires 336 vCPU and 1,536 GiB RAM"
-          - "By December 2028: Order 18 × m6a.2xlarge. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters"
+          - "Now: Launch 20 × m6a.2xlarge. This is sized for 767 clusters"
+          - "Now: Install with this plan's controller flags. With the default flags and 920 clusters, the core CAPI controller takes 12 minutes to catch up after a restart; the limit is 10 minutes"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,700 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,120 network interfaces and 3,035 security groups in us-east-1 (staying within 5 Elastic IPs would require 607 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By June 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in October 2027, at 804 workload clusters. This amount also covers growth to 840 clusters (December 2027)"
+          - "By December 2027: Order 6 × r6i.2xlarge to replace 6 × m6a.2xlarge. Control plane memory runs out in March 2028, at 868 workload clusters. This amount also covers growth to 920 clusters (June 2028)"
+          - "By June 2028: Add 2 management clusters to serve us-east-1 and eu-west-1. Machine objects reach the largest count tested in December 2028, at 1,000 workload clusters. Existing workload clusters stay where they are"
+          - "By June 2028: Order 16 × m6a.2xlarge. Platform worker memory runs out in August 2028, at 947 workload clusters. This amount also covers growth to 1,008 clusters (December 2028)"
+          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
         redundancyGap: ""
         managedAfter:
@@ -468,12 +468,15 @@
           eachMonth: 3360.4
           lastMonth: 5330.4
           amortizedMonthly: 3360.4
+          firstPeriod:
+            monthly: 4713.5
+            amortized: 4713.5
           ownEachMonth: 0
-          allMonths: 170860
+          allMonths: 177310
           later: 0
-          total: 170860
+          total: 177310
           depreciation: 0
-          tco: 170860
+          tco: 177310
           until: 2029-12-01
           months: 36
           toClusters: 1210
@@ -483,10 +486,9 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Today's 700 clusters need this hardware"
+          - "Now: Launch 16 × m6a.2xlarge. This is sized for 767 clusters"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,612 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1 (staying within 5 Elastic IPs would require 606 accounts), unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
-          - "By April 2027: Order 8 × m6a.2xlarge to replace 6 × m6a.xlarge. Platform worker memory must grow in April 2027"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory must grow in February 2029"
+          - "By December 2028: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,034 workload clusters. This amount also covers growth to 1,104 clusters (June 2029)"
         regionBlastRadius: 0.5
         redundancyGap: No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters.
         managedAfter:
@@ -503,14 +505,14 @@
     selected: 3
     fleet: 700 workload clusters with 14,000 machines in 2 regions
     warnings:
-      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$2,503/month; +$111,078 in 3-year TCO).
+      - No failover capacity. If a management cluster fails, the remaining management clusters need more hardware (36 vCPU) to take over its workload clusters. Failover would take 2 management clusters with a reserve (+$2,503/month; +$113,132 in 3-year TCO).
     missesRequirements: false
     failover:
-      text: Failover would take 2 management clusters with a reserve (+$2,503/month; +$111,078 in 3-year TCO).
+      text: Failover would take 2 management clusters with a reserve (+$2,503/month; +$113,132 in 3-year TCO).
       changes:
         survive: management-cluster
         failoverReserve: auto
-    decision: "Approve the selected design without failover capacity, and launch 6 × m6a.xlarge and 8 × m6a.2xlarge. Growth requires another step by April 2027: order 8 × m6a.2xlarge to replace 6 × m6a.xlarge."
+    decision: Approve the selected design without failover capacity, and launch 16 × m6a.2xlarge.
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
@@ -670,6 +672,9 @@
           - label: Price book
             value: AWS
             isDefault: true
+          - label: Purchase period
+            value: 6 months
+            isDefault: true
           - label: Commitment
             value: On-demand
             isDefault: true
@@ -684,7 +689,7 @@
             isDefault: true
     prices:
       - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
-    recommendation: "Option D is selected: 2 management clusters in 2 regions, with a 3-year TCO of $170,856. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $75,713 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option B's 3-year TCO is $16,860 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $144,178 higher. Unlike the selected option, it has failover capacity."
+    recommendation: "Option D is selected: 2 management clusters in 2 regions, with a 3-year TCO of $177,305. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option A's 3-year TCO is $97,945 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option A, a region failure affects 100% of the fleet instead of 50%. Option B's 3-year TCO is $10,907 lower, but that option must rebuild its management plane after the failure of a management cluster or a region. With option B, a region failure affects 100% of the fleet instead of 50%. Option C's 3-year TCO is $160,974 higher. Unlike the selected option, it has failover capacity."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 8 vCPU at full load
@@ -777,17 +782,20 @@
       - letter: a
         name: Lowest cost
         money:
-          atStart: 597900
+          atStart: 645730
           ownAtStart: 0
           eachMonth: 4571.1
           lastMonth: 7764.8
           amortizedMonthly: 21179
+          firstPeriod:
+            monthly: 4966.3
+            amortized: 22903
           ownEachMonth: 0
-          allMonths: 216180
-          later: 422520
-          total: 1236600
+          allMonths: 226360
+          later: 374680
+          total: 1246800
           depreciation: 0
-          tco: 1236600
+          tco: 1246800
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -797,20 +805,13 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Today's 150 clusters need this hardware"
+          - "Now: Launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. This is sized for 164 clusters"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By January 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2027"
-          - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2027"
-          - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2027"
-          - "By October 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2027"
-          - "By January 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2028"
-          - "By April 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2028"
-          - "By July 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2028"
-          - "By October 2028: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2028"
-          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2029"
-          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2029"
-          - "By July 2029: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2029"
-          - "By October 2029: Order 8 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU must grow in October 2029"
+          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 13 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
@@ -830,12 +831,15 @@
           eachMonth: 46619
           lastMonth: 79527
           amortizedMonthly: 46619
+          firstPeriod:
+            monthly: 50378
+            amortized: 50378
           ownEachMonth: 0
-          allMonths: 2213200
+          allMonths: 2301900
           later: 0
-          total: 2213200
+          total: 2301900
           depreciation: 0
-          tco: 2213200
+          tco: 2301900
           until: 2029-12-01
           months: 36
           toClusters: 259
@@ -845,20 +849,13 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Today's 150 clusters need this hardware"
+          - "Now: Launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. This is sized for 164 clusters"
           - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,459 vCPU and 520 public IP addresses (staying within 10 public IP addresses would require 52 subscriptions). Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,459 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
-          - "By January 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2027"
-          - "By April 2027: Order 3 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2027"
-          - "By July 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2027"
-          - "By October 2027: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2027"
-          - "By January 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2028"
-          - "By April 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2028"
-          - "By July 2028: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2028"
-          - "By October 2028: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in October 2028"
-          - "By January 2029: Order 4 × Standard_D16s_v5. Hosted control plane node CPU must grow in January 2029"
-          - "By April 2029: Order 6 × Standard_D16s_v5. Hosted control plane node CPU must grow in April 2029"
-          - "By July 2029: Order 5 × Standard_D16s_v5. Hosted control plane node CPU must grow in July 2029"
-          - "By October 2029: Order 8 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU must grow in October 2029"
+          - "By June 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters. This amount also covers growth to 180 clusters (December 2027)"
+          - "By December 2027: Order 8 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters. This amount also covers growth to 197 clusters (June 2028)"
+          - "By June 2028: Order 9 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters. This amount also covers growth to 216 clusters (December 2028)"
+          - "By December 2028: Order 10 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters. This amount also covers growth to 237 clusters (June 2029)"
+          - "By June 2029: Order 13 × Standard_D16s_v5 to replace 2 × Standard_D8s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters. This amount also covers growth to 259 clusters (December 2029)"
         regionBlastRadius: 1
         redundancyGap: No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
@@ -875,7 +872,7 @@
     warnings:
       - No failover capacity. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
     missesRequirements: false
-    decision: "Approve the selected design without failover capacity, and launch 6 × Standard_D8s_v5 and 72 × Standard_D16s_v5. Growth requires another step by January 2027: order 3 × Standard_D16s_v5."
+    decision: "Approve the selected design without failover capacity, and launch 6 × Standard_D8s_v5 and 78 × Standard_D16s_v5. Growth requires another step by June 2027: order 8 × Standard_D16s_v5."
     excludedCosts:
       - "Not estimated: workload clusters, licenses, software support and staff."
     risks:
@@ -1038,6 +1035,9 @@
           - label: Price book
             value: Azure
             isDefault: true
+          - label: Purchase period
+            value: 6 months
+            isDefault: true
           - label: Commitment
             value: On-demand
             isDefault: true
@@ -1052,7 +1052,7 @@
             isDefault: true
     prices:
       - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option B is selected: one management cluster, with a 3-year TCO of $2,213,178. It is sized for 150 workload clusters with 900 machines. Option A's 3-year TCO is $976,586 lower."
+    recommendation: "Option B is selected: one management cluster, with a 3-year TCO of $2,301,853. It is sized for 150 workload clusters with 900 machines. Option A's 3-year TCO is $1,055,075 lower."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No outage, but a shortfall of 368 vCPU at full load

@@ -27,11 +27,11 @@ const forecast = memoize(
 function carriesFleet({design, scenario, quotas}: Plan, catalog: Catalog): boolean {
   const {violations, untunableLimits} = evaluateFleet(design, scenario, catalog);
   const etcd = scenario.ownNodes.etcdQuotaGiB && untunableLimits.find(({id}) => id === "etcd-db");
-  // A reservation's storage follows its VMs.
+  // A reservation's storage follows its VMs, and automatic disks are enlarged in place.
   const isReserved = design.hosts[0]?.kind === "reserved";
   return (
     !violations.limits.length &&
-    !violations.pools.length &&
+    violations.pools.every(({resource, isChosen}) => resource === "storageGB" && !isChosen) &&
     violations.hosts.every(({resource}) => isReserved && (resource === "storageGB" || resource === "objectTB")) &&
     !(etcd && etcd.demand > (etcd.withoutFlags?.capacity ?? Number.POSITIVE_INFINITY)) &&
     quotas.every(({places}) => places.every(({isEntered, demand, capacity}) => !isEntered || demand <= capacity))
@@ -82,7 +82,7 @@ export function findUncoveredMonths(input: ScenarioInput): string[] {
   const countRented = (planned: Plan | undefined) =>
     sum(planned?.provisioned?.lines ?? [], ({hosts, count, vcpu}) => (hosts ? 0 : count.plan * vcpu.plan));
 
-  return months.flatMap(({fleet: {month}, plan, design}) => {
+  return months.flatMap(({fleet: {month}, plan, period: {design, plan: sized}}) => {
     const ordered = orders.filter((item) => item.month <= month);
     const held = (key: "count" | "added" | "vcpu" | "memoryGiB", kind: RegionHosts["kind"]) =>
       sum(design.hosts, (hosts) => (hosts.kind === kind ? Number(Reflect.get(hosts, key)) : 0));
@@ -93,13 +93,14 @@ export function findUncoveredMonths(input: ScenarioInput): string[] {
       instances: installed
         ? 0
         : sum(ordered, ({kind, quantity, size}) => (kind === "instance" ? quantity * Number(size?.vcpu) : 0)) -
-          countRented(plan)
+          countRented(sized)
     };
 
     // Today's plan keeps a chosen pool that is too small, and some limits have no remedy.
     const {pools, hosts, limits} = evaluateFleet(design, plan.scenario, catalog).violations;
     const canScaleOut =
-      limits.length > 0 && planFleet(plan.scenario, catalog).management.clusters > plan.management.clusters;
+      limits.length > 0 &&
+      planFleet(plan.scenario, catalog, {minCounts: {}}).management.clusters > plan.management.clusters;
     return [
       ...pools.flatMap((pool) =>
         plan === months[0]?.plan && pool.isChosen ? [] : `${pool.lineId} lacks ${pool.resource}`
@@ -113,9 +114,9 @@ export function findUncoveredMonths(input: ScenarioInput): string[] {
   });
 }
 
-/** Lists the changes of a growing fleet's node pools that were not needed, or that last less than a quarter. */
+/** Lists the changes of a growing fleet's node pools that were not needed. */
 export function findNeedlessChanges(input: ScenarioInput): string[] {
-  const {months, catalog} = forecast(input);
+  const {periods, catalog} = forecast(input);
   const describe = ({provisioned}: Plan) =>
     JSON.stringify(
       provisioned?.lines.map(({lineId, item, count, vcpu, memoryGiB}) => [
@@ -126,21 +127,11 @@ export function findNeedlessChanges(input: ScenarioInput): string[] {
         memoryGiB.plan
       ])
     );
-  const changes = pairs(months).filter(
-    ([before, after]) => after.change || describe(before.plan) !== describe(after.plan)
-  );
 
-  return changes.flatMap(([before, {fleet, plan, change}], index) => {
+  return pairs(periods).flatMap(([before, {start, plan, releases}]) => {
+    if (releases || describe(before.plan) === describe(plan)) return [];
     const {pools, limits} = evaluateFleet(before.design, plan.scenario, catalog).violations;
-    const previous = changes[index - 1]?.[1].fleet.month;
-    return [
-      ...(pools.length || limits.length || change?.cause === "release"
-        ? []
-        : [`month ${fleet.month} changes a design that passes`]),
-      ...(previous !== undefined && fleet.month - previous < 3
-        ? [`month ${fleet.month} follows month ${previous}`]
-        : [])
-    ];
+    return pools.length || limits.length ? [] : `month ${start} changes a design that passes`;
   });
 }
 
@@ -151,6 +142,8 @@ export function findUnbalancedPayments(input: ScenarioInput): string[] {
   const paid =
     sum(buildOrderSchedule(forecast(input)), ({upfront}) => upfront) +
     sum(months.slice(0, -1), ({paid}) => paid?.byMonth);
-  const totals = [paid, sum(payments, ({total}) => total)].map((usd) => usd + money.depreciation);
+  const totals = [paid, sum(payments, ({total}) => total)].map(
+    (usd) => usd + money.depreciation + (money.owedAfterward ?? 0)
+  );
   return totals.every((usd) => Math.abs(usd - money.tco) < 0.01) ? [] : [`${totals} instead of ${money.tco}`];
 }

@@ -42,7 +42,7 @@ const configurations = cross(standardServerParts.cores, standardServerParts.memo
 const forecast = (input: ScenarioInput): GrowthForecast => forecastGrowth(input, getCatalog(input), TODAY);
 
 /** Prices the servers and drives that carry the VMs of every month, with the rates in data/prices/onprem.csv. */
-function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {months, growth}: GrowthForecast): number {
+function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {periods, growth}: GrowthForecast): number {
   const [controllerCores, controllerGiB] = growth.scenario.provider === "nutanix" ? [6, 32] : [0, 0];
   const host = {
     cores: cores - 2 - controllerCores,
@@ -53,8 +53,8 @@ function estimatePurchases({cores, memoryGiB, diskTB}: ServerSize, {months, grow
   };
   const usd = 4_000 + 85 * cores + (cores > 64 ? 7_900 : 0) + 16 * memoryGiB + 150 * diskTB;
 
-  const rules = months[0]?.design.hosts[0] as PurchasedServers;
-  const loads = months.filter(({change}, month) => change || !month).flatMap(({design}) => design.hosted);
+  const rules = periods[0].design.hosts[0] as PurchasedServers;
+  const loads = periods.flatMap(({design}) => design.hosted);
   if (loads.some(({vms}) => vms.some((vm) => findOversizedVmResource(vm, host)))) return Number.POSITIVE_INFINITY;
 
   const priceRegion = (inRegion: readonly HostedLoad[]) => {

@@ -98,8 +98,8 @@ function listMeasurements(
 function predict(clusters: number, catalog: Catalog): Prediction[] {
   const machines = MACHINES_PER_CLUSTER * clusters;
   const fleet = {clusters, machines, provider: "in-memory", platform: "cluster-api", layout: "single"} as const;
-  const [demand] = plan({...fleet, capiVersion: "v1.14"}, catalog).demand.managementClusters;
-  const [withOneVersion] = plan({...fleet, capiVersion: "v1.10"}, catalog).demand.managementClusters;
+  const [demand] = plan({...fleet, capiVersion: "v1.14"}, catalog, {minCounts: {}}).demand.managementClusters;
+  const [withOneVersion] = plan({...fleet, capiVersion: "v1.10"}, catalog, {minCounts: {}}).demand.managementClusters;
   if (!demand || !withOneVersion) return [];
 
   const apiServer = {

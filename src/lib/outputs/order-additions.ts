@@ -1,9 +1,19 @@
 // Adapts the order list to a plan that starts from existing hardware, which orders only the ledger's differences.
 
+import {sum} from "d3-array";
+import {getBomTierNameForRole} from "../analyses/bom/bom.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
-import type {OrderItem, OrderItemKind} from "../analyses/growth/orders/item.js";
-import {formatScheduleRegion} from "../analyses/growth/orders/item.js";
+import {listHardwareBoughtForGrowth} from "../analyses/growth/money.js";
+import {listCloudHoldings} from "../analyses/growth/orders/cloud-resources.js";
+import {
+  formatScheduleRegion,
+  isVmOnServer,
+  type OrderItem,
+  type OrderItemKind,
+  subtractHoldings
+} from "../analyses/growth/orders/item.js";
 import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {roundToNearestCent} from "../analyses/growth/prepayments.js";
 import type {PurchaseOrderRow} from "./order-row.js";
 
 /** The order list describes these in more detail than the ledger does, or they are not ordered at all. */
@@ -26,9 +36,10 @@ export function buildAdditionRows(
 
   return items.flatMap((item): PurchaseOrderRow | [] => {
     const {kind, name, specification, quantity, unit, upfront} = item;
-    if (omittedKinds.includes(kind) || isInVms(item)) return [];
+    if (omittedKinds.includes(kind) || isInVms(item) || isVmOnServer(item)) return [];
 
-    const common = {specification, unit, quantity: Math.abs(quantity), place: formatScheduleRegion(item)};
+    const tier = item.role && getBomTierNameForRole(item.role);
+    const common = {tier, specification, unit, quantity: Math.abs(quantity), place: formatScheduleRegion(item)};
     if (quantity < 0) return {list: "other", item: `Release: ${name}`, ...common};
 
     const price = upfront > 0 && {unitUpfront: upfront / quantity, upfront};
@@ -42,4 +53,34 @@ export function toRunningCostRow(row: PurchaseOrderRow): PurchaseOrderRow {
   const {orderBy, neededBy, quantityAdjustment, ...rest} = row;
   const item = row.list === "order" ? `In use: ${row.item}` : row.item;
   return {...rest, list: "other", item, unitUpfront: 0, upfront: 0};
+}
+
+/** Lists the cloud resources and commitments that the first order of a new plan adds to those required today. */
+export function buildCloudGrowthRows(
+  forecast: GrowthForecast,
+  dates: Pick<PurchaseOrderRow, "orderBy" | "neededBy">
+): PurchaseOrderRow[] {
+  const {current, periods, money} = forecast;
+  const changes = subtractHoldings(listCloudHoldings(periods[0].plan), listCloudHoldings(current));
+  const rows = changes.map(
+    ({name, role, specification, unit, quantity, ...product}): PurchaseOrderRow => ({
+      list: "order",
+      item: `${name} ${quantity < 0 ? "replaced " : ""}for growth`,
+      tier: role && getBomTierNameForRole(role),
+      specification,
+      unit,
+      quantity,
+      place: formatScheduleRegion(product),
+      ...dates
+    })
+  );
+
+  const listedUsd =
+    (current.cost?.upfront.plan ?? 0) + sum(listHardwareBoughtForGrowth(forecast), (item) => item.upfront);
+  const upfront = roundToNearestCent((money?.atStart ?? 0) - listedUsd);
+  if (!changes.length || !upfront) return rows;
+  return [
+    ...rows,
+    {list: "order", item: "Commitments for growth", quantity: 1, unitUpfront: upfront, upfront, ...dates}
+  ];
 }

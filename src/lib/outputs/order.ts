@@ -16,7 +16,7 @@ import {
 import {describeVmManagerSize, listUnpricedRegionalVmManagers} from "../analyses/bom/vm-managers.js";
 import type {GrowthForecast} from "../analyses/growth/forecast.js";
 import {buildCostSummaryRows, listHardwareBoughtForGrowth, nameDepreciatedAssets} from "../analyses/growth/money.js";
-import {formatScheduleRegion, type OrderItem} from "../analyses/growth/orders/item.js";
+import {formatScheduleRegion, isVmOnServer, type OrderItem} from "../analyses/growth/orders/item.js";
 import {findLastCoveredMonth, getOrder} from "../analyses/growth/orders/schedule.js";
 import {buildOrderSchedule} from "../analyses/growth/orders/table.js";
 import {describeHardwareToReserveNow, listCapacityBeyondPlan} from "../analyses/growth/reserve.js";
@@ -54,7 +54,7 @@ import {describeHardwareChange, describeTierCostIfFreeOrCheaper} from "../notice
 import {listDisabledOptionalBomTiers} from "../notices/tiers.js";
 import {describeWorkloadLicenses} from "../notices/workload-licenses.js";
 import {formatAmortizationNote} from "./cost-lines.js";
-import {buildAdditionRows, toRunningCostRow} from "./order-additions.js";
+import {buildAdditionRows, buildCloudGrowthRows, toRunningCostRow} from "./order-additions.js";
 import type {OrderAmounts, PurchaseOrderRow} from "./order-row.js";
 import {formatSheetCsv, type SpreadsheetTableDefinition} from "./sheet.js";
 import type {ForecastCostsWithP90Budget} from "./tco-tables.js";
@@ -245,7 +245,7 @@ export function buildPurchaseOrderRows(
     }))
   );
 
-  // Reserved capacity has no price here, because the forecast charges for it once it is in use.
+  // Reserved capacity has no price here, because the monthly amounts are those of today's plan.
   const until = formatForecastDate(findLastCoveredMonth(forecast, 0).fleet.date);
   const growthCapacityRows = listCapacityBeyondPlan(forecast, plan).map(({kind, quantity, region}) => ({
     ...row("order", `list/more-${resourceTextIds[kind]}`, {until}),
@@ -265,12 +265,17 @@ export function buildPurchaseOrderRows(
   const getDates = ({cloudRegion}: OrderItem) => findOrderDates(forecast, cloudRegion === undefined, neededBy);
   const hardwareRows = hasOwned
     ? buildAdditionRows(forecast, describeAddition, getDates)
-    : [...pricedRows.filter(({list}) => list === "order"), ...growthHostRows, ...growthCapacityRows];
+    : [
+        ...pricedRows.filter(({list}) => list === "order"),
+        ...growthHostRows,
+        ...growthCapacityRows,
+        ...buildCloudGrowthRows(forecast, findOrderDates(forecast, false, neededBy))
+      ];
   const firstOrderRows = [...hardwareRows, ...licenseRows, ...accessoryRows];
 
   // Later orders and optional tiers are for information, and are not part of the total.
   const laterRows = buildOrderSchedule(forecast)
-    .filter(({month}) => month > 0)
+    .filter((item) => item.month > 0 && item.kind !== "recurring" && !isVmOnServer(item))
     .map((later) => ({
       ...row("later", "list/later", {
         name: later.name,
@@ -279,6 +284,7 @@ export function buildPurchaseOrderRows(
         period: `${later.year} ${later.quarter}`,
         usd: Math.round(later.upfront)
       }),
+      tier: later.role && getBomTierNameForRole(later.role),
       quantity: later.quantity,
       place: formatScheduleRegion(later),
       orderBy: later.orderBy,

@@ -336,7 +336,7 @@ export function inferScenarioFromSnapshot(
   };
   const found = {...input, ...detectSoftware(snapshot, input), ...(Object.keys(ownNodes).length && {ownNodes})};
 
-  const modeled = findLargestManagementClusterDemand(plan(found, catalog));
+  const modeled = findLargestManagementClusterDemand(plan(found, catalog, {minCounts: {}}));
   const measured = metricKeysMeasurableWithoutPrometheus.flatMap((key): [string, number][] => {
     const value = values.find(({query}) => query.figure === key)?.value;
     return value && modeled ? [[key, Number((value / modeled[key].likely).toPrecision(5))]] : [];

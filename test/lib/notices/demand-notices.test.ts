@@ -72,7 +72,7 @@ describe("plan() messages about capacity limits", () => {
   });
 
   test("name the limit that required extra management clusters, not the most utilized limit", () => {
-    const planned = plan({clusters: 15_000, machines: 300_000, capiVersion: "v1.4"}, catalog);
+    const planned = plan({growthPercent: 0, clusters: 15_000, machines: 300_000, capiVersion: "v1.4"}, catalog);
     const {limits, management} = planned;
     const notices = listNotices(planned);
     expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});
@@ -84,7 +84,7 @@ describe("plan() messages about capacity limits", () => {
 
   // The 21,000 machines exceed the 20,000 benchmarked, but are far below every other limit.
   test("show the cost of a management cluster added only to stay within benchmarked sizes", () => {
-    const fleet = {clusters: 400, machines: 21_000, provider: "aws", priceBook: "aws"} as const;
+    const fleet = {growthPercent: 0, clusters: 400, machines: 21_000, provider: "aws", priceBook: "aws"} as const;
     const findMessages = (planned: Plan) =>
       listNotices(planned).flatMap(({code, message}) => (code === "not-measured-further" ? message : []));
     const twoClusters = plan(fleet, aws);

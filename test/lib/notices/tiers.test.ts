@@ -38,7 +38,7 @@ describe("the table of BOM tiers", () => {
   test.each(["argo-cd", "rancher", "acm"] as const)(
     "shows a cluster count for moving to dedicated nodes only if it is reachable on %s",
     (platform) => {
-      const input = {clusters: 20, platform, centraliseMetrics: true};
+      const input = {growthPercent: 0, clusters: 20, platform, centraliseMetrics: true};
       const small = plan(input, onprem);
       const full = plan({...input, clusters: countManageableClusters(small)}, onprem);
       const announced = summarizeBomTiers(small, onprem).filter(({thresholdClusters}) => thresholdClusters !== null);

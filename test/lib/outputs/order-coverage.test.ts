@@ -2,8 +2,8 @@ import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
 import {parseScenarioQuery} from "../../../src/lib/inputs/scenario/link.js";
-import type {Plan} from "../../../src/lib/model/plan/plan.js";
-import {getPlanHardwareTotals, plan} from "../../../src/lib/model/plan/plan.js";
+import {withFleetSize} from "../../../src/lib/model/fleet/projection.js";
+import {getPlanHardwareTotals, type Plan, plan} from "../../../src/lib/model/plan/plan.js";
 import {buildPurchaseOrderRows, type PurchaseOrderRow} from "../../../src/lib/outputs/order.js";
 import {listReleasedPurchases} from "../../../src/lib/outputs/released-purchases.js";
 import {operations, pricedCatalog} from "../../support/library.js";
@@ -34,8 +34,11 @@ function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
 }
 
 describe("the order list on existing hosts", () => {
-  test("orders the 68 vCPU that a growing retailer requires before its second order", () => {
-    expect(sumFirstOrder(buildOrder(RETAILER).rows)).toMatchObject({vcpu: 68, memoryGiB: 272});
+  test("orders what a growing retailer requires at the end of its first quarter", () => {
+    const {forecast, rows} = buildOrder(RETAILER);
+    const {fleet} = forecast.months[3] ?? expect.unreachable();
+    const {vcpu, memoryGiB} = getPlanHardwareTotals(plan(withFleetSize(forecast.growth.scenario, fleet), catalog));
+    expect(sumFirstOrder(rows)).toMatchObject({vcpu: vcpu.plan, memoryGiB: memoryGiB.plan});
   });
 
   test.each([

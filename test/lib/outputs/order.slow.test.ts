@@ -141,7 +141,7 @@ describe("the purchase order export", () => {
     const rows = buildPurchaseOrderRows(...order);
     const {orderBy, neededBy} = order[3].orders.find(({kind}) => kind === "server") ?? {};
     expect(rows[0]).toMatchObject({orderBy, neededBy});
-    expect(buildPurchaseOrderRows(...buildOrderInputs(metal))[0]).toMatchObject({
+    expect(buildPurchaseOrderRows(...buildOrderInputs({...metal, startsOnDelivery: true}))[0]).toMatchObject({
       orderBy: "2027-01-01",
       neededBy: "2027-04-01"
     });

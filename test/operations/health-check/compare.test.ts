@@ -158,6 +158,7 @@ describe("comparison of measurements with the plan", () => {
     const regional = plan(
       {
         clusters: 1_300,
+        growthPercent: 0,
         regions: [
           {name: "us", share: 0.7},
           {name: "eu", share: 0.3}

@@ -4,6 +4,7 @@ import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {type BomTierId, bomTiers, getBomTier, listBomTierRoles} from "../../inputs/tiers/registry.js";
 import {getSizingMethodTraits} from "../../model/base/basis-traits.js";
 import {isXlOrExtremeScaleTier} from "../../model/base/guide.js";
+import {hasOwnedPools} from "../../model/plan/existing-design.js";
 import {isProvidedByManagedService, type Plan} from "../../model/plan/plan.js";
 import {buildGlobalTierEnablementInput} from "../../notices/tier-status.js";
 import type {Bom} from "./bom.js";
@@ -38,7 +39,8 @@ export function getBomTierToggleState(id: BomTierId, plan: Plan, {lines}: Bom): 
       return {isOn, changes: {}, lockedBecause: `Needed only if you enable ${tier.switch.tier.name}`};
     case "dedicated-nodes": {
       const isManaged = listBomTierRoles(tier).some((role) => isProvidedByManagedService({role}, plan));
-      const lockedBecause = isManaged ? "Managed by the cloud provider" : guideLock;
+      const isOwned = id !== "etcd" && hasOwnedPools(plan) && plan.management.clusters === 1;
+      const lockedBecause = isManaged ? "Managed by the cloud provider" : isOwned ? "Runs on your workers" : guideLock;
       return {isOn, changes: {[tier.switch.setting]: isOn ? "shared" : "own"}, lockedBecause};
     }
     case "setting": {

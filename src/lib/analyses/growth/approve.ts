@@ -1,7 +1,7 @@
 // Records a forecast as the approved plan.
 
-import type {Approval, OwnedHosts, Prepayment} from "../../inputs/scenario/approval.js";
-import {getOwnedHardware} from "../../inputs/scenario/approval.js";
+import {groups, sum} from "d3-array";
+import {type Approval, getOwnedHardware, type OwnedHosts, type Prepayment} from "../../inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
@@ -10,7 +10,7 @@ import {recordPools} from "../../model/fleet/recorded-design.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {listOneTimeCostItems} from "./orders/prepaid-items.js";
-import {getOrder} from "./orders/schedule.js";
+import {getOrder, listHeld} from "./orders/schedule.js";
 import {listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
 
 /** Returns the changes that approve a forecast's first order. The record includes whatever the user already had. */
@@ -46,7 +46,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
         pools
       })),
       globalTier,
-      hosts: design.hosts.map(recordHosts),
+      hosts: design.hosts.map((hosts) => recordHosts(hosts, forecast)),
       prepaid: recordPrepayments(forecast)
     },
     ...(ownedBefore && {ownedBefore})
@@ -54,7 +54,7 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
   return {approved, owned: null};
 }
 
-function recordHosts(hosts: RegionHosts): OwnedHosts {
+function recordHosts(hosts: RegionHosts, forecast: GrowthForecast): OwnedHosts {
   const {kind, region, objectTB} = hosts;
   const common = {kind, region, ...(objectTB > 0 && {objectTB})};
   if (hosts.kind === "servers")
@@ -62,7 +62,12 @@ function recordHosts(hosts: RegionHosts): OwnedHosts {
   if (hosts.kind === "listed") return {...common, count: hosts.added};
 
   const {vcpu, memoryGiB, diskGiB} = hosts;
-  return {...common, vcpu, memoryGiB, diskGiB};
+  const held = listHeld(forecast, 0).filter(({product}) => product.kind === "vm" && product.region === region);
+  const vms = groups(held, ({product}) => product.specification).flatMap(([, same]) => {
+    const size = same[0]?.product.size;
+    return size ? [[sum(same, ({quantity}) => quantity), size.vcpu, size.memoryGiB] as const] : [];
+  });
+  return {...common, vcpu, memoryGiB, diskGiB, vms};
 }
 
 function recordPrepayments({firstLots, growth, current}: GrowthForecast): Prepayment[] {

@@ -76,9 +76,17 @@ function carryOverCluster(
 
   if (deployed.some(isOwnedPool)) {
     const owned = deployed.filter(isOwnedPool);
-    // The user may list only the workers.
-    const missing = findPool(owned, "control-plane") ? [] : getAutomatic().filter(({role}) => isQuorumPool(role));
-    const pools = keeps ? [...missing, ...owned] : enlargeOwnedPools([...missing, ...owned], demand);
+    // The user may list only the workers, and cannot list etcd nodes.
+    const hasOwnEtcd = demand.context.scenario.etcdNodes === "own";
+    const missing = findPool(owned, "control-plane")
+      ? hasOwnEtcd
+        ? getAutomatic().filter(({role}) => role === "etcd")
+        : []
+      : getAutomatic().filter(({role}) => isQuorumPool(role));
+    const enlarged = keeps ? [...missing, ...owned] : enlargeOwnedPools([...missing, ...owned], demand);
+    const pools = enlarged.map((pool) =>
+      isOwnedPool(pool) && findPool(missing, "etcd") ? {...pool, hostsEtcd: false} : pool
+    );
     const getDiskGB = (pool: NodePool) => computeRequiredDisk(pool, pools, demand.load(), demand.context);
     return pools.map((pool) => (isOwnedPool(pool) ? resizePool(pool, {storageGB: getDiskGB(pool)}) : pool));
   }
@@ -132,7 +140,8 @@ export function carryOverGlobalTier(
     const usages = compareWithService(old, required[index] ?? pool);
     if (lacksNodes(usages) && !downsizes && !pool.choice) return keepLargerNodes(pool, old);
 
-    const isReplaced = lacksNodes(usages) || hasSameNodes(pool, old) || (downsizes && isSmaller([pool], [old]));
+    const isReplaced =
+      lacksNodes(usages) || isInterchangeable(old, pool, usages) || (downsizes && isSmaller([pool], [old]));
     const isSameDisk = pool.choice?.diskGB !== undefined || downsizes;
     const next = isReplaced
       ? resizePool(pool, isSameDisk || !hasSameNodes(pool, old) ? {} : {storageGB: planned(old.storageGB)})
@@ -149,6 +158,14 @@ const countMachines = (pool: NodePool): number => planned(getNodeOrInstanceCount
 
 function hasSameNodes(a: NodePool, b: NodePool): boolean {
   return countMachines(a) === countMachines(b) && resources.every((key) => planned(a[key]) === planned(b[key]));
+}
+
+/** Returns whether a newly sized pool can stand for a deployed one, without enlarging a disk that still has space. */
+function isInterchangeable(deployed: NodePool, sized: NodePool, usages: readonly PoolUsage[]): boolean {
+  return (
+    hasSameNodes(deployed, sized) &&
+    (planned(sized.storageGB) <= planned(deployed.storageGB) || usages.some(isPoolOverloaded))
+  );
 }
 
 /** Returns whether a pool needs more or larger nodes. A disk can be enlarged in place. */
@@ -192,7 +209,7 @@ function carryOverPools(
     const reference = findPool(references, pool.role);
     const own = usages.filter(({role}) => role === pool.role);
     if (reference && isNewlyChosen(reference, pool)) return reference;
-    if (reference && hasSameRoles && hasSameNodes(pool, reference))
+    if (reference && hasSameRoles && isInterchangeable(pool, reference, own))
       return resizePool(reference, {storageGB: planned(pool.storageGB)});
     if (!reference || !lacksNodes(own)) return keepPool(pool, reference, own);
     return addNodesOfSameSize(pool, reference, deployed, demand) ?? avoidShrinking(reference, pool);

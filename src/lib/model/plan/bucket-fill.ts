@@ -1,7 +1,7 @@
 // Follows the contents of the metrics bucket through a forecast. A new bucket fills over its retention period, and the
 // samples of a growing fleet come partly from months in which it was smaller.
 
-import {sum} from "d3-array";
+import {range, sum} from "d3-array";
 import {memoize, memoizeUnbounded} from "../../common/engine/memoize.js";
 import type {Catalog} from "../../inputs/catalog/tables.js";
 import {createSizingContext} from "../base/context.js";
@@ -33,8 +33,10 @@ export const getFullTB = (plan: Plan): number =>
 export interface BucketFillCurve {
   /** Returns the fraction of a full bucket that is written in a number of months. */
   (months: number): number;
-  /** The months for which the bucket has already been filling in month 0. */
-  readonly age: number;
+  /** Whether the bucket is already full in month 0. */
+  readonly isFull: boolean;
+  /** The fleet of each month since the plan was approved, as a fraction of today's. */
+  readonly history: readonly number[];
 }
 
 export const getBucketFill = memoize(({scenario, start}: GrowthForecastInputs, catalog: Catalog): BucketFillCurve => {
@@ -44,10 +46,10 @@ export const getBucketFill = memoize(({scenario, start}: GrowthForecastInputs, c
   // The bucket of a running management cluster is assumed to start full.
   const isRunning =
     listExistingNodeGroups(scenario).length > 0 || (!scenario.approved && Boolean(scenario.owned?.globalTier.length));
-  const age = isRunning
-    ? Number.POSITIVE_INFINITY
-    : Math.max(0, countMonthsUntil(start, scenario.approved?.start ?? start));
-  return Object.assign(fill, {age});
+  const {clusters = [], start: since = start} = scenario.approved ?? {};
+  const elapsed = Math.max(0, countMonthsUntil(start, since));
+  const history = range(elapsed).map((month) => (clusters[month] ?? scenario.clusters) / scenario.clusters);
+  return Object.assign(fill, {isFull: isRunning, history});
 });
 
 /**
@@ -56,10 +58,10 @@ export const getBucketFill = memoize(({scenario, start}: GrowthForecastInputs, c
  * @param fullTB the size of a full bucket for each month's fleet, starting with month 0
  */
 export function sumRetainedTB(fullTB: readonly number[], monthsLater: number, fill: BucketFillCurve): number {
-  const oldest = fullTB.length + monthsLater;
-  const written = sum(fullTB, (size, month) => size * (fill(oldest - month) - fill(oldest - month - 1)));
-  const filled = Number.isFinite(fill.age) ? fill(oldest + fill.age) : 1;
-  return written + (fullTB[0] ?? 0) * (filled - fill(oldest));
+  const sizes = [...fill.history.map((share) => share * (fullTB[0] ?? 0)), ...fullTB];
+  const oldest = sizes.length + monthsLater;
+  const written = sum(sizes, (size, month) => size * (fill(oldest - month) - fill(oldest - month - 1)));
+  return fill.isFull ? written + (sizes[0] ?? 0) * (1 - fill(oldest)) : written;
 }
 
 /** Returns the contents with which a plan's bucket keeps its size, or `undefined` without a bucket. */
@@ -84,6 +86,8 @@ export function projectBucket(
   return (
     kept && {
       ...kept,
+      // An approved bucket was provisioned for the fleet of that time.
+      provisionedTB: kept.provisionedTB * (earlierTB.length ? 1 : Math.min(1, fill.history[0] ?? 1)),
       earlierTB: sumRetainedTB(earlierTB, shares.length, fill),
       currentShare: sumRetainedTB([...earlierTB.map(() => 0), ...shares], 0, fill)
     }

@@ -1,6 +1,7 @@
 // Computes the flags, environment variables, resources and replica count of each Cluster API controller from the plan's
 // demand.
 
+import {forecastGrowth} from "../../../lib/analyses/growth/forecast.js";
 import {evaluateAsNumbers} from "../../../lib/common/engine/value.js";
 import {formatToAboutThreeDigits} from "../../../lib/common/text/format.js";
 import {getDeploymentConfigParameterValue} from "../../../lib/inputs/catalog/flags.js";
@@ -20,6 +21,8 @@ import {
   reconcilerConcurrencyFormula,
   resyncsPerSecondFormula
 } from "../../../lib/model/demand/controllers.js";
+import type {ManagementClusterDemand} from "../../../lib/model/demand/demand.js";
+import {findPeak, resolveGrowth} from "../../../lib/model/fleet/calendar.js";
 import {findNodeGroupRunningControllers} from "../../../lib/model/nodes/pool-pods.js";
 import type {ConfigSettingWithRationale} from "../config-file.js";
 import {type ConfigGenerationInputs, formatSixSignificantDigits, getLargestManagementClusterLoad} from "../context.js";
@@ -94,14 +97,11 @@ function syncSettings(
     return [createFlagSetting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
 
-  const restart = getLargestManagementClusterLoad(context).controllers.find(
-    ({id}) => id === deployment.manager
-  )?.tunedRestartMinutes;
-  const catchUp = Math.ceil(restart?.likely ?? 0);
+  const catchUp = Math.ceil(findLongestRestart(deployment.manager, context));
   const longest = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
     const multiplier = getDeploymentConfigParameterValue(context, "sync-period-restarts");
-    const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${multiplier} times that long, up to ${longest} minutes. Formula: min(${longest}, ${multiplier} × ${catchUp})`;
+    const why = `Within the forecast, the controller needs up to ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${multiplier} times that long, up to ${longest} minutes. Formula: min(${longest}, ${multiplier} × ${catchUp})`;
     const value = `${Math.min(longest, multiplier * catchUp)}m`;
     return [createFlagSetting(context, {component, name, value, why, source: "headroom"})];
   }
@@ -109,6 +109,26 @@ function syncSettings(
   const why = "Matches the plan's sync period";
   const explain = "scenario.syncPeriodMin";
   return [createFlagSetting(context, {component, name, value: `${syncPeriodMin}m`, why, source: "headroom", explain})];
+}
+
+/** Returns the minutes that a controller needs to catch up after a restart, at its highest load in the forecast. */
+function findLongestRestart(manager: string, context: ConfigGenerationInputs): number {
+  const {
+    plan: {scenario},
+    catalog
+  } = context;
+  const getMinutes = ({controllers}: ManagementClusterDemand) =>
+    controllers.find(({id}) => id === manager)?.tunedRestartMinutes?.likely ?? 0;
+  const today = getMinutes(getLargestManagementClusterLoad(context));
+
+  // Most fleets stay far below the sync period, and need no forecast.
+  const growth = resolveGrowth(scenario, catalog);
+  const peak = findPeak(0, growth.settings.horizon, growth);
+  if (today * Math.max(peak.clusters / scenario.clusters, peak.machines / scenario.machines) <= scenario.syncPeriodMin)
+    return today;
+
+  const {periods} = forecastGrowth(growth.scenario, catalog, growth.today);
+  return Math.max(today, ...periods.flatMap(({plan}) => plan.demand.managementClusters.map(getMinutes)));
 }
 
 interface SyncPeriodCap {

@@ -41,7 +41,7 @@ describe.each<[string, ScenarioInput]>([
   ["NKP", nkp],
   ["NKP with license prices", {...nkp, ...prices}],
   ["XL", {...initialExampleScenario, hosts: "new"}],
-  ["a fast scale-out", {...nkp, clusters: 700, machines: 14_000, to: 9_000, by: "2028-06-01"}],
+  ["a fast scale-out", {...nkp, clusters: 700, machines: 14_000, to: 9_000, horizon: 17}],
   ["bare metal", {clusters: 300, provider: "metal3", hosts: "new", bareMetal: true}]
 ])("the purchases for %s", (_, input) => {
   const {plan, catalog, forecast, purchases, quote} = buildPurchases(input);

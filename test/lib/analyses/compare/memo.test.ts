@@ -38,7 +38,7 @@ const summarize = (inputs: readonly ScenarioInput[], selected = 0) => {
 describe("decision memo summary", () => {
   // On demand nothing is prepaid, so the TCO is the sum of the monthly costs.
   const [cheaper = 0, costlier = 0] = buildMemo([inCloud, threeInCloud]).options.map(({forecast: years}) =>
-    Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
+    Math.round(sum(years.months.slice(0, -1), ({cost}) => cost?.plan))
   );
 
   test("states the selected option's TCO, and the extra cost and benefit of a costlier option", () => {
@@ -125,7 +125,7 @@ describe("the decision that a memo requests", () => {
   });
 
   test("requires a third management cluster if one survivor would exceed Rancher's 5,000 machines", () => {
-    const [warning] = buildMemo([{clusters: 350, machines: 9_000, platform: "rancher"}]).warnings;
+    const [warning] = buildMemo([{clusters: 350, growthPercent: 0, machines: 9_000, platform: "rancher"}]).warnings;
     expect(warning).toMatch(/would take 3 management clusters with a reserve/);
   });
 

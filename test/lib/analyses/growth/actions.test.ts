@@ -2,7 +2,6 @@ import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {buildForecastHeadline} from "../../../../src/lib/analyses/growth/headline.js";
 import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {aws, onprem} from "../../../support/priced.js";
@@ -84,15 +83,17 @@ describe("the schedule of actions that fleet growth requires", () => {
     expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
   });
 
-  test("schedules adding worker nodes and moving pods to them when a fleet outgrows a three-node management cluster", () => {
+  test("schedules adding worker nodes when a fleet outgrows a three-node management cluster", () => {
     const findMoves = (clusters: number) =>
-      summarize({clusters, to: 468, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
-        what.startsWith("Add platform workers and move pods")
-      );
-    // Three nodes are enlarged for up to 59 clusters. The step whose quarter passes that count adds the workers.
-    const {months} = forecastGrowth({clusters: 8, to: 468, by: "2028-12-01", provider: "vsphere"}, onprem, TODAY);
-    const step = months.find(({change}, month) => change && Number(months[month + 2]?.fleet.clusters) > 59);
-    expect(findMoves(8)).toMatchObject([{neededBy: step?.fleet.date, late: false}]);
+      summarize({
+        clusters,
+        growthEvents: ["2028-01:400"],
+        horizon: 24,
+        start: "2027-01-01",
+        provider: "vsphere"
+      })?.actions.filter(({what}) => what.startsWith("Add platform workers and move pods"));
+    // Three nodes are enlarged for up to 59 clusters.
+    expect(findMoves(8)).toMatchObject([{neededBy: "2028-01-01", late: false}]);
     expect(findMoves(70)).toEqual([]);
   });
 
@@ -108,22 +109,5 @@ describe("the schedule of actions that fleet growth requires", () => {
     const forecast = summarize({clusters: 85, provider: "aws", to: 140, by: "2028-12-01", ownNodes}, aws);
     expect(forecast?.outlook.months[0]?.has).toMatchObject({vcpu: 36, memoryGiB: 144});
     expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
-  });
-
-  test("includes management clusters for growth during the servers' delivery time", () => {
-    // Three management clusters hold 60,000 machines.
-    const fleet = {clusters: 2_375, machines: 59_375, provider: "metal3", basis: "demand", hosts: "new"} as const;
-    const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
-    const [now, onDelivery] = [0, 3].map((month) => forecast.months[month]?.plan.management.clusters ?? 0) as [
-      number,
-      number
-    ];
-    expect(onDelivery).toBeGreaterThan(now);
-    expect(buildForecastHeadline(forecast).heading).toContain(
-      `Build ${onDelivery} management clusters on these servers`
-    );
-    expect(
-      buildActionPlan(forecast, forecast.catalog).find(({kind}) => kind === "management-clusters")?.what
-    ).toContain(`Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`);
   });
 });

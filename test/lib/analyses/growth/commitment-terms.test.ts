@@ -20,7 +20,9 @@ describe("a commitment that is billed monthly", () => {
 
     expect(monthly).toBeGreaterThan(0);
     expect(money?.owedAfterward).toBeCloseTo(12 * monthly, 0);
-    expect(money && buildCostSummaryRows(money, catalog)[3]?.notes[0]).toMatch(/Commitments cost another \$/);
+    expect(money && buildCostSummaryRows(money, catalog)[3]?.notes[0]).toMatch(
+      /Includes \$[\d,]+ that commitments cost after/
+    );
   });
 
   test("leaves nothing to pay if it ends with the horizon", () => {

@@ -40,20 +40,15 @@ describe("growth forecast", () => {
     ]
   ];
 
-  test("matches plan() for each month's fleet and inherited hardware", () => {
-    for (const [scenario, input] of cases) {
-      const {months} = forecastGrowth({...scenario, ...input}, onprem, TODAY);
-      expect(months.length).toBe((input.horizon ?? 0) + 1);
-      for (const {fleet, plan: planned} of months) {
-        const {clusters, machines} = fleet;
-        const {bill, cost, limits} = plan(
-          {...scenario, ...input, clusters, machines},
-          onprem,
-          fleet.month ? planned.constraints : {}
-        );
-        expect([planned.bill, planned.cost, planned.limits]).toEqual([bill, cost, limits]);
-      }
-    }
+  test("gives each month at least the nodes that a new plan for its fleet would have", () => {
+    const input = {clusters: 100, growthPercent: 60, horizon: 24};
+    for (const {
+      fleet: {clusters, machines},
+      period
+    } of forecastGrowth(input, onprem, TODAY).months)
+      expect(period.plan.totals.memoryGiB.plan).toBeGreaterThanOrEqual(
+        plan({clusters, machines}, onprem).totals.memoryGiB.plan
+      );
   });
 
   /** A limit is tight from this utilization, given the default headroom of 20%. */
@@ -116,7 +111,7 @@ describe("growth forecast", () => {
       clustersNumber: 10,
       leadMonths: 2,
       leadDays: 14,
-      purchaseMonths: 3
+      purchaseMonths: 4
     } as const;
     const forecast = forecastGrowth({clusters: 300, basis: "guide", ...input}, catalog, TODAY);
     const {tiers} = forecast;
@@ -139,26 +134,26 @@ describe("growth forecast", () => {
       {name: "a", share: 0.5},
       {name: "b", share: 0.5}
     ];
-    const input = {mode: "linear", per: "month", clustersNumber: 100, horizon: 8} as const;
+    const input = {mode: "linear", per: "month", clustersNumber: 100, horizon: 8, purchaseMonths: 2} as const;
     const {scaleOuts} = forecastGrowth(
       {clusters: 1_000, machines: 20_000, regions, basis: "guide", ...input},
       catalog,
       TODAY
     );
     // Two are full at 1,200 clusters (month 2), a third is needed at 1,300 (month 3), and three are full at 1,800
-    // (month 8). The guide's next tier starts in month 1, and that step must last through month 3.
-    expect(scaleOuts).toMatchObject([{month: 1, date: "2027-01-01", region: "a", from: 1, to: 2, clusters: 3}]);
+    // (month 8). The period that starts in month 2 includes month 3.
+    expect(scaleOuts).toMatchObject([{month: 2, date: "2027-02-01", region: "a", from: 1, to: 2, clusters: 3}]);
   });
 
   test("accumulates spending to the cent for the low, planned and high estimates", () => {
     const {months} = forecastGrowth({clusters: 300, priceBook: "aws", horizon: 30}, aws, TODAY);
     const cents = {low: 0n, plan: 0n, high: 0n};
-    for (const {spent, plan: planned} of months) {
+    for (const {spent, cost} of months) {
       for (const bound of ["low", "plan", "high"] as const) {
         expect(spent?.[bound].toFixed(2)).toBe(
           `${cents[bound] / 100n}.${String(cents[bound] % 100n).padStart(2, "0")}`
         );
-        cents[bound] += BigInt((planned.cost?.month[bound] ?? 0).toFixed(2).replace(".", ""));
+        cents[bound] += BigInt((cost?.[bound] ?? 0).toFixed(2).replace(".", ""));
       }
     }
   });
@@ -192,7 +187,7 @@ describe("sharing a forecast", () => {
 
 describe("runway", () => {
   test("searching month by month finds the same shortages as searching the whole forecast", () => {
-    const input: ScenarioInput = {clusters: 1_500, hosts: "new", clustersPercent: 60, horizon: 30};
+    const input: ScenarioInput = {clusters: 1_500, hosts: "new", clustersPercent: 60, horizon: 30, purchaseMonths: 6};
     const {shortages} = getRunway(forecastGrowth(input, onprem, TODAY));
     expect(new Set(shortages.map(({month}) => month)).size).toBeGreaterThan(2);
 

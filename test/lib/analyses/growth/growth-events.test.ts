@@ -6,6 +6,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {validateGrowthEvents} from "../../../../src/lib/inputs/scenario/growth-events.js";
 import {completeScenario} from "../../../../src/lib/inputs/scenario/scenario.js";
 import {findServerModel} from "../../../../src/lib/model/design/hosts.js";
+import {withDate} from "../../../../src/lib/model/fleet/calendar.js";
 import {plan} from "../../../../src/lib/model/plan/plan.js";
 import {catalogs} from "../../../support/priced.js";
 
@@ -70,7 +71,10 @@ describe("one-time events", () => {
 
   test("affect the choice of servers without a start date", () => {
     const choose = (input: ScenarioInput) =>
-      findServerModel(plan({clusters: 100, hosts: "new", growthPercent: 0, ...input}, onprem).design.hosts);
+      findServerModel(
+        plan({clusters: 100, hosts: "new", growthPercent: 0, ...input}, withDate(onprem, input, "2039-12-15")).design
+          .hosts
+      );
     const withEvent = choose({growthEvents: ["2040-06:1400"]});
     expect(withEvent).not.toBe(choose({}));
     expect(withEvent).toBe(choose({growthEvents: ["2040-06:1400"], start: "2040-01-01"}));

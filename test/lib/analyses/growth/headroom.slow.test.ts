@@ -107,7 +107,7 @@ describe("the forecast of remaining capacity", () => {
     const done = steps(forecast).map((step) => step.slice(11));
     expect(done.filter((what) => /etcd quota|worker|^Launch/.test(what)).slice(0, 2)).toEqual([
       "Raise the etcd quota",
-      "Add 1 worker with 8 vCPU and 32 GiB RAM, the same size as your existing workers"
+      "Add 1 worker with 8 vCPU and 32 GiB RAM (m6a.2xlarge), the same size as your existing workers"
     ]);
     for (const {clusters, capacity} of months) expect(capacity).toBeGreaterThanOrEqual(clusters);
   });
@@ -125,7 +125,7 @@ describe("the forecast of remaining capacity", () => {
   test("counts the servers that anti-affinity uses today", () => {
     const input: ScenarioInput = {clusters: 250, regions: createEqualRegions(2), hosts: "new", centraliseMetrics: true};
     const forecast = forecastFleet(input);
-    const workers = forecast.months[0]?.plan.bill.find(({role}) => role === "platform")?.nodes.plan ?? 0;
+    const workers = forecast.current.bill.find(({role}) => role === "platform")?.nodes.plan ?? 0;
     // One worker can run on the spare server.
     expect(forecastRemainingCapacity(forecast).rows.find(({id}) => id === "hosts/hosts")?.used).toBe(workers - 1);
   });
@@ -296,13 +296,14 @@ describe("remaining capacity and scheduled purchases", () => {
       machines: 45_000,
       provider: "metal3",
       centraliseMetrics: true,
+      startsOnDelivery: true,
       serverSize: "32-cores"
     } as const;
-    const {growth, money, months} = forecastFleet(input);
+    const {growth, money, current} = forecastFleet(input);
     // Three months after December 25 is March 25.
     expect(growth.start).toBe("2027-04-01");
     // The first order adds servers for the purchase period to the BOM.
-    expect(money?.atStart).toBeGreaterThan(Number(months[0]?.plan.cost?.upfront.plan));
+    expect(money?.atStart).toBeGreaterThan(Number(current.cost?.upfront.plan));
     const others = [{startsOnDelivery: false}, {to: 2_000}, {hosts: "existing"}, {provider: "aws"}] as const;
     expect(others.map((other) => forecastFleet({...input, ...other}, 1).growth.start)).toEqual(
       others.map(() => "2027-01-01")

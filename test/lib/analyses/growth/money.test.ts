@@ -131,7 +131,7 @@ describe("cost summary", () => {
         formatForecastReport(forecast, priced),
         formatPlanReport(planned, priced, forecast, {details: true})
       ]) {
-        const [cashFlow = "", rows = ""] = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text) ?? [];
+        const [cashFlow = "", rows = ""] = /^PERIOD +ONE-TIME.*\n((?:.+\n?)+)/m.exec(text) ?? [];
         const costRows =
           text.replace(cashFlow, "").match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|\d+-\w+ TCO) {2}.*/gm) ?? [];
         const cashFlowRows = rows.trimEnd().split("\n");

@@ -21,8 +21,7 @@ const prepaid = (
   upfrontPerUnit: 30,
   ...rest
 });
-const month = (clusters: number, ...all: ServerOrCloudCommitment[]): MonthlyServerAndCommitmentNeeds => ({
-  fleet: {clusters, machines: 10 * clusters},
+const month = (...all: ServerOrCloudCommitment[]): MonthlyServerAndCommitmentNeeds => ({
   assets: all,
   held: new Map(all.map(({kind, units}) => [kind, units]))
 });
@@ -41,9 +40,7 @@ function computeCosts(months: readonly MonthlyServerAndCommitmentNeeds[]) {
 describe("cost of prepaid capacity", () => {
   test("includes unused instances until their commitment ends, and renews only those still needed", () => {
     // Eight units cost $240 for three months. The fleet then needs five and four, and four are renewed for $120.
-    expect(
-      computeCosts([month(8, prepaid(8)), month(5, prepaid(5)), month(4, prepaid(4)), month(4, prepaid(4))])
-    ).toMatchObject([
+    expect(computeCosts([month(prepaid(8)), month(prepaid(5)), month(prepaid(4)), month(prepaid(4))])).toMatchObject([
       {idle: 0, share: 80, purchased: 240, renewed: 0},
       {idle: 30, share: 80, purchased: 0, renewed: 0},
       {idle: 40, share: 80, purchased: 0, renewed: 0},
@@ -52,7 +49,7 @@ describe("cost of prepaid capacity", () => {
   });
 
   test("charges only for added servers, including those bought ahead of need", () => {
-    const growing = [2, 3, 5, 5].map((units, index) => month(index + 1, prepaid(units, "hosts")));
+    const growing = [2, 3, 5, 5].map((units) => month(prepaid(units, "hosts")));
     const bought = (servers: number) =>
       computeCosts(
         growing.map((entry, index) => (index === 1 ? {...entry, held: new Map([["hosts", servers]])} : entry))
@@ -66,7 +63,7 @@ describe("cost of prepaid capacity", () => {
   test("amortizes to exactly the prepayment, with the rounding difference in the last month", () => {
     // Over three months, $100 is $33.33 twice and then $33.34.
     const third = prepaid(1, "m6a", {monthlyPerUnit: 100 / 3, upfrontPerUnit: 100});
-    const costs = computeCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
+    const costs = computeCosts([month(third), month(third), month(third), month(third)]);
     expect(costs.map(({share, rounding}) => [share, rounding])).toEqual([
       [33.33, 0],
       [33.33, 0],

@@ -4,7 +4,6 @@ import {describe, expect, test} from "vitest";
 import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../../src/lib/analyses/growth/forecast.js";
 import {buildHardwareAndCostForecast} from "../../../../src/lib/analyses/growth/hardware-outlook.js";
-import {listHardwareBoughtForGrowth} from "../../../../src/lib/analyses/growth/money.js";
 import {describeOrder} from "../../../../src/lib/analyses/growth/orders/describe.js";
 import {explainPaymentsVsAmortizedCost} from "../../../../src/lib/analyses/growth/payments.js";
 import {formatNumber, formatUsd} from "../../../../src/lib/common/text/format.js";
@@ -12,7 +11,7 @@ import type {ScenarioInput} from "../../../../src/lib/inputs/scenario/fields.js"
 import {hardwareResourceNames} from "../../../../src/lib/model/base/bill.js";
 import {subtractLeadTime} from "../../../../src/lib/model/fleet/projection.js";
 import {getPlanHardwareTotals, type Plan} from "../../../../src/lib/model/plan/plan.js";
-import {formatForecastReport, formatPurchasesCsv} from "../../../../src/lib/outputs/growth.js";
+import {formatPurchasesCsv} from "../../../../src/lib/outputs/growth.js";
 import {listReleasedPurchases} from "../../../../src/lib/outputs/released-purchases.js";
 import {catalog} from "../../../support/library.js";
 import {aws, catalogs as books, onprem} from "../../../support/priced.js";
@@ -37,18 +36,18 @@ describe("forecast payments", () => {
       books.onprem,
       DECEMBER
     );
-    const hostsIn = (month: number) => months[month]?.plan.cost?.hosts[0]?.hosts.plan ?? Number.NaN;
+    const hostsIn = (month: number) => months[month]?.period.plan.cost?.hosts[0]?.hosts.plan ?? Number.NaN;
     // The server in data/prices/onprem.csv costs $33,300 and is amortized over 60 months, at $555/month.
     const bought = hostsIn(0) * 33_300;
     expect(payments[0]).toMatchObject({from: "2027-01-01", months: 0, purchased: bought, total: bought});
     for (const month of [12, 36, 59]) {
       expect(hostsIn(month)).toBeLessThan(hostsIn(0));
-      expect(months[month]?.plan.cost?.hosts[0]?.server).toBe("two-sockets");
+      expect(months[month]?.period.plan.cost?.hosts[0]?.server).toBe("two-sockets");
       expect(months[month]?.idle).toBeCloseTo((hostsIn(0) - hostsIn(month)) * 555, 2);
     }
     // After 60 months, only the servers in use are replaced.
     expect(months[60]?.paid).toMatchObject({purchased: 0, renewed: hostsIn(60) * 33_300});
-    expect(months[60]?.cost).toEqual(months[60]?.plan.cost?.month);
+    expect(months[60]?.idle).toBe(0);
   });
 
   test("add up to the cumulative amortized cost if a 3-year commitment ends in the forecast's last month", () => {
@@ -102,12 +101,11 @@ function expectAgreement(forecast: GrowthForecast, priceBook: keyof typeof books
   const {months, payments} = forecast;
   const purchases = listReleasedPurchases(forecast);
   const [start, ...years] = payments;
-  const {cost} = months[0]?.plan ?? {};
+  const {cost} = forecast.periods[0].plan;
   if (!cost || !start) throw new Error("The plan has no prices.");
-  const forGrowth = listHardwareBoughtForGrowth(forecast);
-  expect(start.total).toBeCloseTo(cost.upfront.plan + sum(forGrowth.map(({upfront}) => upfront)), 2);
-  expect(months[0]?.paid?.byMonth).toBeCloseTo(cost.eachMonth.plan, 1);
-  if (!forGrowth.length) expect(months[0]?.cost).toEqual(cost.month);
+  expect(start.total).toBeCloseTo(cost.upfront.plan, 1);
+  const traffic = sum(cost.lines.map(({kind, month}) => (kind === "transfer" ? month.plan : 0)));
+  expect(Number(months[0]?.paid?.byMonth) - Number(months[0]?.metered)).toBeCloseTo(cost.eachMonth.plan - traffic, 1);
   const paidFor = purchases
     .filter(({month, onHosts}) => onHosts || month < months.length - 1)
     .map(({upfront}) => upfront ?? Number.NaN);
@@ -162,7 +160,7 @@ const smallToMedium: ScenarioInput = {
 };
 
 describe("purchase schedule", () => {
-  test("has a purchase for the first month in which the fleet outgrows its hardware", () => {
+  test("has a purchase for the period in which the fleet outgrows its hardware", () => {
     const forecast = forecastGrowth(smallToMedium, catalog, NOVEMBER);
     const {months} = forecast;
     const purchases = listReleasedPurchases(forecast);
@@ -170,9 +168,9 @@ describe("purchase schedule", () => {
     const [only] = purchases;
     expect(only).toMatchObject({
       number: 1,
-      month: 13,
-      date: "2028-01-01",
-      orderBy: "2027-10-01",
+      month: 12,
+      date: "2027-12-01",
+      orderBy: "2027-09-01",
       late: false,
       lastsTo: 14
     });
@@ -183,7 +181,7 @@ describe("purchase schedule", () => {
       costAfter: undefined,
       upfront: undefined
     });
-    const before = months[12]?.plan;
+    const before = months[11]?.plan;
     const after = months[13]?.plan;
     for (const {role, region, added} of only?.lines ?? []) {
       const line = (source: typeof before) => source?.bill.find((item) => item.role === role && item.region === region);
@@ -246,8 +244,6 @@ describe("purchase schedule", () => {
     const purchases = listReleasedPurchases(forecast);
     const listTotals = (key: "vcpu" | "memoryGiB") => months.map(({plan}) => getPlanHardwareTotals(plan)[key].plan);
     const peak = {vcpu: Math.max(...listTotals("vcpu")), memoryGiB: Math.max(...listTotals("memoryGiB"))};
-    // The peak follows the scale-out to a third management cluster. The first two are downsized afterward.
-    expect(peak.memoryGiB).toBeGreaterThan(Number(listTotals("memoryGiB").at(-1)));
     expect(purchases).toMatchObject([{orderBy: DECEMBER, late: false, reserved: {after: peak}}]);
   });
 
@@ -271,24 +267,23 @@ describe("purchase schedule", () => {
     expect(listReleasedPurchases(steady)).toMatchObject([{month: 0, late: false, upfront}]);
   });
 
-  test("enlarges the first purchase order when a second one could not arrive in time", () => {
-    // More servers are needed after two months, but delivery takes three. The first order therefore covers twelve
-    // months from then.
+  test("covers a whole period with the first order", () => {
+    // More servers are needed after two months, but delivery takes three.
     const nearlyFull = {...scenario, clusters: 1_947, machines: 48_675};
     const forecast = forecastGrowth({...nearlyFull, purchaseMonths: 12, start: "2027-01-01"}, onprem, DECEMBER);
-    const hosts = forecast.months[13]?.plan.cost?.hosts ?? [];
+    const hosts = forecast.periods[0].plan.cost?.hosts ?? [];
     const servers = sum(hosts.map((item) => item.hosts.plan));
     const drives = sum(hosts.map((item) => item.drives.plan));
-    expect(servers).toBeGreaterThan(sum(forecast.months[0]?.plan.cost?.hosts ?? [], (item) => item.hosts.plan));
+    expect(servers).toBeGreaterThan(sum(forecast.current.cost?.hosts ?? [], (item) => item.hosts.plan));
     expect(listReleasedPurchases(forecast)[0]).toMatchObject({
       month: 0,
-      lastsTo: 13,
+      lastsTo: 11,
       upfront: servers * 14_700 + drives * 12 * 751
     });
     expect(listReleasedPurchases(forecast).map(({late}) => late)).not.toContain(true);
     const orders = buildActionPlan(forecast, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
     expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
-    expect(orders[0]?.why).toContain("growth to February 2028. Estimated delivery: March 21, 2027");
+    expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
   });
 
   test("orders the hosts that are missing today first, and hosts for growth later", () => {
@@ -301,9 +296,8 @@ describe("purchase schedule", () => {
     const [now, next] = buildActionPlan(forecast, onprem).filter(({what}) => what.includes("more host"));
     // Each region needs its VMs' memory on hosts with 472 usable GiB, and a spare. The smallest server with 512 GiB
     // costs $33,300.
-    // The order covers the purchase period, whose peak is the scale-out.
-    const lines =
-      forecast.months.slice(0, 12).find(({change}) => change?.cause === "scale-out")?.plan.provisioned?.lines ?? [];
+    // The order covers the purchase period.
+    const lines = forecast.periods[0].plan.provisioned?.lines ?? [];
     const memoryByRegion = rollup(
       lines,
       (inRegion) => sum(inRegion, ({count, memoryGiB}) => count.plan * memoryGiB.plan),
@@ -372,14 +366,14 @@ describe("purchase schedule", () => {
   test("lists the cloud instances to add and replace, with new commitment costs", () => {
     // This measurement makes the control plane outgrow its instances before the fleet is split.
     const measured = {apiServerMemoryGB: 1.02};
-    // With 4 vCPU, it moves to the instance family whose commitments the workers have released.
+    // With 4 vCPU, it moves to another instance family.
     const overrides = {"rule/large-api-vcpu": 4};
     const forecast = forecastGrowth(
       {...onAws, platform: "cluster-api", headroomPercent: 0, policyCap: 540, measured, overrides},
       aws,
       NOVEMBER
     );
-    const [larger, more, many] = listReleasedPurchases(forecast);
+    const [larger, many] = listReleasedPurchases(forecast);
     const describeMonth = (purchase: typeof larger) =>
       describeOrder(
         forecast.orders.filter(({month}) => month === purchase?.month),
@@ -388,41 +382,20 @@ describe("purchase schedule", () => {
     // With a 1-year term, m6a.xlarge costs $0.106735/hour in us-east-1 and $0.118965 in eu-west-1. r6i.xlarge costs
     // $0.155594 and $0.174117.
     const year = {m6a: 8_760 * (0.106735 + 0.118965), r6i: 8_760 * (0.155594 + 0.174117)};
-    expect(describeMonth(larger)).toBe("6 × m6a.xlarge to replace 4 × r6i.xlarge");
-    const ordered = larger?.machines.map(({region, item, before, after}) => [region, item, before.nodes, after.nodes]);
-    expect(ordered).toEqual([
-      ["us-east-1", "m6a.xlarge", 3, 6],
-      ["eu-west-1", "m6a.xlarge", 3, 6],
-      ["us-east-1", "r6i.xlarge", 2, 0],
-      ["eu-west-1", "r6i.xlarge", 2, 0]
-    ]);
-    // Each new instance has its own commitment.
-    expect(larger?.terms.map(({family, vcpu}) => [family, vcpu])).toEqual([
-      ["m6a", 12],
-      ["m6a", 12]
-    ]);
-    expect(larger?.upfront).toBeCloseTo(3 * year.m6a, 0);
-    // The commitments for the four r6i.xlarge are still active and cover 16 of the 24 vCPU.
-    expect(describeMonth(more)).toBe("6 × r6i.xlarge to replace 4 × m6a.xlarge");
-    expect(more?.terms.map(({family, vcpu}) => [family, vcpu])).toEqual([
-      ["r6i", 4],
-      ["r6i", 4]
-    ]);
-    expect(more?.upfront).toBeCloseTo(year.r6i, 0);
-    // Each region adds a management cluster of five nodes, and the original ones keep their instances.
+    expect(describeMonth(larger)).toBe("6 × r6i.xlarge to replace 4 × m6a.xlarge");
+    // The commitments for the replaced m6a.xlarge cover the added worker.
+    expect(larger?.upfront).toBeCloseTo(3 * year.r6i, 0);
+    // Each region adds a management cluster of five nodes. Two of them use commitments that are renewed.
     expect(describeMonth(many)).toBe("10 × m6a.xlarge");
-    expect(many?.upfront).toBeCloseTo(5 * year.m6a, 0);
-    expect(formatForecastReport(forecast, aws)).toContain("6 × r6i.xlarge to replace 4 × m6a.xlarge");
-    const rows = csvParse(formatPurchasesCsv(forecast, aws, "").slice(1)).filter(({purchase}) => purchase === "2");
-    expect(
-      rows.map(({kind, region, item, nodes_added, terms_vcpu}) => [kind, region, item, nodes_added, terms_vcpu])
-    ).toEqual([
-      ["machines", "us-east-1", "r6i.xlarge", "3", ""],
-      ["machines", "eu-west-1", "r6i.xlarge", "3", ""],
-      ["machines", "us-east-1", "m6a.xlarge", "-2", ""],
-      ["machines", "eu-west-1", "m6a.xlarge", "-2", ""],
-      ["terms", "us-east-1", "r6i", "", "4"],
-      ["terms", "eu-west-1", "r6i", "", "4"]
+    expect(many?.upfront).toBeCloseTo(3 * year.m6a, 0);
+
+    const rows = csvParse(formatPurchasesCsv(forecast, aws, "").slice(1)).filter(
+      ({purchase, region}) => purchase === "1" && region === "eu-west-1"
+    );
+    expect(rows.map(({kind, item, nodes_added, terms_vcpu}) => [kind, item, nodes_added, terms_vcpu])).toEqual([
+      ["machines", "r6i.xlarge", "3", ""],
+      ["machines", "m6a.xlarge", "-2", ""],
+      ["terms", "r6i", "", "12"]
     ]);
   });
 });

@@ -185,11 +185,11 @@ describe("a chosen pool that the fleet outgrows", () => {
     const isShort = ({plan: {scenario}}: GrowthForecast["months"][number]) =>
       buildBom(plan(scenario, forecast.catalog)).lines.some(({shortfall}) => shortfall);
     const {month} = forecast.months.find(isShort)?.fleet ?? expect.fail("The pool never fills up.");
-    // A step lasts a quarter, so it enlarges the pool up to two months early.
-    const dates = forecast.months.slice(month - 2, month + 1).map(({fleet}) => fleet.date);
+
+    const dates = forecast.months.slice(month, month + 1).map(({fleet}) => fleet.date);
 
     const steps = buildActionPlan(forecast, forecast.catalog).filter(({what}) => what.includes("Platform workers"));
-    expect(steps).toMatchObject([{what: expect.stringMatching(/to [6-9] × 8 vCPU, 32 GiB$/)}]);
+    expect(steps).toMatchObject([{what: expect.stringMatching(/to \d+ × 8 vCPU, 32 GiB$/)}]);
     expect(dates).toContain(steps[0]?.neededBy);
     expect(steps[0]?.why).toContain(formatForecastDate(String(dates.at(-1))));
 

@@ -7,8 +7,11 @@ describe("setting a fixed forecast start date when a plan is saved", () => {
     expect(withExplicitStartDate({clusters: 90}, catalog, "2026-12-26")).toEqual({clusters: 90, start: "2027-01-01"});
   });
 
-  test("starts after the three-month lead time if the plan buys new servers", () => {
-    expect(withExplicitStartDate({provider: "metal3"}, catalog, "2026-12-26").start).toBe("2027-04-01");
+  test("starts after the three-month lead time if the plan starts on delivery", () => {
+    expect(withExplicitStartDate({provider: "metal3", startsOnDelivery: true}, catalog, "2026-12-26").start).toBe(
+      "2027-04-01"
+    );
+    expect(withExplicitStartDate({provider: "metal3"}, catalog, "2026-12-26").start).toBe("2027-01-01");
   });
 
   test("keeps the start date when the plan is saved again later", () => {

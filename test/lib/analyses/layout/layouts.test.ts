@@ -29,7 +29,7 @@ function numbersIn(value: unknown, path = ""): [string, number][] {
 describe("the list of layout options", () => {
   test("changes its default from Single to Regional above 1,000 clusters in three regions", () => {
     const current = (clusters: number) =>
-      listOptions({clusters, regions: numberedRegions(3)}).find(({isCurrent}) => isCurrent)?.id;
+      listOptions({clusters, growthPercent: 0, regions: numberedRegions(3)}).find(({isCurrent}) => isCurrent)?.id;
     expect([current(1_000), current(1_001)]).toEqual(["single", "regional"]);
   });
 

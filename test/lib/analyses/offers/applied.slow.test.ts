@@ -96,12 +96,8 @@ describe.each(Object.entries(fleets))("the offers for %s", (_, query) => {
   });
 
   test("designs, savings and the recommended layout cost what is shown", () => {
-    const {designs, savings, cheaperDesign, largerStart} = buildDesignReport(input, priced, today);
-    for (const {changes, tco} of [
-      ...designs,
-      ...savings,
-      ...[cheaperDesign, largerStart].flatMap((offer) => offer ?? [])
-    ])
+    const {designs, savings, cheaperDesign} = buildDesignReport(input, priced, today);
+    for (const {changes, tco} of [...designs, ...savings, ...[cheaperDesign].flatMap((offer) => offer ?? [])])
       expect(apply(input, changes).tco).toBe(tco);
 
     const changes = designs[0]?.changes ?? {};

@@ -161,7 +161,7 @@ describe("layout advice", () => {
     ).recoveryMinutes.likely;
     expect(
       [Math.floor(restoreMinutes), Math.ceil(restoreMinutes)].map(
-        (outageMinutes) => plan({outageMinutes}, catalog).management.clusters
+        (outageMinutes) => plan({growthPercent: 0, outageMinutes}, catalog).management.clusters
       )
     ).toEqual([2, 1]);
     expect(explainWhyLayoutIsRuledOut(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain(
@@ -224,7 +224,13 @@ describe("layout advice", () => {
   test("recommends one management cluster per 20,000 machines (the benchmarked limit), rounded up", () => {
     // With 20 machines per cluster, Machines are the binding limit. The benchmark had 20,000.
     for (const machines of [20_000, 20_020, 30_000, 77_000]) {
-      const input = {clusters: Math.round(machines / 20), machines, platform: "cluster-api", provider: "aws"} as const;
+      const input = {
+        growthPercent: 0,
+        clusters: Math.round(machines / 20),
+        machines,
+        platform: "cluster-api",
+        provider: "aws"
+      } as const;
       const {management} = recommendLayout(input);
       const {rule} = askQuestions(input);
       expect(management.clusters).toBe(Math.ceil(machines / 20_000));

@@ -10,7 +10,7 @@ const describeFleet = (input: ScenarioInput) =>
 
 describe("the NKP guide's clusters per management cluster", () => {
   test.each(["auto", "single"] as const)("is priced for a larger plan with the %s layout", (layout) => {
-    expect(describeFleet({clusters: 2_800, machines: 8_400, layout})).toMatch(
+    expect(describeFleet({growthPercent: 0, clusters: 2_800, machines: 8_400, layout})).toMatch(
       /50 to 100\+.* 28 management clusters \(\+\$/
     );
   });

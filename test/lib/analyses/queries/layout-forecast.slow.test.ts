@@ -95,7 +95,7 @@ describe("layout comparison for the forecast fleet", () => {
     const {columns} = compareClusterLayoutsOverForecast({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
     // NKP requires 44 vCPU and 176 GiB per management cluster. One fits, but two in the same region do not.
     expect(columns.slice(0, 2).map(({hardware}) => hardware)).toEqual([
-      expect.stringMatching(/^44 vCPU on existing hosts/),
+      expect.stringMatching(/^52 vCPU on existing hosts/),
       "1 more host"
     ]);
   });

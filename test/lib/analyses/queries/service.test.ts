@@ -1,5 +1,7 @@
 import {describe, expect, test} from "vitest";
+import {forecastRemainingCapacity} from "../../../../src/lib/analyses/growth/capacity-table.js";
 import {buildExportedGrowthForecast} from "../../../../src/lib/analyses/growth/exported-forecast.js";
+import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import type {PlannerQueryInputs} from "../../../../src/lib/analyses/queries/protocol.js";
 import {createPlannerQueryService} from "../../../../src/lib/analyses/queries/service.js";
 import {simulateScenario} from "../../../../src/lib/analyses/queries/simulation.js";
@@ -76,7 +78,8 @@ describe("the Web Worker's query service", () => {
     const answer = await createService().answer({...setting, input}, {type: "overview", today});
     const forecast = await createService().answer({...setting, input}, {type: "forecast", today});
     const {scenario} = plan(input, priced);
-    const {capacity, actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
+    const capacity = forecastRemainingCapacity(forecastGrowth(scenario, priced, today));
+    const {actions} = buildExportedGrowthForecast(scenario, priced, today) ?? {};
     const {enough, months, shortages} = forecast;
     expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([capacity, actions]);
     expect(structuredClone(forecast)).toEqual(forecast);

@@ -2,7 +2,6 @@
 
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {buildActionPlan} from "../../../../src/lib/analyses/growth/actions.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
 import {assessDesign} from "../../../../src/lib/analyses/search/assess.js";
 import {findCheaperDesign, offerCheaperDesign} from "../../../../src/lib/analyses/search/offers.js";
@@ -108,44 +107,5 @@ describe("the offer of a cheaper design", () => {
 
     expect(offer?.addedUsd).toBe(Math.round(getTco(applied) ?? 0) - Math.round(getTco(input) ?? 0));
     expect(offerCheaperDesign(search(applied), onprem)).toBeNull();
-  });
-});
-
-describe("a scale-out", () => {
-  // 10 more clusters of 20 machines a month pass the 20,000 tested Machines in month 6.
-  const input = {
-    clusters: 945,
-    machines: 18_900,
-    mode: "linear",
-    per: "month",
-    clustersNumber: 10,
-    horizon: 18
-  } as const;
-
-  test("says how many workload clusters move", () => {
-    const forecast = forecastGrowth(input, onprem, TODAY);
-    const month = forecast.firstScaleOut?.month ?? 0;
-    // The first management cluster keeps half of the fleet, and the month's new clusters start on the second.
-    const moved = 945 + 10 * (month - 1) - Math.ceil((945 + 10 * month) / 2);
-
-    expect(assessDesign(input, onprem, TODAY).earlyScaleOut).toMatchObject({
-      managementClusters: 2,
-      movedClusters: moved
-    });
-    expect(buildActionPlan(forecast, onprem).find(({kind}) => kind === "management-clusters")?.what).toContain(
-      `move ${moved} workload clusters`
-    );
-  });
-
-  test("within the first purchase period comes with the price of starting larger", () => {
-    const offer = offerLargerStart(input, onprem, TODAY);
-    const applied = forecastGrowth({...input, ...offer?.changes}, onprem, TODAY);
-
-    expect(offer).toMatchObject({changes: {minManagementClusters: 2}, tco: applied.money?.tco});
-    expect(applied.scaleOuts).toEqual([]);
-  });
-
-  test("after the first purchase period comes with no offer", () => {
-    expect(offerLargerStart({...input, purchaseMonths: 3}, onprem, TODAY)).toBeNull();
   });
 });

@@ -149,17 +149,18 @@ describe("the blast radius limit", () => {
 });
 
 describe("a growth policy", () => {
-  test("adds a management cluster whenever one would pass the threshold", () => {
-    const {months} = forecastGrowth({clusters: 100, to: 400, by: "2027-12-01", scaleOutAt: 120}, onprem, TODAY);
-    expect(months.map(({plan}) => plan.management.clusters)).toEqual(
-      months.map(({fleet}) => Math.ceil(fleet.clusters / 120))
-    );
+  test("adds a management cluster for each period in which one would pass the threshold", () => {
+    const input = {clusters: 100, to: 400, horizon: 12, purchaseMonths: 3, scaleOutAt: 120};
+    // The quarters end with 175, 250, 325 and 400 clusters.
+    expect(forecastGrowth(input, onprem, TODAY).periods.map(({plan}) => plan.management.clusters)).toEqual([
+      2, 3, 3, 4
+    ]);
   });
 
   test("starts with the minimum, and adds management clusters when the limits require it", () => {
     const count = (clusters: number) => plan({clusters, minManagementClusters: 3}, onprem).management.clusters;
     expect(count(100)).toBe(3);
-    expect(count(5_000)).toBe(plan({clusters: 5_000}, onprem).management.clusters);
+    expect(count(5_000)).toBe(plan({growthPercent: 0, clusters: 5_000}, onprem).management.clusters);
   });
 });
 

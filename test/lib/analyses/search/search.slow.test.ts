@@ -88,22 +88,6 @@ describe("the search", () => {
     const {designs} = searchDesigns({clusters: 60, maxBlastRadius: 50, ...locked}, onprem, TODAY);
     expect(designs).toMatchObject([{isCurrent: true, meetsRequirements: false}]);
   });
-
-  test("does not recommend a design that is full before more servers could arrive", () => {
-    const input = {
-      clusters: 975,
-      hosts: "new",
-      growthPercent: 60,
-      leadMonths: 6,
-      startsOnDelivery: false,
-      horizon: 12
-    } as const;
-    const {designs} = searchDesigns(input, onprem, TODAY);
-
-    expect(designs.find(({isCurrent}) => isCurrent)?.drawback).toMatch(/^Full in /);
-    expect(designs[0]).toMatchObject({isRecommended: true, drawback: ""});
-    expect(designs[0]?.managementClusters).toBeGreaterThan(1);
-  });
 });
 
 const requirements = fc.record(

@@ -67,11 +67,16 @@ describe("scale map cell lookup", () => {
 });
 
 describe("the plan summary for a map cell", () => {
-  test("adds a management cluster per region once each passes 20,000 Machines", () => {
-    const fleets = [60_000, 60_003].map((machines) => ({clusters: 1_200, machines}));
+  test("adds a management cluster per region once each passes 20,000 Machines within a year", () => {
+    const fleets = [50_000, 50_003].map((machines) => ({clusters: 1_200, machines}));
     const summaries = planFleetSizesForScaleMap(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
     expect(summaries).toMatchObject([
-      {managementClusters: 3, closestLimit: "Objects per resource type", utilization: 1, bom: undefined},
+      {
+        managementClusters: 3,
+        closestLimit: "Objects per resource type",
+        utilization: expect.closeTo(1 / 1.2, 3),
+        bom: undefined
+      },
       {managementClusters: 6}
     ]);
   });

@@ -77,7 +77,7 @@ describe("the bands of the scale map", () => {
 
   test.each<[string, ScenarioInput]>([
     ["the example", {}],
-    ["a cap of 610 clusters", {scaleOutAt: 610}]
+    ["a cap of 730 clusters", {scaleOutAt: 730}]
   ])("agree with plan() on both sides of every boundary, for %s", (_, changes) => {
     const settings = withoutFleetSize({...initialExampleScenario, ...changes});
     const count = (fleet: ScaleMapFleetSize) => plan({...settings, ...fleet}, catalog).management.clusters;

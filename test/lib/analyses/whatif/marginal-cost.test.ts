@@ -33,7 +33,10 @@ describe("the marginal cost estimate for 100 more clusters", () => {
 
   test("finds the fleet size that needs another management cluster", () => {
     // 20,000 Machines are 800 clusters of 25 machines.
-    expect(computeCostOfAddingClusters(fleet(760), onprem)).toMatchObject({addedManagementClusters: 1, threshold: 801});
+    expect(computeCostOfAddingClusters({...fleet(760), growthPercent: 0}, onprem)).toMatchObject({
+      addedManagementClusters: 1,
+      threshold: 801
+    });
   });
 
   test("names the capacity limit that would be exceeded if the user has set the management cluster count", () => {

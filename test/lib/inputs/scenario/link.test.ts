@@ -109,7 +109,7 @@ describe("scenario share links", () => {
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
     expect(stored("?provider=metal3&v=6")).toEqual({
       provider: "metal3",
-      startsOnDelivery: false,
+
       minManagementClusters: 1,
       vmSizes: ["any"]
     });

@@ -13,12 +13,14 @@ const xl = {
 // With 20% headroom a Prism Central holds 10,000 VMs, so every 30,000 machines add a management cluster to each region.
 describe("finding where the management cluster count changes on a fleet size slider", () => {
   test("returns the first slider step for each management cluster count", () => {
+    // Three management clusters hold 30,000 machines, which 25,000 reach after a year of 20% growth.
     expect(
       findManagementClusterCountBreakpoints(xl, "machines", {min: 22_000, max: 90_000, step: 1_000}, catalog)
     ).toEqual([
       {from: 22_000, managementClusters: 3},
-      {from: 31_000, managementClusters: 6},
-      {from: 61_000, managementClusters: 9}
+      {from: 26_000, managementClusters: 6},
+      {from: 51_000, managementClusters: 9},
+      {from: 76_000, managementClusters: 12}
     ]);
   });
 
@@ -29,7 +31,7 @@ describe("finding where the management cluster count changes on a fleet size sli
       {min: 900, max: 3_600, step: 50},
       catalog
     );
-    expect(zones.map(({from}) => from)).toEqual([900, 1_250, 2_450]);
+    expect(zones.map(({from}) => from)).toEqual([900, 1_050, 2_050, 3_050]);
   });
 
   test("holds the machine count constant when the cluster slider moves alone", () => {

@@ -197,7 +197,7 @@ describe("a hybrid plan", () => {
 
   test.each(["existing", "new"] as const)("pays for %s hosts and cloud commitments in one forecast", (hosts) => {
     const forecast = forecastGrowth({...hybrid, hosts, commitment: "1yr", horizon: 14}, catalog, TODAY);
-    const {cost} = forecast.months[0]?.plan ?? {};
+    const {cost} = forecast.current;
     expect(forecast.money?.eachMonth).toBeCloseTo(cost?.eachMonth.plan ?? 0, 1);
 
     const schedule = buildOrderSchedule(forecast);

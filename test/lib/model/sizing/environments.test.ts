@@ -113,7 +113,7 @@ describe("planning with environments", () => {
   });
 
   test("reports capacity as the largest fleet in which no environment needs another management cluster", () => {
-    const split = planLink("clusters=100&environments=a:70%,b:30%");
+    const split = planLink("clusters=100&growthPercent=0&environments=a:70%,b:30%");
     const {scenario} = split;
     const at = (clusters: number) => plan(scaleScenarioToClusterCount(scenario, clusters), catalog).management.clusters;
     expect([

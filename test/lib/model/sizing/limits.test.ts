@@ -58,19 +58,30 @@ describe("the capacity limit check", () => {
   // 20,000 Machines are 1,000 clusters of 20.
   test.each([0, 20])("subtracts none of %i percent headroom from the largest tested size", (headroomPercent) => {
     const countManagementClusters = (clusters: number) =>
-      buildPlan({clusters, machines: 20 * clusters, provider: "aws", platform: "cluster-api", headroomPercent})
-        .management.clusters;
+      buildPlan({
+        growthPercent: 0,
+        clusters,
+        machines: 20 * clusters,
+        provider: "aws",
+        platform: "cluster-api",
+        headroomPercent
+      }).management.clusters;
     expect([1_000, 1_001].map(countManagementClusters)).toEqual([1, 2]);
   });
 
   test("adds management clusters to preserve the configured headroom", () => {
     // A Prism Central holds 12,500 VMs, or 625 clusters of 20. With 20% headroom that is 500, and with 50% it is 312.
     const countManagementClusters = (clusters: number, headroomPercent: number) =>
-      buildPlan({clusters, machines: 20 * clusters, vmManagerScope: "management-cluster", headroomPercent}).management
-        .clusters;
+      buildPlan({
+        growthPercent: 0,
+        clusters,
+        machines: 20 * clusters,
+        vmManagerScope: "management-cluster",
+        headroomPercent
+      }).management.clusters;
     expect([500, 501].map((clusters) => countManagementClusters(clusters, 20))).toEqual([1, 2]);
     expect([312, 313].map((clusters) => countManagementClusters(clusters, 50))).toEqual([1, 2]);
-    const planned = buildPlan({clusters: 500, machines: 10_000});
+    const planned = buildPlan({growthPercent: 0, clusters: 500, machines: 10_000});
     expect(planned.limits.every(({utilisation}) => utilisation <= 0.8)).toBe(true);
   });
 

@@ -22,7 +22,13 @@ describe("the number of management clusters", () => {
     [352, 1],
     [353, 2]
   ])("rises when HyperShift is at capacity (%i control planes require %i)", (clusters, expected) => {
-    const fleet = {clusters, machines: 6 * clusters, provider: "aws", hostedControlPlanes: "hypershift"} as const;
+    const fleet = {
+      growthPercent: 0,
+      clusters,
+      machines: 6 * clusters,
+      provider: "aws",
+      hostedControlPlanes: "hypershift"
+    } as const;
     expect(countManagementClusters(fleet)).toBe(expected);
   });
 });

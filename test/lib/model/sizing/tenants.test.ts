@@ -38,7 +38,7 @@ describe("the load model for operators that run alongside Cluster API", () => {
 
   test("checks the operators' objects against the limit per resource type, by count or by size", () => {
     const fullest = (input: ScenarioInput) =>
-      buildPlan({clusters: 100, ...input}).limits.find(({id}) => id === "objects-per-type");
+      buildPlan({growthPercent: 0, clusters: 100, ...input}).limits.find(({id}) => id === "objects-per-type");
     expect(fullest({tenants: {"argo-cd": 5}})?.of).toBe(fullest({})?.of);
     // The 5,000 objects of 15 kB use 75 of 100 MB, but only half of the 10,000 objects allowed.
     const customOperator = fullest({tenants: {own: 50}, ownTenant: {meanKB: 15}});

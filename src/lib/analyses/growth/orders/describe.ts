@@ -54,9 +54,7 @@ export function describeOrder(items: readonly OrderItem[], catalog: Catalog): st
 
 function describeInstances(items: readonly OrderItem[], catalog: Catalog): string {
   const changes = items.flatMap(({kind, name, quantity}) => (kind === "instance" ? {item: name, added: quantity} : []));
-  const additions = changes.filter(({added}) => added > 0);
-  const replaced = changes.filter(({item}) => additions.every((addition) => addition.item !== item));
-  return describeInstanceChanges(sumInstanceChangesByType([...additions, ...replaced]), catalog);
+  return describeInstanceChanges(sumInstanceChangesByType(changes), catalog);
 }
 
 function describeCommitments(items: readonly OrderItem[], catalog: Catalog): string {

@@ -87,7 +87,7 @@ export const getProductKey = ({kind, name, specification, region, role}: Product
   [kind, name, specification, region, role].join("\n");
 
 /** Returns a product's region, followed by the cloud region if that has a different name. */
-export function formatScheduleRegion({region, cloudRegion = region}: Product): string {
+export function formatScheduleRegion({region, cloudRegion = region}: Pick<Product, "region" | "cloudRegion">): string {
   return cloudRegion === region ? region : `${region} (${cloudRegion})`;
 }
 

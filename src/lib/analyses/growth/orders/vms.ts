@@ -11,7 +11,7 @@ import {getHostRegion} from "../../../model/base/host-region.js";
 import {findLineCost} from "../../../model/cost/bom-costs.js";
 import {isOwnedPool} from "../../../model/design/design.js";
 import type {Plan} from "../../../model/plan/values.js";
-import {type Holding, mergeHoldings, type Product} from "./item.js";
+import {getProductKey, type Holding, mergeHoldings, type Product} from "./item.js";
 
 function describeVm(size: NodeShape, region: string, scenario: Scenario): Product {
   const listed = listCustomVmSizes(scenario.vmSizes).find(
@@ -41,21 +41,29 @@ export function listVmHoldings(plan: Plan): Holding[] {
   return mergeHoldings(holdings);
 }
 
-/** Adds the VMs that a reservation lists by size, but not by pool, to the pools that need them. */
+/**
+ * Corrects the VMs of recorded pools to those of their reservation, which lists them by size. A VM that was not granted
+ * is missing from its pool, and a spare one goes to a pool that needs it.
+ */
 export function assignReservedVms(held: readonly Holding[], needed: readonly Holding[], scenario: Scenario): Holding[] {
-  const count = (holdings: readonly Holding[], matches: (product: Product) => boolean) =>
-    sum(holdings, ({product, quantity}) => (matches(product) ? quantity : 0));
-  const assigned = [...held];
+  const reservations = getOwnedHardware(scenario)?.hosts.filter(({vms}) => vms?.length) ?? [];
+  const isReserved = ({product}: Holding) =>
+    product.kind === "vm" && reservations.some(({region}) => region === product.region);
+  const assigned: Holding[] = [];
 
-  for (const {region, vms = []} of getOwnedHardware(scenario)?.hosts ?? [])
-    for (const [reserved, vcpu, memoryGiB] of vms) {
-      const hasSize = (product: Product) =>
-        product.kind === "vm" && product.region === region && isSameData(product.size, {vcpu, memoryGiB});
-      for (const holding of needed.filter(({product}) => hasSize(product))) {
-        const missing =
-          holding.quantity - count(assigned, (product) => hasSize(product) && product.role === holding.product.role);
-        assigned.push({...holding, quantity: Math.max(0, Math.min(missing, reserved - count(assigned, hasSize)))});
+  for (const {region, vms = []} of reservations)
+    for (const [count, vcpu, memoryGiB] of vms) {
+      let left = count;
+      for (const holding of [...held, ...needed].filter(isReserved)) {
+        const {product} = holding;
+        if (product.region !== region || !isSameData(product.size, {vcpu, memoryGiB})) continue;
+        const has = sum(assigned, (other) =>
+          getProductKey(other.product) === getProductKey(product) ? other.quantity : 0
+        );
+        const quantity = Math.max(0, Math.min(left, holding.quantity - has));
+        assigned.push({...holding, quantity});
+        left -= quantity;
       }
     }
-  return mergeHoldings(assigned);
+  return [...mergeHoldings(assigned), ...held.filter((holding) => !isReserved(holding))];
 }

@@ -33,9 +33,9 @@ describe("a new metrics bucket", () => {
   test("outgrows its initial size only when it has filled", () => {
     const {months} = forecastGrowth({...metrics, growthPercent: 20}, aws, TODAY);
     const sizes = months.map(({plan}) => plan.totals.objectTB.plan);
-    expect(sizes[9]).toBe(sizes[0]);
-    // Month 15 holds months 4 to 15, whose mean size is 1.2^(9.5 / 12) = 1.16× the first.
-    expect(Number(sizes[15]) / Number(sizes[0])).toBeCloseTo(1.16, 1);
+    expect(sizes[5]).toBe(sizes[0]);
+    // The third period ends with the samples of months 3 to 14, whose mean size is 1.2^(8.5 / 12) = 1.14× the first.
+    expect(Number(sizes[15]) / Number(sizes[0])).toBeCloseTo(1.14, 1);
   });
 });
 
