@@ -36,6 +36,7 @@ export default {
   preserveExtension: true, // Links then work on any web server, including one that does not add .html.
   globalStylesheets: [],
   head: ({path}: {path: string}) => `<title>${formatDocumentTitle(findPageByUrl(path))}</title>
+<meta name="referrer" content="strict-origin">
 <link rel="icon" href="${icon}">
 <script>document.documentElement.lang = "en"; document.querySelector("meta[name=viewport]").content = "width=device-width, initial-scale=1";</script>
 <script>${fileProtocolScript}</script>

@@ -11,6 +11,7 @@ import {findForecastMisses} from "../lib/analyses/search/requirements.js";
 import {getDisplayCurrency} from "../lib/common/text/currency.js";
 import {formatList} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {formatAddress} from "../lib/inputs/scenario/address.js";
 import {toFlagName} from "../lib/inputs/scenario/fields.js";
 import {fieldsByGrowthMode, isFieldSpecificToGrowthMode} from "../lib/inputs/scenario/growth-fields.js";
 import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
@@ -45,7 +46,7 @@ export async function runGrowCommand(call: CliInvocation): Promise<PartialComman
   if (command.format === "csv") printIgnoredInputs(forecast.current, files);
   await printWhetherExistingNodesSuffice(forecast.current, catalog, files, forecast);
 
-  const link = formatScenarioQuery(input, catalog);
+  const link = formatAddress(formatScenarioQuery(input, catalog));
   return {
     output: formatGrowOutput(command, forecast, link),
     over: describeTriggeredFailOnConditions(forecast.months, catalog, call)

@@ -16,6 +16,7 @@ import {simulateCostPercentiles, simulatePlanRisk} from "../lib/analyses/risk/ri
 import {computeOutcomeSensitivity, planAtParameterExtremes} from "../lib/analyses/risk/sensitivity.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
 import {getProviderMetadata} from "../lib/inputs/catalog/vocabulary.js";
+import {formatAddress} from "../lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../lib/inputs/scenario/link.js";
 import {completeScenario} from "../lib/inputs/scenario/scenario.js";
@@ -71,7 +72,7 @@ const handlers: Readonly<Record<string, (call: CliInvocation) => Promise<Partial
     const input = await buildScenarioFromFlagsAndFiles(call);
     // A query would replace the site's opening scenario with the CLI's defaults.
     const hasScenario = call.command.scenario !== undefined || Object.keys(input).length > 0;
-    const link = hasScenario ? formatScenarioQuery(input, call.catalog) : "";
+    const link = hasScenario ? formatAddress(formatScenarioQuery(input, call.catalog)) : "";
     return {output: `${await call.files.serve({port, host})}${link}\n`};
   }
 };
@@ -115,7 +116,7 @@ function formatPlanOutput(
     return formatDetailedBomCsv(
       planned,
       catalog,
-      formatScenarioQuery(input, catalog),
+      formatAddress(formatScenarioQuery(input, catalog)),
       simulateCostPercentiles(planned, catalog)
     );
   if (format === "bom") {
@@ -221,7 +222,7 @@ async function runRisk(call: CliInvocation): Promise<PartialCommandResult> {
   if (format === "table")
     return {output: `${formatMonteCarloReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
 
-  const permalink = formatScenarioQuery(input, catalog);
+  const permalink = formatAddress(formatScenarioQuery(input, catalog));
   const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
   if (rows === "results") return {output: formatMonteCarloResultsCsv(simulation.risk, origin)};
   if (rows === "tornado") return {output: formatSensitivityCsv(sensitivity, outcomeLabel, origin)};

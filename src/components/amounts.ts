@@ -16,6 +16,7 @@ import {
 } from "./files.js";
 import {loadInventoryImportTables} from "./lists.js";
 import {changeScenario} from "./page-scenario.js";
+import {readQuery} from "./state/address.js";
 import {fetchPriceBook} from "./state/prices.js";
 import {deleteSavedPriceBook, savePriceBook} from "./state/storage.js";
 import {setUrlParameter} from "./state/url-parameters.js";
@@ -37,7 +38,7 @@ export function createUncertaintyRangeInput(
   onChange: () => void
 ): HTMLElement {
   const name = `u.${parameter}`;
-  const override = new URLSearchParams(location.search).get(name) ?? "";
+  const override = new URLSearchParams(readQuery()).get(name) ?? "";
   const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${roundToThreeDigits(from)}~${roundToThreeDigits(to)}`} value=${override}>`;
   box.addEventListener("change", () => {
     const text = box.value.trim();

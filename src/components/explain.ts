@@ -7,6 +7,7 @@ import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/common/text
 import {formatQuantity, formatUpToTenDecimals, upperFirst} from "../lib/common/text/format.js";
 import {getErrorMessage} from "../lib/common/text/parse.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
+import {formatAddress} from "../lib/inputs/scenario/address.js";
 import {findFieldKey, scenarioFields} from "../lib/inputs/scenario/fields.js";
 import {
   appendQueryParameters,
@@ -18,6 +19,7 @@ import type {Explanation} from "../lib/model/base/explanation.js";
 import type {Plan} from "../lib/model/plan/plan.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {createOverrideEditor} from "./override-editor.js";
+import {readQuery} from "./state/address.js";
 import type {ScenarioStore} from "./state/store.js";
 
 /**
@@ -77,9 +79,9 @@ export function createPlanDownloadButton(
     try {
       const query = appendQueryParameters(
         formatScenarioQuery(plan.scenario, catalog),
-        extractPageSpecificQueryParams(location.search)
+        extractPageSpecificQueryParams(readQuery())
       );
-      const link = location.origin + location.pathname + query;
+      const link = location.origin + location.pathname + formatAddress(query);
       downloadFile(formatDownloadFileName(fileKind, plan.scenario, extension), await buildContent(plan, catalog, link));
       message.textContent = "";
     } catch (error) {

@@ -1,6 +1,7 @@
 // Creates the button that downloads a plan's workbook. The code that builds the workbook is loaded on demand.
 
 import {createPlanDownloadButton} from "./explain.js";
+import {readQuery} from "./state/address.js";
 import {getTodayIsoDate} from "./state/today.js";
 import {requestP90TcoUsd} from "./workers/worker-queries.js";
 
@@ -13,7 +14,7 @@ export function createWorkbookDownloadButton(): HTMLElement {
       import("../lib/analyses/risk/budget.js"),
       requestP90TcoUsd(plan.scenario)
     ]);
-    const forecast = forecastGrowthWithP90Budget(plan.scenario, catalog, getTodayIsoDate(), location.search, budget);
+    const forecast = forecastGrowthWithP90Budget(plan.scenario, catalog, getTodayIsoDate(), readQuery(), budget);
     return buildPlanWorkbook(plan, forecast, link);
   });
 }

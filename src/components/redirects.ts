@@ -1,6 +1,8 @@
 // Redirects links to pages and sections that have moved, so that old URLs keep working.
 
+import {formatAddress} from "../lib/inputs/scenario/address.js";
 import {findPageByUrl} from "./site-pages.js";
+import {readAnchor, readQuery} from "./state/address.js";
 
 /** Maps each removed page under pages/ to the section that replaced it, written as "page#id". */
 export const movedPages: Readonly<Record<string, string>> = {
@@ -95,13 +97,13 @@ export function resolveMovedPage(page: string, hash: string): string {
  */
 export function formatSectionUrl(section: string, root: string): string {
   const [page = "", id] = section.split("#");
-  return `${root}${page && `pages/${page}.html`}${location.search}#${id}`;
+  return `${root}${page && `pages/${page}.html`}${formatAddress(readQuery(), `#${id}`)}`;
 }
 
 /** Redirects the browser if the section in the current URL has moved. */
 export function redirectIfSectionMoved(): void {
   const page = findPageByUrl(location.pathname).path.replace("pages/", "");
-  const requested = page + location.hash;
+  const requested = page + readAnchor();
   const current = resolveMovedSection(requested);
   if (current === requested) return;
 

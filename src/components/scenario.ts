@@ -18,6 +18,7 @@ import {createScenarioInputBar} from "./scenario/bar.js";
 import {createChangesFromBaselineBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
+import {readQuery} from "./state/address.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "./state/prices.js";
 import {writeBrowserStorage} from "./state/storage.js";
 import {ScenarioStore} from "./state/store.js";
@@ -116,7 +117,7 @@ export function createScenarioInput(
 
 /** Lists the problems in the URL's `u.*` parameters. The simulation code loads only if there are such parameters. */
 async function checkSimulationParameters(tables: Catalog, input: ScenarioInput): Promise<string[]> {
-  const query = location.search;
+  const query = readQuery();
   if (!/[?&]u\./.test(query)) return [];
 
   const {listSimulationQueryProblems} = await import("../lib/analyses/risk/link.js");
@@ -130,7 +131,7 @@ function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
     writeBrowserStorage("last", formatScenarioQuery(store.value, store.catalog));
   });
   store.on("baseline", write);
-  onBeforeUrlChange(() => location.search || write());
+  onBeforeUrlChange(() => readQuery() || write());
 
   addEventListener("pagehide", () => store.settle());
   // A link to another page carries the change that was made just before the click. The window sees the click

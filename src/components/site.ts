@@ -2,18 +2,29 @@
 // the focus and reports data that failed to load.
 
 import {insertNonBreakingCharacters} from "../lib/common/text/unbroken.js";
+import {formatAddress} from "../lib/inputs/scenario/address.js";
 import {watchForLoadFailures} from "./load-failure.js";
 import {closeMenuOnDismiss} from "./menu.js";
 import {getReconciliationKey} from "./patch.js";
+import {normalizeAddress, readAnchor, readQuery} from "./state/address.js";
 
 const FOLLOW_HASH_MS = 10_000;
 
-/** Copies the current URL's query string onto a link to another page of the site, unless the link has its own query. */
-function carryQuery({target}: Event): void {
-  const link = target instanceof Element && target.closest<HTMLAnchorElement>("a[href]");
-  if (!link || link.origin !== location.origin || link.download || link.getAttribute("href")?.startsWith("#")) return;
-  if (!link.search || link.dataset.carried) link.search = location.search;
-  link.dataset.carried = "yes";
+/** Copies the page's query onto a link within the site, unless the link has its own query. */
+function carryQuery(event: Event): void {
+  const link = event.target instanceof Element && event.target.closest<HTMLAnchorElement>("a[href]");
+  if (!link || link.origin !== location.origin || link.download) return;
+
+  link.dataset.href ??= link.getAttribute("href") ?? "";
+  const [path = "", section] = link.dataset.href.split("#");
+  if (path.includes("?")) return;
+
+  // Within the page, only a plain anchor makes the browser scroll and move the focus.
+  const anchor = section ? `#${section}` : "";
+  const {type, ctrlKey, metaKey, shiftKey} = event as MouseEvent;
+  const staysInPage =
+    anchor && link.pathname === location.pathname && type === "click" && !(ctrlKey || metaKey || shiftKey);
+  link.href = staysInPage ? anchor : path + formatAddress(readQuery(), anchor);
 }
 
 for (const event of ["pointerdown", "focusin", "click"]) document.addEventListener(event, carryQuery, {capture: true});
@@ -39,7 +50,7 @@ addEventListener("keydown", (event) => {
  * the form "#limits:etcd-db" targets the "etcd-db" row, and falls back to the "limits" section if the row is missing.
  */
 async function goToHash(): Promise<void> {
-  const [section = "", id = section] = decodeURIComponent(location.hash.slice(1)).split(":");
+  const [section = "", id = section] = decodeURIComponent(readAnchor().slice(1)).split(":");
   const {findFallbackSectionForAnchor: standInFor} = await import("./redirects.js");
   const target = document.getElementById(id) ?? document.getElementById(standInFor(section) || section);
   if (target) target.hidden = false;
@@ -48,8 +59,10 @@ async function goToHash(): Promise<void> {
   target?.scrollIntoView();
 }
 
+normalizeAddress();
+addEventListener("hashchange", normalizeAddress);
 addEventListener("hashchange", goToHash);
-if (location.hash) {
+if (readAnchor()) {
   import("./redirects.js").then(({redirectIfSectionMoved: followSection}) => followSection());
   const observer = new MutationObserver(goToHash); // Cells render after the page has loaded.
   observer.observe(document.body, {childList: true, subtree: true});

@@ -23,6 +23,7 @@ import type {NamedTextFile} from "../operations/health-check/snapshot-history.js
 import type {HealthCheckDefinitions} from "../operations/health-check/tables.js";
 import {readUploadedText} from "./files.js";
 import {changeScenario, replaceScenarioAndResetBaseline} from "./page-scenario.js";
+import {readQuery} from "./state/address.js";
 import {readBrowserStorage, writeBrowserStorage} from "./state/storage.js";
 
 const STORAGE_KEY = "measured";
@@ -185,8 +186,8 @@ function exportLinkedPlan(catalog: Catalog): NamedTextFile[] {
  * Returns the user's plan from the page's address, or `undefined` if the address has no query or only an example fleet.
  */
 function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
-  if (!location.search) return undefined;
-  const {input} = parseScenarioQuery(location.search, catalog);
+  if (!readQuery()) return undefined;
+  const {input} = parseScenarioQuery(readQuery(), catalog);
   const link = formatScenarioQuery(input, catalog);
   return scaleTierPresets.some((preset) => formatScenarioQuery(preset.input, catalog) === link) ? undefined : input;
 }

@@ -26,7 +26,10 @@ export async function serveSite(
   {port, host}: {port: number; host: string},
   folder = findSiteFolder(dirname(fileURLToPath(import.meta.url)))
 ): Promise<string> {
-  const server = createServer((request, response) => handleRequest(request, response, folder));
+  // Links from 0.5.0 have a whole approval in their query.
+  const server = createServer({maxHeaderSize: 2 ** 20}, (request, response) =>
+    handleRequest(request, response, folder)
+  );
 
   await new Promise<void>((resolve, reject) => {
     server.once("error", (error: NodeJS.ErrnoException) =>

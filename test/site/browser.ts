@@ -6,6 +6,7 @@ import {inject, onTestFinished, TestRunner} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
 import {sitePages} from "../../src/components/site-pages.js";
 import {formatNumber, formatToAboutThreeDigits} from "../../src/lib/common/text/format.js";
+import {parseAddress} from "../../src/lib/inputs/scenario/address.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/inputs/scenario/legacy-defaults.js";
 import {open, waitForPageLoad} from "./page-load.js";
 import {waitForPaint} from "./rendering.js";
@@ -154,8 +155,10 @@ export async function enter(page: Page, name: string, text: string): Promise<voi
  * parameters.
  */
 export function settingsInAddress(page: Page): Record<string, string> {
-  const parameters = [...new URL(page.url()).searchParams];
-  return Object.fromEntries(parameters.filter(([name, value]) => !name.includes(".") && value !== "demand"));
+  const parameters = [...new URLSearchParams(parseAddress(new URL(page.url())).query)];
+  return Object.fromEntries(
+    parameters.filter(([name, value]) => !name.includes(".") && name !== "v" && value !== "demand")
+  );
 }
 
 /** Goes to a page through its link in the header, which may be under More. */

@@ -10,6 +10,7 @@ import {createPlanDownloadButton} from "../explain.js";
 import {createDropdownMenu, downloadFile, formatDownloadFileName} from "../files.js";
 import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 import {createWorkbookDownloadButton} from "../plan-workbook.js";
+import {readQuery} from "../state/address.js";
 import {buildBomInCurrency, type PlanRenderContext} from "../state/live-plan.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {requestGrowthForecastForExport} from "../workers/worker-queries.js";
@@ -78,5 +79,5 @@ async function loadPurchaseOrderExportArgs(plan: Plan, catalog: Catalog): Promis
 async function simulateCost(plan: Plan, catalog: Catalog): Promise<P10P50P90 | undefined> {
   const {simulateCostPercentiles} = await import("../../lib/analyses/risk/risk.js");
   const {parseSimulationUrlQuery} = await import("../../lib/analyses/risk/link.js");
-  return simulateCostPercentiles(plan, catalog, parseSimulationUrlQuery(location.search).uncertainty);
+  return simulateCostPercentiles(plan, catalog, parseSimulationUrlQuery(readQuery()).uncertainty);
 }

@@ -3,6 +3,7 @@
 import {MAX_DECISION_RATIONALE_LENGTH} from "../../lib/analyses/compare/comparison.js";
 import {convertDollarAmountsInText} from "../../lib/common/text/currency.js";
 import {createButton, el} from "../dom.js";
+import {readQuery} from "../state/address.js";
 import {setUrlParameter} from "../state/url-parameters.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
@@ -18,7 +19,7 @@ export interface DecisionInput {
 /** Creates the text box. It follows the plan until the user edits it, and their text is then stored in the URL. */
 export function createDecisionInput(): DecisionInput {
   let suggested = "";
-  let edited = new URLSearchParams(location.search).get(URL_PARAMETER) ?? "";
+  let edited = new URLSearchParams(readQuery()).get(URL_PARAMETER) ?? "";
 
   const box = el("textarea", {id: "decision", rows: "2", maxlength: String(MAX_DECISION_RATIONALE_LENGTH)});
   const restore = createButton("Restore the suggested text", restoreSuggestion, "text-link");

@@ -5,6 +5,7 @@ import {getScenarioKey} from "../../lib/analyses/compare/options.js";
 import {applyChanges} from "../../lib/analyses/search/assess.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
+import {readQuery} from "../state/address.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {setUrlParameter} from "../state/url-parameters.js";
 import {requestDesignOptions} from "../workers/worker-queries.js";
@@ -15,7 +16,7 @@ const ORIGIN_PARAMETER = "d.origin";
 /** Links with an older defaults version compare an unsaved what-if with its baseline. */
 const FIRST_VERSION_WITH_OPTIONS = 12;
 
-const readParameter = (name: string) => new URLSearchParams(location.search).get(name);
+const readParameter = (name: string) => new URLSearchParams(readQuery()).get(name);
 
 // This runs before the input bar rewrites the link with the current version.
 if (readParameter("p.baseline") && Number(readParameter("v")) < FIRST_VERSION_WITH_OPTIONS)

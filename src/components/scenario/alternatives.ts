@@ -9,6 +9,7 @@ import {
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {formatScenarioQuery} from "../../lib/inputs/scenario/link.js";
+import {readQuery} from "../state/address.js";
 import {readBrowserStorage, writeBrowserStorage} from "../state/storage.js";
 import {setUrlParameter} from "../state/url-parameters.js";
 
@@ -19,9 +20,7 @@ const listeners = new Set<() => void>();
  * Reads the scenarios to compare from the URL. If the URL has no query, it uses the last comparison in browser storage.
  */
 export function readComparedScenarios(catalog: Catalog): ParsedComparisonQuery {
-  const query = location.search
-    ? new URLSearchParams(location.search).get(PARAMETER)
-    : readBrowserStorage("comparison");
+  const query = readQuery() ? new URLSearchParams(readQuery()).get(PARAMETER) : readBrowserStorage("comparison");
   return parseComparisonQuery(query ?? "", catalog);
 }
 
@@ -39,7 +38,7 @@ export function setComparedScenarios(inputs: readonly ScenarioInput[], catalog: 
 
 /** Adds a scenario to the decision memo's comparison. */
 export function addComparedScenario(input: ScenarioInput, catalog: Catalog): void {
-  const linked = location.search ? readComparedScenarios(catalog).comparison.scenarios : [];
+  const linked = readQuery() ? readComparedScenarios(catalog).comparison.scenarios : [];
   setComparedScenarios([...linked, input], catalog);
 }
 

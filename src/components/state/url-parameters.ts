@@ -1,5 +1,7 @@
 // Stores page-specific parameters in the URL, next to the scenario's parameters.
 
+import {readQuery, replaceQuery} from "./address.js";
+
 type Input = HTMLElement & {value: unknown};
 
 let prepareUrl = (): unknown => undefined;
@@ -15,12 +17,12 @@ export function onBeforeUrlChange(prepare: () => unknown): void {
 /** Removes the URL parameters that start with `prefix`, such as "w.", and adds `parameters`, such as "w.nodes=500". */
 export function replaceUrlParameters(prefix: string, parameters: string): void {
   if (parameters) prepareUrl();
-  const others = location.search
+  const others = readQuery()
     .slice(1)
     .split("&")
     .filter((parameter) => parameter && !parameter.startsWith(prefix));
   const query = [...others, parameters].filter(Boolean).join("&");
-  history.replaceState(null, "", `${location.pathname}${query && `?${query}`}${location.hash}`);
+  replaceQuery(query && `?${query}`);
 }
 
 /** Sets one URL parameter, or removes it if the value is empty. */
@@ -35,7 +37,7 @@ export function setUrlParameter(name: string, value: string): void {
  */
 export function syncInputWithUrl<Control extends Input>(name: string, input: Control): Control {
   const initial = input.value;
-  const urlValue = new URLSearchParams(location.search).get(name);
+  const urlValue = new URLSearchParams(readQuery()).get(name);
   if (urlValue !== null) input.value = parseLikeInitialValue(urlValue, initial);
 
   // Observable Inputs labels only the number box, not the slider next to it.

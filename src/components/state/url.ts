@@ -2,6 +2,7 @@
 
 import {formatComparisonQuery, parseComparisonQuery} from "../../lib/analyses/compare/link.js";
 import type {Catalog} from "../../lib/inputs/catalog/tables.js";
+import {formatAddress} from "../../lib/inputs/scenario/address.js";
 import type {ScenarioInput} from "../../lib/inputs/scenario/fields.js";
 import {
   appendQueryParameters,
@@ -11,6 +12,7 @@ import {
   parseScenarioQuery
 } from "../../lib/inputs/scenario/link.js";
 import {withExplicitStartDate} from "../../lib/model/fleet/projection.js";
+import {listAddressProblems, readAnchor, readQuery, replaceQuery} from "./address.js";
 import type {ScenarioStore} from "./store.js";
 import {getTodayIsoDate} from "./today.js";
 
@@ -23,10 +25,10 @@ export interface ParsedScenarioUrl extends ParsedScenarioQuery {
 
 /** Parses the scenario and its baseline from the page's URL. Both are `fallback` if the URL has no query. */
 export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): ParsedScenarioUrl {
-  if (!location.search) return {input: fallback, problems: [], baseline: fallback};
+  if (!readQuery()) return {input: fallback, problems: listAddressProblems(), baseline: fallback};
 
   const parsed = readScenario(catalog);
-  const query = new URLSearchParams(location.search).get(BASELINE_PARAMETER);
+  const query = new URLSearchParams(readQuery()).get(BASELINE_PARAMETER);
   if (!query) return {...parsed, baseline: parsed.input};
 
   const {input: baseline, problems} = parseScenarioQuery(query, catalog);
@@ -38,8 +40,8 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
  * opens the selected scenario, with scenario A as its baseline. The new URL retains all compared scenarios, in order.
  */
 function readScenario(catalog: Catalog): ParsedScenarioQuery {
-  const {comparison, readings, ...messages} = parseComparisonQuery(location.search, catalog);
-  if (!comparison.scenarios.length) return parseScenarioQuery(location.search, catalog);
+  const {comparison, readings, ...messages} = parseComparisonQuery(readQuery(), catalog);
+  if (!comparison.scenarios.length) return parseScenarioQuery(readQuery(), catalog);
 
   const {scenarios, pick = 0, reason} = comparison;
   const others = formatComparisonQuery({scenarios: scenarios.slice(1), reason: ""}, catalog);
@@ -66,7 +68,7 @@ export function writeScenarioToUrl(store: ScenarioStore): void {
  */
 export function formatShareUrl(store: ScenarioStore): string {
   const query = formatQuery(store, (input) => withExplicitStartDate(input, store.catalog, getTodayIsoDate()));
-  return location.origin + location.pathname + query + location.hash;
+  return location.origin + location.pathname + formatAddress(query, readAnchor());
 }
 
 /** Returns whether the site's address is a loopback address, which other computers cannot open. */
@@ -76,15 +78,11 @@ export function isServedLocally(): boolean {
 
 function formatQuery(store: ScenarioStore, prepare: (input: ScenarioInput) => ScenarioInput): string {
   const link = (input: ScenarioInput) => formatScenarioQuery(prepare(input), store.catalog);
-  const others = extractPageSpecificQueryParams(location.search)
+  const others = extractPageSpecificQueryParams(readQuery())
     .split("&")
     .filter((parameter) => parameter && !parameter.startsWith(`${BASELINE_PARAMETER}=`));
   const baseline = store.differsFromBaseline
     ? [`${BASELINE_PARAMETER}=${encodeURIComponent(link(store.baseline).slice(1))}`]
     : [];
   return appendQueryParameters(link(store.value), [...others, ...baseline].join("&"));
-}
-
-function replaceQuery(query: string): void {
-  if (query !== location.search) history.replaceState(null, "", location.pathname + query + location.hash);
 }

@@ -5,6 +5,7 @@ import {roundToThreeDigits} from "../../lib/common/text/format.js";
 import {getErrorMessage} from "../../lib/common/text/parse.js";
 import {el} from "../dom.js";
 import {createFilePickerButton, readUploadedText} from "../files.js";
+import {readQuery} from "../state/address.js";
 import {setUrlParameter} from "../state/url-parameters.js";
 
 const URL_PARAMETER = "s.latency";
@@ -39,7 +40,7 @@ export function createDiskLatencyInput(): HTMLElement & {value: number | null} {
     }
   }
 
-  field.value = new URLSearchParams(location.search).get(URL_PARAMETER) ?? "";
+  field.value = new URLSearchParams(readQuery()).get(URL_PARAMETER) ?? "";
   field.addEventListener("input", readField);
   field.addEventListener("change", saveToUrl);
   readField();

@@ -12,6 +12,7 @@ import {type ScenarioInput, scenarioFields} from "../../lib/inputs/scenario/fiel
 import {resolvePriceBookId} from "../../lib/inputs/scenario/scenario.js";
 import type {SliderRange} from "../../lib/inputs/scenario/slider-range.js";
 import type {FleetSizeSliderMode} from "../../lib/model/plan/design-zones.js";
+import {readQuery} from "../state/address.js";
 import {readSavedPriceBook} from "../state/storage.js";
 import {getTodayIsoDate} from "../state/today.js";
 import {comparer, forecaster, searcher, simulator} from "../workers.js";
@@ -186,7 +187,7 @@ export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQu
 
 /** Returns the parameters of the page's URL that configure simulations. */
 export function readUncertaintyParameters(): string {
-  const parameters = location.search.slice(1).split("&");
+  const parameters = readQuery().slice(1).split("&");
   return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
 }
 

@@ -16,6 +16,7 @@ import {
 } from "../../lib/inputs/scenario/field-kinds.js";
 import {describeAllowedValues, parseFieldText} from "../../lib/inputs/scenario/parse.js";
 import {el} from "../dom.js";
+import {readQuery} from "../state/address.js";
 import {replaceUrlParameters, setUrlParameter} from "../state/url-parameters.js";
 
 const PROFILE_PARAMETER = "k.profile";
@@ -34,7 +35,7 @@ export interface WorkloadClusterForm extends HTMLElement {
 
 /** Creates the workload cluster settings form as an input for Observable's `view`, with initial values from the URL. */
 export function createWorkloadClusterForm(): WorkloadClusterForm {
-  const {input, problems} = parseWorkloadClusterQuery(location.search);
+  const {input, problems} = parseWorkloadClusterQuery(readQuery());
   const createField = (key: WorkloadClusterFieldKey) =>
     workloadField(key, input[key], (value) => update({[key]: value}));
   const isBasic = (key: WorkloadClusterFieldKey) => workloadClusterFieldDefinitions[key].group === "cluster";
@@ -47,7 +48,7 @@ export function createWorkloadClusterForm(): WorkloadClusterForm {
     el("details", "", el("summary", "", "Advanced settings"), advanced),
     problems.map((problem) => el("p", {role: "alert"}, `${problem}.`))
   );
-  const profile = new URLSearchParams(location.search).get(PROFILE_PARAMETER) ?? "";
+  const profile = new URLSearchParams(readQuery()).get(PROFILE_PARAMETER) ?? "";
   const form: WorkloadClusterForm = Object.assign(element, {value: {settings: input, profile}, selectProfile});
 
   function update(changes: Readonly<Record<string, unknown>>): void {

@@ -15,6 +15,7 @@ import {type CsvCell, escapeMarkdown, formatCsv, formatPercent, formatUsd} from 
 import {formatMessage} from "../inputs/catalog/messages.js";
 import type {Catalog} from "../inputs/catalog/tables.js";
 import {capacityLimitSeverityLabels} from "../inputs/catalog/vocabulary.js";
+import {formatAddress} from "../inputs/scenario/address.js";
 import {formatScenarioQuery} from "../inputs/scenario/link.js";
 import type {EvaluatedCapacityLimit} from "../model/base/limits.js";
 import {getCloudCommitmentTerm} from "../model/cost/cost.js";
@@ -44,7 +45,7 @@ export function buildPlanComparisonRecords(
       delta_to_first: deltas[index],
       price_book: plan.cost?.priceBook,
       commitment: getCloudCommitmentTerm(plan.cost),
-      scenario_link: formatScenarioQuery(plan.scenario, catalog),
+      scenario_link: formatAddress(formatScenarioQuery(plan.scenario, catalog)),
       data_version: plan.dataVersion,
       low: values[index]?.low,
       high: values[index]?.high

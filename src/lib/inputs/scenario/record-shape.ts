@@ -1,6 +1,7 @@
 // Validates the settings that hold structured data, and writes them as text for links. Zod would do the same, but it is
 // too large for every page to load.
 
+import {decodeBase64Url, encodeBase64Url} from "../../common/text/base64.js";
 import {isObject, quoteForMessage} from "../../common/text/parse.js";
 
 /** Returns what is wrong with the value at `path`, or "" if it is valid. */
@@ -59,8 +60,7 @@ export const hasFields =
 /** Writes a record as base64url-encoded JSON, which needs no escaping in a link or a shell. */
 export function encodeRecord(record: unknown): string {
   if (record === null || record === undefined) return "none";
-  const bytes = Array.from(new TextEncoder().encode(JSON.stringify(record)), (byte) => String.fromCharCode(byte));
-  return btoa(bytes.join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return encodeBase64Url(new TextEncoder().encode(JSON.stringify(record)));
 }
 
 /** Reads JSON or the text of `encodeRecord()`. Returns `undefined` if it is neither. */
@@ -69,8 +69,7 @@ export function decodeRecord(text: string): unknown {
   if (trimmed === "" || trimmed === "none") return null;
   try {
     if (trimmed.startsWith("{")) return JSON.parse(trimmed);
-    const binary = atob(trimmed.replaceAll("-", "+").replaceAll("_", "/"));
-    return JSON.parse(new TextDecoder().decode(Uint8Array.from(binary, (character) => character.charCodeAt(0))));
+    return JSON.parse(new TextDecoder().decode(decodeBase64Url(trimmed)));
   } catch {
     return undefined;
   }
