@@ -3,6 +3,9 @@
 
 import {groups, sort, sum} from "d3-array";
 import {z} from "zod";
+import {recordItem} from "../lib/analyses/growth/approve.js";
+import {mergeHoldings, subtractHoldings} from "../lib/analyses/growth/orders/item.js";
+import {describeNode} from "../lib/analyses/growth/orders/nodes.js";
 import {ONE_TIME_FAMILY} from "../lib/analyses/growth/owned-lots.js";
 import {
   getHardwareKind,
@@ -12,7 +15,15 @@ import {
 import {roundToCents} from "../lib/common/engine/formula-compiler.js";
 import {formatNumber} from "../lib/common/text/format.js";
 import type {Catalog} from "../lib/inputs/catalog/tables.js";
-import type {Approval, ApprovedItem, OwnedClusters, OwnedHosts, OwnedPool} from "../lib/inputs/scenario/approval.js";
+import {
+  type Approval,
+  type ApprovedItem,
+  hasRunningPools,
+  listRunningPools,
+  type OwnedClusters,
+  type OwnedHosts,
+  type OwnedPool
+} from "../lib/inputs/scenario/approval.js";
 import type {Scenario} from "../lib/inputs/scenario/fields.js";
 import {CANARY_ENVIRONMENT} from "../lib/inputs/scenario/pool-choices.js";
 import {getRegionPriceBookId} from "../lib/inputs/scenario/region-providers.js";
@@ -23,6 +34,7 @@ import {type CostLineItem, getPrepaidTermMonths, type PlanCostBreakdown} from ".
 import {roundUpQuantity, roundUpToOrderableDiskGiB} from "../lib/model/cost/disk-size.js";
 import {hasExistingHostInventory} from "../lib/model/cost/existing-hosts.js";
 import {appendCluster} from "../lib/model/fleet/recorded-design.js";
+import {keepsExistingNodes} from "../lib/model/fleet/resolve-design.js";
 
 const text = z.string();
 const amount = z.object({plan: z.number()});
@@ -132,7 +144,11 @@ export function importApproval(
   const {outlook, actions, bill} = saved;
   const start = outlook?.from ?? (scenario.start === "auto" ? getFirstDayOfNextMonth(today) : scenario.start);
   const assets = addGrowthHardware(listAssets(saved, scenario, catalog), saved, scenario, catalog);
-  const hosts = recordHosts(saved, assets, scenario);
+  const running = listRunningLines(saved, scenario);
+  const lines = saved.bought.lines.filter(({lineId}) => running.every(({id}) => id !== lineId));
+  const added = {...saved, bought: {...saved.bought, lines}};
+  const hosts = recordHosts(lines.length ? saved : added, assets, scenario);
+  const clusters = recordClusters(saved, running, scenario);
   const oneTime = listOneTimeCosts(saved);
   const tco = outlook?.money?.tco ?? outlook?.money?.total;
 
@@ -142,9 +158,10 @@ export function importApproval(
     clusters: outlook?.months.map(({clusters}) => clusters) ?? [scenario.clusters],
     machines: outlook?.months[0]?.machines ?? scenario.machines,
     ...(tco !== undefined && {tco}),
-    order: listOrder(saved, [...assets, ...oneTime], hosts, scenario),
+    order: [...listOrder(added, [...assets, ...oneTime], hosts, scenario), ...listResizes(clusters, scenario)],
+    nodesBefore: listRunningPools(scenario.ownNodes),
     design: {
-      clusters: recordClusters(saved, scenario),
+      clusters,
       globalTier: bill.flatMap((line) =>
         line.managementCluster || line.objectTB ? [] : {id: line.id, ...recordPool(line, saved)}
       ),
@@ -178,24 +195,53 @@ function recordPool(line: SavedPlan["bill"][number], {bought}: SavedPlan): Owned
     diskGB: line.storageGB.plan,
     ...(isLarger && {provisioned: [machine.vcpu.plan, machine.memoryGiB.plan]}),
     ...(chosen && {isChosenSize: true}),
-    ...(chosen?.instanceType && {instanceType: chosen.instanceType})
+    ...(chosen?.instanceType && {instanceType: chosen.instanceType}),
+    ...(line.choice?.isOwned && {isRunning: true})
   };
 }
 
-function recordClusters(saved: SavedPlan, scenario: Scenario): OwnedClusters[] {
+/** Lists the BOM lines that stand for existing nodes. Before 0.5.0, the BOM showed a new management cluster instead. */
+function listRunningLines({bill, management}: SavedPlan, scenario: Scenario): SavedPlan["bill"] {
+  const owned = bill.filter(({choice}) => choice?.isOwned);
+  if (owned.length || !listRunningPools(scenario.ownNodes).length || !keepsExistingNodes(scenario)) return owned;
+
+  const firsts = management.environments?.map(({ids}) => ids[0]) ?? ["mc1"];
+  return bill.filter(({managementCluster}) => managementCluster && firsts.includes(managementCluster));
+}
+
+/** Lists the nodes that a plan adds to the existing ones, or replaces. */
+function listResizes(clusters: readonly OwnedClusters[], {ownNodes}: Scenario): ApprovedItem[] {
+  const running = clusters.filter(hasRunningPools);
+  const list = (getPools: (cluster: OwnedClusters) => OwnedPool[]) =>
+    mergeHoldings(
+      running.flatMap((cluster) =>
+        getPools(cluster).map((pool) => ({
+          product: describeNode(pool.role, pool, cluster.region),
+          quantity: cluster.count * pool.count,
+          unitMonthly: 0
+        }))
+      )
+    );
+  const after = list(({pools}) => pools.filter(({isRunning}) => isRunning));
+  const before = list(() => listRunningPools(ownNodes));
+  return before.length ? subtractHoldings(after, before).map(recordItem) : [];
+}
+
+function recordClusters(saved: SavedPlan, running: SavedPlan["bill"], scenario: Scenario): OwnedClusters[] {
   const {environments, layout} = saved.management;
   const lines = saved.bill.filter(({managementCluster, nodes}) => managementCluster && nodes.plan);
   const recorded: OwnedClusters[] = [];
   for (const [id, pools] of groups(lines, ({managementCluster}) => managementCluster ?? "")) {
     const environment = environments?.find(({ids}) => ids.includes(id));
     const isCanary = id === CANARY_ENVIRONMENT;
+    const isReplaced = pools.some((line) => running.includes(line) && !line.choice?.isOwned);
     const next: OwnedClusters = {
       environment: isCanary ? id : (environment?.name ?? ""),
       layout: (isCanary ? "single" : (environment?.layout ?? layout)) as OwnedClusters["layout"],
       region: pools[0]?.region ?? "",
       count: 1,
       priceBook: getRegionPriceBookId(pools[0]?.region ?? "", scenario),
-      pools: pools.map((line) => recordPool(line, saved))
+      pools: isReplaced ? listRunningPools(scenario.ownNodes) : pools.map((line) => recordPool(line, saved))
     };
     appendCluster(recorded, next);
   }

@@ -11,7 +11,7 @@ import {catalog} from "../support/library.js";
 const readLines = (name: string) => readFileSync(`test/released/${name}.jsonl`, "utf8").trim().split("\n");
 
 // Release 0.4.0 wrote these on 2026-12-29. Their load, limit and failure sections are left out.
-const [servers = "", reservation = "", aws = "", environments = ""] = readLines("plans-0.4.0");
+const [servers = "", reservation = "", aws = "", environments = "", running = ""] = readLines("plans-0.4.0");
 
 const TODAY = "--today 2026-12-29";
 const run = (line: string, saved: string, others = {}) =>
@@ -68,6 +68,16 @@ describe("a plan from release 0.4.0", () => {
     expect(said.join()).toContain("has no forecast");
   });
 
+  test("keeps its running nodes instead of its BOM", async () => {
+    const {design, order} = await importPlan(running);
+    expect(design.clusters[0]?.pools).toMatchObject([
+      {count: 3, vcpu: 16},
+      {count: 8, vcpu: 16}
+    ]);
+    expect(order).toEqual([]);
+    expect((await reopen("--clusters 400", running)).approval.order).toEqual([]);
+  });
+
   test("counts servers that were ordered for growth", async () => {
     const saved = JSON.parse(servers);
     Object.assign(saved.outlook.money, {servers: 11, atStart: 88_000});
@@ -99,6 +109,22 @@ describe("today's plan", () => {
   test("keeps a chosen instance type, even without a forecast", async () => {
     const saved = await save("--clusters 300 --provider aws --pool control-plane=3:m6i.2xlarge");
     expect((await run("plan --fail-on hard", saved)).over).toBe("");
+  });
+
+  const SMALL_NODES =
+    "--existing-nodes controlPlanes:3,controlPlaneVcpu:2,controlPlaneGiB:8,workers:2,workerVcpu:4,workerGiB:8";
+
+  test("gives way to nodes that are entered later", async () => {
+    const saved = await save("--clusters 150 --growth-percent 20");
+    expect((await run(`plan --fail-on hard ${SMALL_NODES}`, saved)).over).toContain("too small");
+  });
+
+  test.each(["", " --growth-percent 20"])("keeps the resize of its own nodes%s", async (growth) => {
+    const saved = await save(`--clusters 150 ${SMALL_NODES}${growth}`);
+    const {output, over} = await run("plan --fail-on hard", saved);
+    const {scenario, approval} = JSON.parse(output);
+    expect(scenario.approved.order).toContainEqual(expect.objectContaining({name: "Worker node"}));
+    expect([approval.order, over]).toEqual([[], ""]);
   });
 
   test("supplies the settings unless --scenario does", async () => {

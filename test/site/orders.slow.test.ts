@@ -11,13 +11,15 @@ const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact
 const poll = <Value>(read: () => Value) => expect.poll(read, {timeout: 30_000});
 const headline = (page: Page) => poll(() => readHeadline(page));
 
-/** Returns the numbers in the order table's row for an item, by column heading. */
-async function readOrderRow(page: Page, item: string): Promise<Record<string, number>> {
+/** Returns the servers in the order table's first column, and after the first order. */
+async function readServers(page: Page): Promise<number[]> {
   await waitForCurrentResults(page);
-  const headings = await page.locator(".order-table thead th").allTextContents();
-  const row = page.locator(".order-table tbody tr").filter({hasText: new RegExp(`^${item}`)});
-  const cells = await row.locator("th, td").allTextContents();
-  return Object.fromEntries(headings.map((heading, column) => [heading, Number(cells[column])]));
+  const cells = await page
+    .locator(".order-table tbody tr")
+    .filter({hasText: /^Server/})
+    .locator(".numeric")
+    .allTextContents();
+  return cells.slice(0, 2).map((text) => Number.parseInt(text, 10));
 }
 
 describe("the Orders page", () => {
@@ -60,31 +62,38 @@ describe("the Orders page", () => {
   });
 
   test("orders only the difference when an approved plan is reopened", async () => {
-    const {page, problems} = await visit("pages/orders?clusters=250&centraliseMetrics=true&hosts=new");
-    const {Now: approved = 0} = await readOrderRow(page, "Server");
+    const {page, problems} = await visit(
+      "pages/orders?clusters=250&centraliseMetrics=true&hosts=new&server=32x512:7.68TB"
+    );
+    const [, approved = 0] = await readServers(page);
     await headline(page).toMatch(new RegExp(`^Order ${approved} servers now`));
     await button(page, "Mark as approved").click();
-    await headline(page).toMatch(/^Add nothing .* on its forecast\. The 3-year TCO is unchanged\./);
+    await headline(page).toMatch(/^\d+ servers approved .* on its forecast\. The 3-year TCO is unchanged\./);
 
     await poll(() => settingsInAddress(page)).toHaveProperty("approved");
     await reload(page);
-    await enter(page, "Workload clusters", "420");
-    await headline(page).toMatch(/^Order \d+ servers? now.* has grown to 420 clusters instead of 250\. .* higher\./);
-    const {Have: have, Now: now = 0} = await readOrderRow(page, "Server");
+    await enter(page, "Workload clusters", "700");
+    await headline(page).toMatch(
+      /Also order \d+ servers? now.* has grown to 700 clusters instead of 250\. .* higher\./
+    );
+    const [have, after = 0] = await readServers(page);
+    const now = after - approved;
     expect(have).toBe(approved);
     expect(await page.locator(".orders-chart .legend").textContent()).toContain("Approved forecast");
-    const [first] = csvParse((await downloadText(page, "Export orders (CSV)")).slice(1));
+    const rows = csvParse((await downloadText(page, "Export orders (CSV)")).slice(1));
+    const [pending, first] = rows.filter(({Item}) => Item === "Server");
+    expect(pending).toMatchObject({"Added quantity": String(approved), Status: expect.stringMatching(/^Approved/)});
     expect(first).toMatchObject({"Added quantity": String(now), "Quantity after order": String(approved + now)});
 
     await enter(page, "Server group 1: Servers", String(approved - 2));
-    await headline(page).toMatch(new RegExp(`^Order ${now + 2} servers now`));
+    await headline(page).toMatch(new RegExp(`Also order ${now + 2} servers now`));
     expect(await findAxeViolations(page)).toEqual([]);
 
     await button(page, "Reset to the approved hardware").click();
-    await headline(page).toMatch(new RegExp(`^Order ${now} servers? now`));
+    await headline(page).toMatch(new RegExp(`Also order ${now} servers? now`));
     await button(page, "Withdraw approval").click();
     await poll(() => Object.keys(settingsInAddress(page))).not.toContain("approved");
-    expect(await readOrderRow(page, "Server")).not.toHaveProperty("Have");
+    await headline(page).toMatch(/^Order \d+ servers now/);
     expect(problems).toEqual([]);
   });
 
@@ -92,7 +101,7 @@ describe("the Orders page", () => {
     const {page, problems} = await visit("pages/layouts?clusters=60&hosts=new", {folded: true});
     await button(page, "Mark as approved").click();
     await page.getByRole("link", {name: /^Approved on /}).click();
-    await headline(page).toMatch(/^Add nothing .* The plan was approved on /);
+    await headline(page).toMatch(/^\d+ servers approved .* The plan was approved on /);
     expect(problems).toEqual([]);
   });
 
@@ -103,5 +112,46 @@ describe("the Orders page", () => {
       await page.goto(`${limits}#${from}`, {waitUntil: "commit"});
       await poll(() => page.url()).toMatch(new RegExp(`orders\\.html\\?clusters=60.*#${to}$`));
     }
+  });
+});
+
+describe("a large plan's address", () => {
+  const clusters = (page: Page) => poll(() => box(page, "Workload clusters").inputValue());
+
+  test("survives approval, an edit, other pages and a reload", async () => {
+    const {page, problems} = await visit("pages/orders?clusters=60", {folded: true});
+    const lengths: number[] = [];
+    page.on("request", (request) => lengths.push(request.url().length, request.headers().referer?.length ?? 0));
+    await page.locator(".scenario").getByText("Extreme", {exact: true}).click();
+    await poll(() => settingsInAddress(page).clusters).not.toBe("60");
+    await waitForCurrentResults(page);
+    await button(page, "Mark as approved").click();
+    await headline(page).toMatch(/approved for delivery/);
+    await enter(page, "Workload clusters", "5800");
+
+    await goTo(page, "Cost");
+    await reload(page);
+    await clusters(page).toBe("5,800");
+    await goTo(page, "Orders");
+    await page.getByRole("link", {name: "Skip to content"}).press("Enter");
+    await poll(() => page.url()).toMatch(/#state=.*&observablehq-main$/);
+    await reload(page);
+    await headline(page).toMatch(/approved for delivery.* to 5,800 clusters instead of/);
+    expect(await button(page, "Reset to baseline").isVisible()).toBe(true);
+    expect(Math.max(...lengths)).toBeLessThan(2_000);
+    expect(problems).toEqual([]);
+  });
+
+  test("is read from an old link with a moved anchor, and reported if it is cut off", async () => {
+    const {page} = await visit("pages/orders?clusters=60", {folded: true});
+    await page.goto(`${page.url().replace("orders", "limits")}&d.reason=${"x".repeat(3_000)}#inverse`, {
+      waitUntil: "commit"
+    });
+    await poll(() => page.url()).toMatch(/orders\.html\?state=\w+#state=.*&have$/);
+    await clusters(page).toBe("60");
+    await poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+
+    await page.goto(page.url().replace(/#.*/, ""));
+    await poll(() => page.locator(".link-message").textContent()).toContain("This link is incomplete");
   });
 });

@@ -23,16 +23,18 @@ export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderCont
   if (!approved) return "";
 
   const format = (usd: number) => (usd ? formatUsdInCurrency(usd, currency) : "");
-  const rows = approved.order.map(({name, specification, region, quantity, unit, upfront}) => ({
-    Item: el("span", "", name, " ", el("small", "", specification)),
-    Region: regions.length > 1 ? region : "",
-    Quantity: el(
-      "span",
-      "number",
-      `${formatDelta(quantity)} ${unit.replace(Math.abs(quantity) === 1 ? /s$/ : "", "")}`
-    ),
-    Upfront: format(upfront)
-  }));
+  const rows = approved.order
+    .filter(({priceNote}) => priceNote !== "Included")
+    .map(({name, specification, region, quantity, unit, upfront}) => ({
+      Item: el("span", "", name, " ", el("small", "", specification)),
+      Region: regions.length > 1 ? region : "",
+      Quantity: el(
+        "span",
+        "number",
+        `${formatDelta(quantity)} ${unit.replace(Math.abs(quantity) === 1 ? /s$/ : "", "")}`
+      ),
+      Upfront: format(upfront)
+    }));
   const upfront = sum(approved.order, (item) => item.upfront);
   const total = upfront && rows.length > 1 ? {total: {Item: "Total", Upfront: format(upfront)}} : {};
 
@@ -48,7 +50,7 @@ export function renderApprovedOrder({plan: {scenario}, currency}: PlanRenderCont
   const title = `Approved on ${formatLongDate(approved.date)}`;
   const tco = approved.tco && `Approved ${formatTcoLabel(approved.clusters.length - 1)}: ${format(approved.tco)}. `;
   const note = rows.length
-    ? "This order counts as delivered. If something else arrived, correct it under What you have."
+    ? "What you have includes this order. If the delivery differs, correct it there."
     : "The plan needed no order.";
   return el(
     "div",

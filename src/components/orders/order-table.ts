@@ -5,11 +5,12 @@ import {type ForecastCostTotals, OWED_LABEL} from "../../lib/analyses/growth/mon
 import {
   capacityKinds,
   getProductKey,
+  isUsedUp,
   type OrderItemKind,
   type Product,
   roundQuantity
 } from "../../lib/analyses/growth/orders/item.js";
-import {isUsedUp, type OrderRow, type OrderTable} from "../../lib/analyses/growth/orders/table.js";
+import type {OrderRow, OrderTable} from "../../lib/analyses/growth/orders/table.js";
 import type {OrdersForecast} from "../../lib/analyses/queries/orders.js";
 import {
   type Currency,
@@ -20,6 +21,7 @@ import {
 import {formatCount, formatDelta, formatNumber, upperFirst} from "../../lib/common/text/format.js";
 import {getBomRoleDisplayName} from "../../lib/inputs/catalog/vocabulary.js";
 import {bomTiers, getBomTierContainingRole} from "../../lib/inputs/tiers/registry.js";
+import {formatShortMonth} from "../../lib/model/base/forecast-dates.js";
 import {formatTcoLabel, roundPreservingTotal} from "../../lib/model/cost/cost.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {renderLicenseNote} from "../license-note.js";
@@ -74,7 +76,7 @@ function renderTco({owedAfterward, months, tco}: ForecastCostTotals, currency: C
 }
 
 function renderTable(table: OrdersForecast, currency: Currency, redraw: () => void): HTMLElement {
-  const {opening, periods} = table;
+  const {opening, periods, approved} = table;
   const rows = table.rows.filter(({product}) => !selectedRegion || product.region === selectedRegion);
   const ofKinds = (...kinds: OrderItemKind[]) =>
     kinds.flatMap((kind) => rows.filter(({product}) => product.kind === kind));
@@ -99,12 +101,14 @@ function renderTable(table: OrdersForecast, currency: Currency, redraw: () => vo
   const headings = [
     heading("", "Tier"),
     heading("", "Size"),
-    heading("numeric", opening.label),
+    approved
+      ? heading("numeric", "Approved", el("small", "", `Delivery by ${formatShortMonth(approved.delivery)}`))
+      : heading("numeric", opening.label),
     periods.map(({label, deadline}) => heading("numeric", label, el("small", "", deadline)))
   ];
   return el(
     "table",
-    "",
+    approved ? "has-approved" : "",
     el("caption", "visually-hidden", TITLE),
     el("thead", "", el("tr", "", headings)),
     el("tbody", "", body),
@@ -184,11 +188,13 @@ function renderQuantities(
       el("b", "change", change ? formatDelta(change) : "")
     ];
   });
-  return renderRow(name, size, [format(total((row) => row.opening)), ...cells], className);
+  const approved = total((row) => row.approved);
+  const first = [format(total((row) => row.opening)), approved !== 0 && el("b", "change", formatDelta(approved))];
+  return renderRow(name, size, [first, ...cells], className);
 }
 
 /** Monthly amounts keep their cents, so that a reader who multiplies them gets the cost of the period. */
-function renderCosts({opening, periods, money}: OrdersForecast, currency: Currency): ElementChild {
+function renderCosts({opening, periods, money, approved}: OrdersForecast, currency: Currency): ElementChild {
   const scope = selectedRegion && "All regions";
   const format = (usd: number) => (usd ? formatCurrencyWithDecimals(usd * currency.rate, currency) : "");
   const renderMonthly = (name: string, key: "monthly" | "metered" | "depreciation", note = "", className = "") =>
@@ -206,11 +212,15 @@ function renderCosts({opening, periods, money}: OrdersForecast, currency: Curren
     round(money?.tco) - round(money?.owedAfterward)
   );
   return [
-    periods.some(({upfront}) => upfront) &&
-      renderRow("Upfront (CapEx)", scope, ["", ...periods.map(({upfront}) => formatUsdInCurrency(upfront, currency))]),
+    [approved, ...periods].some((column) => column?.upfront) &&
+      renderRow(
+        "Upfront (CapEx)",
+        scope,
+        [approved, ...periods].map((column) => column && formatUsdInCurrency(column.upfront, currency))
+      ),
     renderMonthly("Monthly (OpEx)", "monthly"),
     renderMonthly("Metered part", "metered", "Storage and traffic, on average", "part"),
-    renderMonthly("Depreciation per month", "depreciation"),
+    renderMonthly("Depreciation per month", "depreciation", approved?.upfront ? "Includes the approved order" : ""),
     renderRow("Months", "", ["", ...periods.map(({months}) => String(months))]),
     renderRow("Cost of the period", scope, ["", ...costs.map((cost) => formatCurrencyAmount(cost, currency))], "total")
   ];

@@ -1,5 +1,13 @@
 // Defines a row of the order list and of the request for quote.
 
+import {range, sum} from "d3-array";
+import type {OrderItem} from "../analyses/growth/orders/item.js";
+import {exactCostSumFormula} from "../common/engine/common-formulas.js";
+import {roundToCents} from "../common/engine/formula-compiler.js";
+import {type MessageParams, renderMessage} from "../common/text/message-template.js";
+import {getRowById} from "../inputs/catalog/lookup.js";
+import type {OperationsTables} from "../inputs/catalog/tables.js";
+
 /** A row of a plan's purchase order list: an item to order, a usage-based cost or a note. Amounts are in USD. */
 export interface PurchaseOrderRow
   extends Partial<OrderAmounts>,
@@ -9,15 +17,11 @@ export interface PurchaseOrderRow
   readonly tier?: string | undefined;
   /** The p99 write latency in ms that the item's disks must meet, or `undefined` if there is no target. */
   readonly latencyMs?: number | undefined;
-  /**
-   * The number to add to `quantity` in a request for quote, which merges the servers for today and for growth into one
-   * row. With two servers for growth, it is +2 in today's server row and −2 in the growth row.
-   */
-  readonly quantityAdjustment?: number;
-  /**
-   * The section that the row belongs to: order now, order later, other costs such as electricity, notes, or the total.
-   */
-  readonly list: "order" | "later" | "other" | "note" | "total";
+  readonly approval?: NonNullable<OrderItem["approval"]>;
+  /** The upfront price of an approved row. It is not in `upfront`, which is only the new payment. */
+  readonly approvedUpfront?: number | undefined;
+  /** The row's section: already approved, order now, order later, other costs, notes or the total. */
+  readonly list: "approved" | "order" | "later" | "other" | "note" | "total";
 }
 
 /**
@@ -26,3 +30,65 @@ export interface PurchaseOrderRow
 export type OrderAmounts = Readonly<
   Record<"quantity" | "unitPrice" | "month" | "unitUpfront" | "upfront" | "unitEachMonth" | "eachMonth", number>
 >;
+
+export type OrderTexts = OperationsTables["orders"];
+
+/** Renders the item, specification and unit of a row from its templates in data/text/orders.csv. */
+export function renderItemText(
+  texts: OrderTexts,
+  id: string,
+  params: MessageParams
+): Record<"item" | "specification" | "unit", string> {
+  const {item, specification, unit} = getRowById(texts, id, "text/orders.csv");
+  return {
+    item: renderMessage(item, params),
+    specification: renderMessage(specification, params),
+    unit: renderMessage(unit, params)
+  };
+}
+
+/** A purchase order row with a quantity and prices. `unroundedMonth` is its amortized monthly cost before rounding. */
+export type OrderableItem = PurchaseOrderRow &
+  Pick<OrderAmounts, "quantity" | "month" | "upfront" | "eachMonth"> & {readonly unroundedMonth: number};
+
+/** Merges identical items into one row whose quantity times unit price equals its total, to the cent. */
+export function mergeItems(items: readonly OrderableItem[]): PurchaseOrderRow {
+  const [{unroundedMonth: _, ...first}] = items as [OrderableItem, ...OrderableItem[]];
+  const exactQuantity = sum(items, (item) => item.quantity);
+  const unroundedMonth = sum(items, (item) => item.unroundedMonth);
+  const sumUsd = (key: "month" | "upfront" | "eachMonth") =>
+    exactCostSumFormula.apply(...items.map((item) => item[key]));
+  const month = sumUsd("month");
+  const upfront = sumUsd("upfront");
+  const eachMonth = sumUsd("eachMonth");
+
+  // Round half away from zero, as a spreadsheet does.
+  const cents = (usd: number) => Math.sign(usd) * roundToCents(Math.abs(usd));
+  const exactPrice = (cents(unroundedMonth) === cents(month) ? unroundedMonth : month) / exactQuantity;
+  const quantity = roundToFewestDecimals(exactQuantity, (count) => cents(count * exactPrice) === cents(month));
+  const unitPrice = roundToFewestDecimals(exactPrice, (price) => cents(quantity * price) === cents(month));
+  const unitEachMonth =
+    eachMonth === month
+      ? unitPrice
+      : roundToFewestDecimals(eachMonth / quantity, (price) => cents(quantity * price) === cents(eachMonth));
+
+  return {
+    ...first,
+    quantity,
+    unitPrice,
+    month,
+    unitUpfront: upfront / exactQuantity,
+    upfront,
+    unitEachMonth,
+    eachMonth
+  };
+}
+
+/** Rounds a number to the fewest decimals that `isAccurate` accepts, so that prices are readable and still add up. */
+function roundToFewestDecimals(number: number, isAccurate: (rounded: number) => boolean): number {
+  return (
+    range(6)
+      .map((decimals) => Number(number.toFixed(decimals)))
+      .find((rounded) => rounded > 0 && isAccurate(rounded)) ?? number
+  );
+}

@@ -2,21 +2,23 @@
 
 import {groups, max, sum} from "d3-array";
 import {describeVmManagerSize} from "../analyses/bom/vm-managers.js";
+import {listPendingOrders} from "../analyses/growth/orders/pending.js";
 import {pricesVmManagers} from "../inputs/scenario/vm-managers.js";
-import {buildPurchaseOrderRows, type PurchaseOrderRow, renderItemText} from "./order.js";
+import {type buildPurchaseOrderRows, listServerWarnings, type PurchaseOrderRow} from "./order.js";
+import {buildFirstOrderRows} from "./order-items.js";
+import {renderItemText} from "./order-row.js";
 
-/** Lists the items to order now, with those for growth merged in, and then the Prism Central or vCenter instances. */
+/** Lists the items that are approved or to order now, and then the Prism Central or vCenter instances. */
 export function buildQuoteRequestRows(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): PurchaseOrderRow[] {
-  const [{scenario, vmManagers = []}, , texts, {installed}] = orderArgs;
-  const items = buildPurchaseOrderRows(...orderArgs).flatMap(
-    ({unitPrice, month, unitUpfront, upfront, unitEachMonth, eachMonth, quantityAdjustment = 0, ...row}) => {
-      const quantity = (row.quantity ?? 0) + quantityAdjustment;
-      return row.list === "order" && quantity ? {...row, quantity} : [];
-    }
-  );
+  const [plan, , texts, forecast, date] = orderArgs;
+  const {scenario, vmManagers = []} = plan;
+  const items = buildFirstOrderRows(forecast, texts, date)
+    .filter(({list}) => list !== "other")
+    .map(({unitPrice, month, unitUpfront, upfront, approvedUpfront, unitEachMonth, eachMonth, ...row}) => row);
   const {orderBy = "", neededBy = ""} = items[0] ?? {};
 
   // Existing hardware is already managed.
+  const installed = listPendingOrders(forecast).some(({isFirst}) => isFirst) ? [] : forecast.installed;
   const unmanaged = vmManagers.filter(({region}) => !installed.some(({product}) => product.region === region));
   const managers = groups(unmanaged, ({region}) => region, describeVmManagerSize).flatMap(([place, sizes]) =>
     sizes.map(([size, identical]): PurchaseOrderRow => {
@@ -31,5 +33,5 @@ export function buildQuoteRequestRows(...orderArgs: Parameters<typeof buildPurch
       return {list: "order", ...renderItemText(texts, "quote/vm-manager", params), quantity, place, orderBy, neededBy};
     })
   );
-  return [...items, ...managers];
+  return [...listServerWarnings(plan, texts), ...items, ...managers];
 }

@@ -1,6 +1,7 @@
 // Exports the order schedule as CSV, as a workbook sheet and as a terminal table.
 
 import type {OrderItem} from "../analyses/growth/orders/item.js";
+import type {ColumnDefinitions} from "../common/text/columns.js";
 import {type Currency, formatUsdInCurrency} from "../common/text/currency.js";
 import {formatDelta, formatNumber} from "../common/text/format.js";
 import {formatTerminalTable} from "../common/text/terminal.js";
@@ -14,14 +15,28 @@ function formatScheduleQuantity({quantity, unit}: OrderItem): string {
 
 const namePool = ({role}: OrderItem): string => (role ? getBomRoleDisplayName(role) : "");
 
-/** Defines the schedule's columns, with amounts converted to a currency. */
-export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDefinition<OrderItem> {
+/** The columns that mark approved rows. A file has them only if it has such rows. */
+export const approvalColumns: ColumnDefinitions<Pick<OrderItem, "approval">> = {
+  Status: ({approval}) => approval && `Approved on ${approval.date}`,
+  "Delivery by": ({approval}) => approval?.delivery
+};
+
+/** Defines the schedule's columns in a currency. Approved amounts have their own, so that no sum counts them again. */
+export function defineScheduleSheet(
+  {code, rate}: Currency,
+  rows: readonly OrderItem[]
+): SpreadsheetTableDefinition<OrderItem> {
   const unitUpfront = `Unit price, upfront (${code})`;
   const upfront = `Upfront (${code})`;
   const unitMonthly = `Unit price, monthly (${code})`;
   const monthly = `Monthly (${code})`;
+  const approvedUpfront = `Approved upfront (${code})`;
+  const approvedMonthly = `Approved monthly (${code})`;
+  // An approval from before 0.6.0 has no monthly amounts, and does not say which items lack a price.
   const convert = (row: OrderItem, key: "upfront" | "monthly", units = 1) =>
-    row.priceNote === "Not priced" ? undefined : Number((row[key] * rate).toFixed(2)) / units;
+    row.priceNote === "Not priced" || (row.approval && !row[key])
+      ? undefined
+      : Number((row[key] * rate).toFixed(2)) / units;
 
   return {
     columns: {
@@ -35,15 +50,20 @@ export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDef
       Unit: (row) => row.unit,
       "Quantity after order": (row) => row.total,
       [unitUpfront]: (row) => convert(row, "upfront", row.quantity),
-      [upfront]: (row) => convert(row, "upfront"),
+      [upfront]: (row) => (row.approval ? undefined : convert(row, "upfront")),
       [unitMonthly]: (row) => convert(row, "monthly", row.quantity),
-      [monthly]: (row) => convert(row, "monthly"),
+      [monthly]: (row) => (row.approval ? undefined : convert(row, "monthly")),
       "Order by": (row) => row.orderBy,
       "Needed by": (row) => row.neededBy,
       Late: (row) => (row.late ? "yes" : ""),
       "Paid on": (row) => row.paidOn,
       "Node pool": namePool,
-      Note: (row) => row.priceNote
+      Note: (row) => row.priceNote,
+      ...(rows.some(({approval}) => approval) && {
+        ...approvalColumns,
+        [approvedUpfront]: (row: OrderItem) => row.approval && convert(row, "upfront"),
+        [approvedMonthly]: (row: OrderItem) => row.approval && convert(row, "monthly")
+      })
     },
     numberFormats: {
       "Added quantity": "count",
@@ -51,15 +71,17 @@ export function defineScheduleSheet({code, rate}: Currency): SpreadsheetTableDef
       [unitUpfront]: "share",
       [upfront]: "usd",
       [unitMonthly]: "price",
-      [monthly]: "usd"
+      [monthly]: "usd",
+      [approvedUpfront]: "usd",
+      [approvedMonthly]: "usd"
     },
     products: {[upfront]: ["Added quantity", unitUpfront], [monthly]: ["Added quantity", unitMonthly]},
-    sums: [upfront, monthly]
+    sums: [upfront, monthly, approvedUpfront, approvedMonthly]
   };
 }
 
 export function formatScheduleCsv(rows: readonly OrderItem[], currency: Currency): string {
-  return formatSheetCsv(defineScheduleSheet(currency), rows);
+  return formatSheetCsv(defineScheduleSheet(currency, rows), rows);
 }
 
 export function formatScheduleTable(rows: readonly OrderItem[], currency: Currency): string {
@@ -77,7 +99,7 @@ export function formatScheduleTable(rows: readonly OrderItem[], currency: Curren
       row.total === undefined ? "" : formatNumber(row.total),
       formatAmount(row.upfront),
       row.priceNote ?? formatAmount(row.monthly),
-      `${row.orderBy}${row.late ? " (late)" : ""}`,
+      row.approval ? "Approved" : `${row.orderBy}${row.late ? " (late)" : ""}`,
       row.neededBy
     ])
   );

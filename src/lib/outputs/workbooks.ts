@@ -19,7 +19,8 @@ import {
   buildInstallerColumn,
   buildShortfallColumn
 } from "./bom.js";
-import {type buildPurchaseOrderRows, purchaseOrderSheetDefinition, renderItemText} from "./order.js";
+import {type buildPurchaseOrderRows, defineQuoteSheet} from "./order.js";
+import {renderItemText} from "./order-row.js";
 import {definePurchaseSheet, getPurchasesTitle} from "./purchases.js";
 import {buildQuoteRequestRows} from "./quote-request.js";
 import {defineScheduleSheet} from "./schedule.js";
@@ -64,7 +65,7 @@ export function buildPlanWorkbook(
     {
       sheet: "Order schedule",
       data: buildScheduleRows(forecast, currency),
-      columns: columnWidths(10, 9, 26, 26, 16, 16, ...Array(10).fill(14))
+      columns: columnWidths(10, 9, 26, 26, 16, 16, ...Array(17).fill(14))
     },
     {
       sheet: "Storage",
@@ -114,7 +115,8 @@ function buildBomRows(plan: Plan, purchases: readonly Purchase[], {money}: Growt
 }
 
 function buildScheduleRows(forecast: GrowthForecast, currency: Currency): Row[] {
-  return buildExcelRows(defineScheduleSheet(currency), buildOrderSchedule(forecast));
+  const rows = buildOrderSchedule(forecast);
+  return buildExcelRows(defineScheduleSheet(currency, rows), rows);
 }
 
 function buildTcoRows(forecast: GrowthForecast & ForecastCostsWithP90Budget, currency: Currency): Row[] {
@@ -150,15 +152,16 @@ function buildAssumptionRows({scenario, dataVersion, cost}: Plan, forecast: Grow
 export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): Promise<Blob> {
   const [{cost}, , texts] = orderArgs;
   const terms = renderItemText(texts, "quote/terms", {buysServers: Boolean(cost?.hosts.length)});
+  const rows = buildQuoteRequestRows(...orderArgs);
   const data: Row[] = [
-    ...buildExcelRows(purchaseOrderSheetDefinition, buildQuoteRequestRows(...orderArgs)),
+    ...buildExcelRows(defineQuoteSheet(rows), rows),
     [],
     [
       {value: terms.item, fontWeight: "bold", alignVertical: "top"},
       {value: terms.specification, wrap: true}
     ]
   ];
-  const columns = columnWidths(28, 60, 10, 14, 28, 22, 26, 22, 20, 12, 12, 22, 28);
+  const columns = columnWidths(28, 60, 10, 14, 28, 22, 26, 22, 20, 12, 12, 22, 28, 24, 12);
   return writeExcelFile([{sheet: "Request for quote", data, columns, stickyRowsCount: 1}], {
     features: [excelFormulaResultCachePlugin]
   }).toBlob();

@@ -27,9 +27,9 @@ function sumFirstOrder(rows: readonly PurchaseOrderRow[]) {
       return quantity * (item === growthItem ? 1 : Number(perVm.exec(specification)?.[1]?.replace(",", "") ?? 0));
     });
   return {
-    vcpu: total("CPU for growth", /(\d+) vCPU/),
-    memoryGiB: total("RAM for growth", /([\d,]+) GiB RAM/),
-    diskGiB: total("Disk for growth", /([\d,]+) GiB disk/)
+    vcpu: total("CPU", /(\d+) vCPU/),
+    memoryGiB: total("RAM", /([\d,]+) GiB RAM/),
+    diskGiB: total("Disk", /([\d,]+) GiB disk/)
   };
 }
 
@@ -69,7 +69,7 @@ describe("the order list on existing hosts", () => {
 
   test("adds nothing for a fleet that does not grow", () => {
     const {rows} = buildOrder("clusters=300&to=300&by=2029-01");
-    expect(rows.filter(({item}) => item.endsWith("for growth"))).toEqual([]);
+    expect(rows.filter(({item}) => /^(CPU|RAM|Disk|Adjustment)/.test(item))).toEqual([]);
   });
 
   test("covers the peak during a scale-out", () => {

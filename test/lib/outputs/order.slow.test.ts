@@ -89,8 +89,8 @@ describe("the purchase order export", () => {
       ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
     );
     expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
-      {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
-      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
+      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"},
+      {unit: "month", eachMonth: 300, upfront: 0, list: "other"}
     ]);
   });
 
@@ -186,10 +186,10 @@ describe("the purchase order export", () => {
     const [{cost}, , , {money}] = order;
     const rows = buildPurchaseOrderRows(...order);
     const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
-    const [today, growthServers] = servers.filter(({upfront}) => upfront);
-    expect(growthServers).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
-    expect(money?.servers).toBe(Number(today?.quantity) + Number(growthServers?.quantity));
-    expect(money?.atStart).toBe(Number(cost?.upfront.plan) + Number(growthServers?.upfront));
+    expect(servers).toMatchObject([
+      {item: "Server", quantity: money?.servers, upfront: money?.atStart, orderBy: TODAY}
+    ]);
+    expect(money?.atStart).toBeGreaterThan(Number(cost?.upfront.plan));
     expect(rows.at(-1)?.upfront).toBe(money?.atStart);
     expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
   });

@@ -56,7 +56,7 @@ function expectAgreement(input: ScenarioInput): void {
   expect(sum(items, (row) => row.eachMonth)).toBeCloseTo(Number(money?.eachMonth), 1);
   expect(rows.at(-1)?.upfront).toBeCloseTo(upfront, 1);
 
-  const quote = buildQuoteRequestRows(planned, catalog, texts, result);
+  const quote = buildQuoteRequestRows(planned, catalog, texts, result).filter(({approval}) => !approval);
   const servers = sumQuantity(order, "server");
   expect(sum(quote, ({item, quantity}) => (item === "Server" || item === "Host" ? quantity : 0))).toBe(servers);
   if (planned.cost?.hosts.length) {
@@ -74,7 +74,9 @@ describe.each(Object.entries(fleets))("an approved plan with %s", (_, input) => 
     const result = forecast(approved);
     const {catalog, growth} = result;
     expectAgreement(approved);
-    expect(buildQuoteRequestRows(plan(approved, catalog), catalog, texts, result)).toEqual([]);
+    expect(
+      buildPurchaseOrderRows(plan(approved, catalog), catalog, texts, result).filter(({list}) => list === "order")
+    ).toEqual([]);
     expect(describeRequestedDecision(result, false)).toMatch(/^No purchase needs approval now/);
     expect(
       buildActionPlan(result, catalog).filter(({kind, neededBy}) => kind === "order" && neededBy === growth.start)

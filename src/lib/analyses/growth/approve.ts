@@ -1,14 +1,25 @@
 // Records a forecast as the approved plan.
 
 import {groups, sum} from "d3-array";
-import {type Approval, getOwnedHardware, type OwnedHosts, type Prepayment} from "../../inputs/scenario/approval.js";
+import {
+  type Approval,
+  type ApprovedItem,
+  getOwnedHardware,
+  listRunningPools,
+  type OwnedHosts,
+  type Prepayment
+} from "../../inputs/scenario/approval.js";
 import type {ScenarioInput} from "../../inputs/scenario/fields.js";
 import {getRegionPriceBookId} from "../../inputs/scenario/region-providers.js";
 import {addMonths} from "../../model/base/forecast-dates.js";
+import {HYPERVISOR_LICENSE_NAME} from "../../model/cost/licenses.js";
 import type {RegionHosts} from "../../model/design/hosts.js";
 import {recordPools} from "../../model/fleet/recorded-design.js";
+import {isHardwarePurchase, listPurchases} from "../bom/purchases.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
+import type {UndatedItem} from "./orders/item.js";
+import {listPendingOrders} from "./orders/pending.js";
 import {listOneTimeCostItems} from "./orders/prepaid-items.js";
 import {getOrder, listHeld} from "./orders/schedule.js";
 import {listOneTimePrepayments, ONE_TIME_FAMILY} from "./owned-lots.js";
@@ -21,6 +32,10 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
     period: {design}
   } = months[0] as GrowthForecastMonth;
   const order = getOrder(forecast, 0).filter(({kind}) => kind !== "management-cluster");
+  const undelivered = listPendingOrders(forecast).map(({delivery, items, ...rest}) => ({
+    ...rest,
+    order: items.map(recordItem)
+  }));
   const ownedBefore = getOwnedHardware(growth.scenario);
   const {clusters, globalTier} = recordPools(design);
 
@@ -31,14 +46,11 @@ export function approvePlan(forecast: GrowthForecast): ScenarioInput {
     machines: fleet.machines,
     ...(money && {tco: money.tco}),
     periodsFrom: forecast.periodsFrom,
-    order: order.map(({name, specification, region, quantity, unit, upfront}) => ({
-      name,
-      specification,
-      region,
-      quantity,
-      unit,
-      upfront
-    })),
+    order: order.map(recordItem),
+    licenses: recordLicenses(forecast),
+    isFirst: !forecast.installed.length,
+    ...(undelivered.length > 0 && {undelivered}),
+    nodesBefore: listRunningPools(growth.scenario.ownNodes),
     design: {
       clusters: clusters.map(({pools, ...entry}) => ({
         ...entry,
@@ -94,4 +106,38 @@ function recordPrepayments({firstLots, growth, current}: GrowthForecast): Prepay
     termMonths: 0
   }));
   return [...lots, ...paid, ...added];
+}
+
+export function recordItem(item: UndatedItem): ApprovedItem {
+  const {name, specification, region, quantity, unit, upfront, kind, monthly, role, cloudRegion, priceNote, total} =
+    item;
+  return {
+    name,
+    specification,
+    region,
+    quantity,
+    unit,
+    upfront,
+    kind,
+    monthly,
+    ...(role && {role}),
+    ...(cloudRegion && {cloudRegion}),
+    ...(priceNote && {priceNote}),
+    ...(total !== undefined && {total})
+  };
+}
+
+function recordLicenses(forecast: GrowthForecast): ApprovedItem[] {
+  return listPurchases(forecast.current, forecast.catalog, getOrder(forecast, 0))
+    .filter(
+      (purchase) => !isHardwarePurchase(purchase) && purchase.name !== HYPERVISOR_LICENSE_NAME && purchase.quantity > 0
+    )
+    .map(({name, specification, region, quantity, unit}) => ({
+      name,
+      specification,
+      region,
+      quantity,
+      unit,
+      upfront: 0
+    }));
 }

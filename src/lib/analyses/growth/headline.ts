@@ -23,10 +23,11 @@ import {describeInfeasibility, describeManagementClusters} from "../../notices/h
 import {nameBottleneck} from "../../notices/resources.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
-import {describeChangeSinceApproval, describeNextOrder} from "./next-order.js";
+import {describeOrders} from "./next-order.js";
 import {sumCapacity, sumQuantity} from "./orders/describe.js";
 import {findLastCoveredMonth, getOrder, listPurchaseMonths} from "./orders/schedule.js";
 import {describeCeiling, getRunway} from "./runway.js";
+import {describeChangeSinceApproval} from "./since-approval.js";
 
 /** The summary of a forecast that the site and the CLI show first. */
 export interface ForecastHeadline {
@@ -121,7 +122,7 @@ export function buildForecastHeadline(forecast: GrowthForecast): ForecastHeadlin
           until,
           ownedServers
         });
-  const requirement = `${needs} ${hasOwned ? `${describeNextOrder(forecast)}.` : outlookSentence}`;
+  const requirement = `${needs} ${hasOwned ? `${describeOrders(forecast)}.` : outlookSentence}`;
   const obstacle = describeInfeasibility(plan, catalog);
 
   // The action plan always lists the reservation, so the lead states it if the heading does not.

@@ -1,18 +1,16 @@
-// Says in a sentence what to order next, and what has changed since the plan was approved.
+// Says in a sentence what to order next.
 
-import {sum} from "d3-array";
-import {formatUsdInCurrency, getDisplayCurrency} from "../../common/text/currency.js";
-import {formatLongDate} from "../../common/text/dates.js";
+import {max, sum} from "d3-array";
 import {formatCount, formatList, formatNumber, lowerFirst} from "../../common/text/format.js";
-import type {Approval} from "../../inputs/scenario/approval.js";
-import {countMonthsUntil, formatForecastDate} from "../../model/base/forecast-dates.js";
-import {formatTcoLabel} from "../../model/cost/cost.js";
+import {formatForecastDate} from "../../model/base/forecast-dates.js";
 import {buildActionPlan, formatActionDeadline} from "./actions.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthForecastMonth} from "./forecast-month.js";
 import {sumQuantity} from "./orders/describe.js";
 import {isVmOnServer, type OrderItem, type OrderItemKind} from "./orders/item.js";
+import {listPendingItems} from "./orders/pending.js";
 import {listOrders, listPurchaseMonths} from "./orders/schedule.js";
+import {hasStaleFleet} from "./since-approval.js";
 
 type Nouns = readonly (readonly [kind: OrderItemKind, plural: string])[];
 
@@ -41,8 +39,22 @@ interface OrderSummary {
   readonly isReplacement: boolean;
 }
 
+/** Returns the heading of a plan's orders: what is approved but not delivered, and the earliest action. */
+export function describeOrders(forecast: GrowthForecast): string {
+  const pending = listPendingItems(forecast);
+  const delivery = max(pending, ({approval}) => approval?.delivery);
+  if (delivery) {
+    const approved = `${formatSummary(summarizeOrder(pending)) || "Order"} approved for delivery by ${formatForecastDate(delivery)}`;
+    return `${approved}. ${describeNextOrder(forecast, true)}`;
+  }
+
+  const next = describeNextOrder(forecast);
+  const size = formatCount(forecast.growth.scenario.clusters, "clusters");
+  return hasStaleFleet(forecast) ? `If you still have ${size}, ${lowerFirst(next)}` : next;
+}
+
 /** Returns the earliest action, such as "Order 1 server now, and 3 more by July 2027" or "Add nothing until July 2027". */
-export function describeNextOrder(forecast: GrowthForecast): string {
+export function describeNextOrder(forecast: GrowthForecast, isAddition = false): string {
   const {months} = forecast;
   const purchaseMonths = [0, ...listPurchaseMonths(forecast)];
   const orders = listOrders(forecast).flatMap((order) => {
@@ -62,12 +74,13 @@ export function describeNextOrder(forecast: GrowthForecast): string {
       return `${action.what} ${lowerFirst(formatActionDeadline(action, forecast.growth.today))}`;
 
     const end = (months.at(-1) as GrowthForecastMonth).fleet.date;
+    const nothing = isAddition ? "Add nothing else" : "Add nothing";
     return next
-      ? `Add nothing until ${formatForecastDate(next.deadline)}`
-      : `Add nothing through ${formatForecastDate(end)}`;
+      ? `${nothing} until ${formatForecastDate(next.deadline)}`
+      : `${nothing} through ${formatForecastDate(end)}`;
   }
 
-  const first = `Order ${formatSummary(now)} now`;
+  const first = `${isAddition ? "Also order" : "Order"} ${formatSummary(now)} now`;
   if (!next) return first;
   const [only, ...others] = next.summary;
   const isMore = now.length === 1 && !others.length && only?.noun === now[0]?.noun && !only?.isReplacement;
@@ -97,47 +110,4 @@ function formatSummary(parts: readonly OrderSummary[]): string {
   return formatList(
     parts.map(({quantity, noun, isReplacement}) => formatCount(quantity, isReplacement ? `new ${noun}` : noun))
   );
-}
-
-/** Returns how the fleet and the TCO differ from those of the approved plan, or "" if no plan is approved. */
-export function describeChangeSinceApproval(forecast: GrowthForecast): string {
-  const {approved} = forecast.growth.scenario;
-  if (!approved) return "";
-
-  const date = formatLongDate(approved.date);
-  const fleet = describeFleetChange(approved, forecast);
-  const lead = fleet
-    ? `Since the plan was approved on ${date}, the fleet has ${fleet}.`
-    : `The plan was approved on ${date}, and the fleet is on its forecast.`;
-  return [lead, describeTcoChange(approved, forecast)].filter(Boolean).join(" ");
-}
-
-/** Returns a phrase such as "grown to 320 clusters instead of 254", or "" if the fleet is as it was forecast. */
-function describeFleetChange(approved: Approval, {growth, months}: GrowthForecast): string {
-  const {clusters, machines} = (months[0] as GrowthForecastMonth).fleet;
-  const [initial = clusters] = approved.clusters;
-  const expected = approved.clusters[Math.max(0, countMonthsUntil(growth.start, approved.start))];
-  const size = formatCount(clusters, "clusters");
-  const change = clusters === initial ? `stayed at ${size}` : `${clusters > initial ? "grown" : "shrunk"} to ${size}`;
-
-  if (expected === undefined) return `${change}, and the approved forecast has ended`;
-  if (clusters !== expected)
-    return `${change} instead of ${clusters === initial ? "reaching " : ""}${formatNumber(expected)}`;
-  if (clusters !== initial || machines === approved.machines) return "";
-  return formatList([change, `gone from ${formatNumber(approved.machines)} to ${formatCount(machines, "machines")}`]);
-}
-
-function describeTcoChange({tco, start, clusters}: Approval, {money, growth}: GrowthForecast): string {
-  if (tco === undefined || !money) return "";
-
-  const format = (usd: number) => formatUsdInCurrency(Math.round(usd), getDisplayCurrency(growth.scenario));
-  const label = formatTcoLabel(money.months);
-  const approvedMonths = clusters.length - 1;
-  if (money.months !== approvedMonths)
-    return `The ${label} is ${format(money.tco)}; the approved ${formatTcoLabel(approvedMonths)} was ${format(tco)}.`;
-
-  const change = money.tco - tco;
-  const subject = growth.start === start ? label : `${label}, which now runs to ${formatForecastDate(money.until)},`;
-  if (Math.abs(change) < 1) return `The ${subject} is unchanged.`;
-  return `The ${subject} is ${format(Math.abs(change))} ${change > 0 ? "higher" : "lower"}.`;
 }

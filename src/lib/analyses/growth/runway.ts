@@ -225,7 +225,7 @@ function findShortages(
 
     const fleet = describeCeiling(getCeiling(month, kind), getCapacity(month), catalog, month.fleet.clusters);
     if (!fleet) return [];
-    const isPrevented = isAdded || (month.fleet.month > end && (kind === "hardware" || kind === "management"));
+    const isPrevented = isAdded || (month.fleet.month >= end && (kind === "hardware" || kind === "management"));
     return {
       shortage: {...fleet, month: month.fleet.month, date: month.fleet.date},
       orderMonth: isPrevented ? end : undefined,

@@ -13,11 +13,13 @@ import type {GrowthForecast} from "../growth/forecast.js";
 import {describeFleetGrowth} from "../growth/headline.js";
 import {describeMigrations} from "../growth/migrations.js";
 import type {ForecastCostTotals} from "../growth/money.js";
-import {describeChangeSinceApproval, describeNextOrder} from "../growth/next-order.js";
+import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
+import {listPendingOrders} from "../growth/orders/pending.js";
 import {getOrder} from "../growth/orders/schedule.js";
 import {buildOrderSchedule, buildOrderTable, type OrderTable} from "../growth/orders/table.js";
 import {getRunway} from "../growth/runway.js";
+import {describeChangeSinceApproval} from "../growth/since-approval.js";
 import {formatPoolCapacity} from "../hardware/pool-rows.js";
 
 /**
@@ -49,7 +51,7 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
 
   return {
     ...buildOrderTable(forecast),
-    heading: describeNextOrder(forecast),
+    heading: describeOrders(forecast),
     lead: lead.filter(Boolean).join(" "),
     warnings: [
       ...describeUnresolvedShortages(forecast),
@@ -73,7 +75,8 @@ export function buildOrdersForecast(forecast: GrowthForecast): OrdersForecast {
 function describeCapacity(enough: number | null, forecast: GrowthForecast): string {
   if (!enough) return "";
   const isOwned = forecast.stock.isBuilt || forecast.stock.hosts.length > 0;
-  const subject = isOwned ? "What you have supports" : "The first order supports";
+  const owned = listPendingOrders(forecast).length ? "The approved hardware" : "What you have";
+  const subject = isOwned ? `${owned} supports` : "The first order supports";
   return `${subject} ${formatCount(enough, "clusters")}.`;
 }
 
@@ -107,6 +110,8 @@ function measureOwnedHardware(forecast: GrowthForecast): OwnedCapacities {
       ({host}) => host
     );
     const ceilings = groups(uses, ({id}) => id).map(([id]) => initial.ofResource({id, kind: "hardware"}));
+    // Anti-affinity is not among today's uses until it is exceeded.
+    if (initial.within().bottleneck?.host) ceilings.push(initial.within());
     const [{bottleneck, clusters} = {}] = sort(ceilings, (ceiling) => ceiling.clusters);
     // Beyond a limit, the hosts would also have to run another management cluster.
     if (bottleneck && clusters !== undefined && clusters <= initial.within(limitKinds).clusters)

@@ -9,7 +9,7 @@ import {describeEtcdQuotaAlarm} from "../growth/etcd-quota.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {buildForecastHeadline} from "../growth/headline.js";
 import {describeOutgrownServers, type ForecastCostTotals, findExtraHostPurchase} from "../growth/money.js";
-import {describeChangeSinceApproval, describeNextOrder} from "../growth/next-order.js";
+import {describeOrders} from "../growth/next-order.js";
 import type {OrderItem} from "../growth/orders/item.js";
 import {coversGrowth, getOrder} from "../growth/orders/schedule.js";
 import {
@@ -18,6 +18,7 @@ import {
   findRestOfFirstOrder,
   type HardwareToReserveNow
 } from "../growth/reserve.js";
+import {describeChangeSinceApproval} from "../growth/since-approval.js";
 import {findForecastMisses, type RequirementMiss} from "../search/requirements.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
@@ -69,7 +70,7 @@ export function buildOverviewPageGrowthForecast(forecast: GrowthForecast): Overv
     nextOrder:
       forecast.installed.length || plan.scenario.approved
         ? {
-            heading: describeNextOrder(forecast),
+            heading: describeOrders(forecast),
             lead: describeChangeSinceApproval(forecast) || buildForecastHeadline(forecast).lead
           }
         : undefined,

@@ -324,3 +324,24 @@ export const priceUnits = [
 ] as const;
 export type CommitmentTerm = (typeof commitmentTerms)[number];
 export type ConfidenceLevel = (typeof confidenceLevels)[number];
+
+/** The kinds of item in an order. */
+export const orderItemKinds = [
+  "vcpu",
+  "memoryGiB",
+  "diskGiB",
+  "objectTB",
+  "server",
+  "drives",
+  "license",
+  "instance",
+  "vm",
+  "volume",
+  "service",
+  "commitment",
+  "renewal",
+  "node",
+  "management-cluster",
+  "recurring",
+  "one-time"
+] as const;

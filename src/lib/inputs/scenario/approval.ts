@@ -1,9 +1,14 @@
 // Defines the record of an approved plan, and of the hardware that the user has. Both are stored as plain figures, so no
 // later release recalculates them.
 
-import {bomLineRoleIds} from "../catalog/vocabulary.js";
+import {sum} from "d3-array";
+import {memoize} from "../../common/engine/memoize.js";
+import {isSameData} from "../../common/engine/memoize-by-value.js";
+import {formatNumber} from "../../common/text/format.js";
+import {bomLineRoleIds, orderItemKinds} from "../catalog/vocabulary.js";
 import type {BomComponentRole} from "../tiers/registry.js";
 import {defineField} from "./field-kinds.js";
+import {CANARY_ENVIRONMENT} from "./pool-choices.js";
 import {hasFields, isCountIn, isDate, isFlag, isListOf, isNumberIn, isOneOf, isText, optional} from "./record-shape.js";
 import {isCompleteServerSize, MAX_SERVER_COUNT, parseServerSpec} from "./server-spec.js";
 
@@ -99,13 +104,28 @@ export interface ApprovedItem {
   readonly quantity: number;
   readonly unit: string;
   readonly upfront: number;
+  /** Approvals from before 0.6.0 have none of the following fields, which are those of an order item. */
+  readonly kind?: (typeof orderItemKinds)[number];
+  readonly role?: BomComponentRole;
+  readonly cloudRegion?: string;
+  readonly priceNote?: "Included" | "Not priced";
+  readonly total?: number;
+  readonly monthly?: number;
 }
 
-export interface Approval {
+export interface ApprovedOrder {
   /** The day of the approval. */
   readonly date: string;
   /** The first day of the approved forecast. */
   readonly start: string;
+  readonly order: readonly ApprovedItem[];
+  /** The licenses that are bought with the order, besides those in it. */
+  readonly licenses?: readonly ApprovedItem[];
+  /** Whether the user had no hardware before this order. */
+  readonly isFirst?: boolean;
+}
+
+export interface Approval extends ApprovedOrder {
   /** The number of workload clusters in each month, from `start` to the planning horizon. */
   readonly clusters: readonly number[];
   /** The initial number of machines. */
@@ -114,7 +134,10 @@ export interface Approval {
   readonly tco?: number;
   /** The month of the forecast from which purchase periods count. Approvals from before 0.6.0 have none. */
   readonly periodsFrom?: number;
-  readonly order: readonly ApprovedItem[];
+  /** The orders of earlier approvals that had not arrived yet. */
+  readonly undelivered?: readonly ApprovedOrder[];
+  /** The existing nodes that the plan started from. Approvals from before 0.6.0 do not record them. */
+  readonly nodesBefore?: readonly OwnedPool[];
   /** The hardware once the order is delivered. */
   readonly design: OwnedHardware;
   /** What the user had before, which applies again if the approval is withdrawn. */
@@ -192,23 +215,39 @@ const isHardware = hasFields<OwnedHardware>({
   )
 });
 
-const isApproval = hasFields<Approval>({
+const isChange = isNumberIn(-1e12, 1e12);
+
+const isItem = hasFields<ApprovedItem>({
+  name: isText,
+  specification: isText,
+  region: isText,
+  quantity: isChange,
+  unit: isText,
+  upfront: isAmount,
+  kind: optional(isOneOf(orderItemKinds)),
+  role: optional(isOneOf(bomLineRoleIds)),
+  cloudRegion: optional(isText),
+  priceNote: optional(isOneOf(["Included", "Not priced"])),
+  total: optional(isAmount),
+  monthly: optional(isChange)
+});
+
+const orderFields = {
   date: isDate,
   start: isDate,
+  order: isListOf(isItem),
+  licenses: optional(isListOf(isItem)),
+  isFirst: optional(isFlag)
+};
+
+const isApproval = hasFields<Approval>({
+  ...orderFields,
   clusters: isListOf(isCountIn(1, 1e6), 1),
   machines: isCountIn(1, 1e8),
   tco: optional(isAmount),
   periodsFrom: optional(isCountIn(-1_200, 1_200)),
-  order: isListOf(
-    hasFields<ApprovedItem>({
-      name: isText,
-      specification: isText,
-      region: isText,
-      quantity: isNumberIn(-1e12, 1e12),
-      unit: isText,
-      upfront: isAmount
-    })
-  ),
+  undelivered: optional(isListOf(hasFields<ApprovedOrder>(orderFields))),
+  nodesBefore: optional(isListOf(hasFields<OwnedPool>(poolFields))),
   design: isHardware,
   ownedBefore: optional(isHardware)
 });
@@ -220,13 +259,77 @@ export const approvalFields = {
     The management clusters, servers and reservations that you have, by region. It replaces the hardware of an approved plan, such as when less was delivered.`
 };
 
-/** Returns the hardware that the user entered, or else that of the approved plan, or `undefined` if there is neither. */
-export function getOwnedHardware({
-  owned,
-  approved
-}: {
+type NodeSettings = Readonly<Record<string, number>>;
+
+interface HardwareSettings {
   readonly owned?: OwnedHardware | null;
   readonly approved?: Approval | null;
-}): OwnedHardware | undefined {
-  return owned ?? approved?.design;
+  readonly ownNodes?: NodeSettings;
+  readonly basis?: string;
+  readonly pools?: readonly string[];
 }
+
+/**
+ * Returns the hardware that the user entered, or else that of the approved plan, or `undefined` if there is neither.
+ * Existing nodes that were entered after the approval replace the recorded ones.
+ */
+export function getOwnedHardware(settings: HardwareSettings): OwnedHardware | undefined {
+  const {owned, approved, ownNodes} = settings;
+  const recorded = owned ?? approved?.design;
+  return recorded && ownNodes && hasNewNodes(settings) ? withRunningNodes(recorded, ownNodes) : recorded;
+}
+
+/** Lists the complete pools in the setting for existing nodes. */
+export function listRunningPools(nodes: NodeSettings): OwnedPool[] {
+  const toPool = (role: BomComponentRole, count = 0, vcpu = 0, memoryGiB = 0): OwnedPool[] =>
+    count && vcpu && memoryGiB ? [{role, count, vcpu, memoryGiB, diskGB: 0, isRunning: true}] : [];
+  return [
+    ...toPool("control-plane", nodes.controlPlanes, nodes.controlPlaneVcpu, nodes.controlPlaneGiB),
+    ...toPool("platform", nodes.workers, nodes.workerVcpu, nodes.workerGiB)
+  ];
+}
+
+export const hasRunningPools = ({pools}: OwnedClusters): boolean => pools.some(({isRunning}) => isRunning);
+
+/** Returns whether the existing nodes differ from those that the approved plan started from. */
+function hasNewNodes({approved, ownNodes = {}, basis, pools}: HardwareSettings): boolean {
+  const entered = approved ? listRunningPools(ownNodes) : [];
+  if (!approved || !entered.length) return false;
+  if (approved.nodesBefore) return !isSameData(entered, approved.nodesBefore);
+
+  // An older approval started from its running pools, less its order. The guide and chosen pools replaced the nodes.
+  const running = approved.design.clusters.filter(hasRunningPools);
+  if (!running.length) return basis !== "guide" && !pools?.length;
+  if (approved.ownedBefore?.clusters.length) return false;
+
+  return entered.some(({role, count, vcpu, memoryGiB}) => {
+    const isSamePool = (pool: OwnedPool) => pool.role === role && pool.vcpu === vcpu && pool.memoryGiB === memoryGiB;
+    const ordered = approved.order.filter(
+      ({name, unit, specification}) =>
+        unit === "nodes" &&
+        (name === "Worker node") === (role === "platform") &&
+        specification === `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`
+    );
+    const added = sum(running, (cluster) => cluster.count * ((cluster.pools.find(isSamePool)?.count ?? 0) - count));
+    return added !== sum(ordered, ({quantity}) => quantity);
+  });
+}
+
+/**
+ * Puts existing nodes into the first management cluster of each environment. Its etcd nodes stay, and so do pools that
+ * were added next to running nodes.
+ */
+const withRunningNodes = memoize((hardware: OwnedHardware, nodes: NodeSettings): OwnedHardware => {
+  const entered = listRunningPools(nodes);
+  const clusters = hardware.clusters.flatMap((cluster, _, all) => {
+    const isFirst = cluster === all.find(({environment}) => environment === cluster.environment);
+    if (!isFirst || cluster.environment === CANARY_ENVIRONMENT) return cluster;
+
+    const kept = cluster.pools.filter(({role, isRunning}) =>
+      hasRunningPools(cluster) ? !isRunning && entered.every((pool) => pool.role !== role) : role === "etcd"
+    );
+    const first = {...cluster, count: 1, pools: [...kept, ...entered]};
+    return cluster.count > 1 ? [first, {...cluster, count: cluster.count - 1}] : first;
+  });
+  return {...hardware, clusters};
+});

@@ -1,6 +1,6 @@
 // Renames the regions in the records of approved and owned hardware.
 
-import type {Approval, OwnedHardware} from "./approval.js";
+import type {Approval, ApprovedOrder, OwnedHardware} from "./approval.js";
 
 type Rename = (region: string) => string;
 
@@ -20,10 +20,12 @@ export function renameHardwareRegions(hardware: OwnedHardware, rename: Rename): 
 }
 
 export function renameApprovalRegions(approval: Approval, rename: Rename): Approval {
-  const {order, design, ownedBefore} = approval;
+  const {design, ownedBefore, undelivered} = approval;
+  const renameItems = ({order}: ApprovedOrder) => order.map((item) => ({...item, region: rename(item.region)}));
   return {
     ...approval,
-    order: order.map((item) => ({...item, region: rename(item.region)})),
+    order: renameItems(approval),
+    ...(undelivered && {undelivered: undelivered.map((earlier) => ({...earlier, order: renameItems(earlier)}))}),
     design: renameHardwareRegions(design, rename),
     ...(ownedBefore && {ownedBefore: renameHardwareRegions(ownedBefore, rename)})
   };

@@ -217,7 +217,7 @@ const estimateFleetLoad = memoize(
 );
 
 /** The NKP scaling guide and pools that the user chose both replace the existing nodes. */
-const keepsExistingNodes = ({basis, pools}: Scenario): boolean =>
+export const keepsExistingNodes = ({basis, pools}: Scenario): boolean =>
   basis === "demand" && !listPoolChoices(pools).some(({pool}) => clusterPoolRoles.includes(pool));
 
 function getLoadAfterFailover({fleetShare, failoverShare = fleetShare, sharedDemand}: SizedManagementCluster) {

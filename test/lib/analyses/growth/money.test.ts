@@ -112,9 +112,8 @@ describe("cost summary", () => {
       const sums = (rows: typeof order, ...columns: string[]) =>
         columns.map((name) => sum(rows, (row) => inCents(row[name])));
       const first = [inCents(money.atStart), inCents(money.eachMonth)];
-      // The BOM and cost files cover only today's fleet, so they omit these rows.
-      const forGrowth = order.filter(({Item}) => Item?.endsWith(" for growth"));
-      const today = [inCents(money.atStart) - sum(sums(forGrowth, "Paid at the start (USD)")), first[1]];
+      // The BOM and cost files cover only today's fleet.
+      const today = [inCents(planned.cost?.upfront.plan), first[1]];
       expect([
         input,
         sums(order, "Paid at the start (USD)", "Paid each month (USD)"),

@@ -1,8 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {approvePlan} from "../../../../src/lib/analyses/growth/approve.js";
 import {forecastGrowth} from "../../../../src/lib/analyses/growth/forecast.js";
-import {describeChangeSinceApproval, describeNextOrder} from "../../../../src/lib/analyses/growth/next-order.js";
+import {describeNextOrder} from "../../../../src/lib/analyses/growth/next-order.js";
 import {getOrder} from "../../../../src/lib/analyses/growth/orders/schedule.js";
+import {describeChangeSinceApproval} from "../../../../src/lib/analyses/growth/since-approval.js";
 import {
   addedHostsForm,
   deliveredServersForm,
@@ -138,7 +139,7 @@ describe("an approved plan", () => {
       /^Since .* December 29, 2026, the fleet has grown to 320 clusters instead of 230\./
     );
     expect(describeOn(230)).toContain("is on its forecast");
-    expect(describeOn(200)).toContain("stayed at 200 clusters instead of reaching 230");
+    expect(describeOn(200)).toMatch(/^Enter today's fleet size.* 200 clusters, and expected 230 by April 2027\.$/);
   });
 });
 

@@ -43,7 +43,7 @@ export function listCloudHoldings(plan: Plan): Holding[] {
 const sumMonthly = (lines: readonly CostLineItem[]): number =>
   sum(lines, ({upfront, month}) => (upfront ? 0 : month.plan));
 
-function locate(lineRegion: string, {scenario, cost}: Plan): Pick<Product, "region" | "cloudRegion"> {
+export function locateInCloud(lineRegion: string, {scenario, cost}: Plan): Pick<Product, "region" | "cloudRegion"> {
   const region = getHostRegion(lineRegion, scenario);
   const place = findPriceRegionMapping(cost?.places ?? [], region);
   return {region, cloudRegion: place ? getCloudRegionToDeployIn(place) : region};
@@ -57,7 +57,7 @@ function getInstanceUsage(pool: VmsProvisionedForBomLine, lines: readonly CostLi
       kind: "instance",
       name: pool.item,
       specification,
-      ...locate(pool.region, plan),
+      ...locateInCloud(pool.region, plan),
       unit: "instances",
       size,
       role: pool.role
@@ -78,7 +78,13 @@ function listVolumeUsages(pool: VmsProvisionedForBomLine, lines: readonly CostLi
   return disks
     .filter(({type}) => type !== "local")
     .map(({type, sizeGiB, isBootDisk}) => ({
-      product: {kind: "volume", name: `${type} volumes`, specification: "", ...locate(pool.region, plan), unit: "GiB"},
+      product: {
+        kind: "volume",
+        name: `${type} volumes`,
+        specification: "",
+        ...locateInCloud(pool.region, plan),
+        unit: "GiB"
+      },
       quantity: pool.count.plan * roundUpToOrderableDiskGiB(sizeGiB),
       monthly: sumMonthly(
         lines.filter(({kind, id}) => kind === "block" && id.startsWith(`${lineId}/system`) === isBootDisk)
@@ -86,11 +92,11 @@ function listVolumeUsages(pool: VmsProvisionedForBomLine, lines: readonly CostLi
     }));
 }
 
-function getServiceUsage(line: CostLineItem, plan: Plan): Usage {
+export function getServiceUsage(line: CostLineItem, plan: Plan): Usage {
   const [, endpointName] = Object.entries(endpointItemNames).find(([item]) => line.item === `network/${item}`) ?? [];
   const name = endpointName ?? upperFirst(getCostItemLabel(line.item));
   return {
-    product: {kind: "service", name, specification: "", ...locate(line.region, plan), unit: ""},
+    product: {kind: "service", name, specification: "", ...locateInCloud(line.region, plan), unit: ""},
     quantity: Math.round(line.quantity.plan / HOURS_PER_MONTH),
     monthly: sumMonthly([line])
   };

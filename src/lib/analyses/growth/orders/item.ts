@@ -1,6 +1,7 @@
 // Defines an order item, which is a difference between the hardware of two designs.
 
 import {groups, sum} from "d3-array";
+import type {orderItemKinds} from "../../../inputs/catalog/vocabulary.js";
 import type {BomComponentRole} from "../../../inputs/tiers/registry.js";
 import type {FiscalPeriod} from "../fiscal-year.js";
 import {roundToNearestCent} from "../prepayments.js";
@@ -13,21 +14,7 @@ export type CapacityKind = (typeof capacityKinds)[number];
  * `node` is a node of a running management cluster, and `service` is billed by the hour, like a load balancer.
  * `recurring` is a monthly cost that belongs to no other item.
  */
-export type OrderItemKind =
-  | CapacityKind
-  | "server"
-  | "drives"
-  | "license"
-  | "instance"
-  | "vm"
-  | "volume"
-  | "service"
-  | "commitment"
-  | "renewal"
-  | "node"
-  | "management-cluster"
-  | "recurring"
-  | "one-time";
+export type OrderItemKind = (typeof orderItemKinds)[number];
 
 /** Something that can be ordered in one region. */
 export interface Product {
@@ -71,6 +58,8 @@ export interface OrderItem extends Product, FiscalPeriod {
   readonly late: boolean;
   /** The ISO date of the upfront payment, or `undefined` if that is after the planning horizon. */
   readonly paidOn: string | undefined;
+  /** It is present if the item is approved but not delivered. The forecast counts such an item as owned. */
+  readonly approval?: {readonly date: string; readonly delivery: string};
 }
 
 export type UndatedItem = Product & Pick<OrderItem, "quantity" | "total" | "upfront" | "monthly">;
@@ -122,3 +111,7 @@ export function mergeHoldings(holdings: readonly Holding[]): Holding[] {
 
 /** Returns whether a product is a VM on the plan's own servers, which is created instead of ordered. */
 export const isVmOnServer = ({kind, priceNote}: Product): boolean => kind === "vm" && priceNote === "Included";
+
+/** Returns whether a product is paid for once or for a term, so that no quantity of it is held. */
+export const isUsedUp = ({kind}: Product): boolean =>
+  kind === "commitment" || kind === "renewal" || kind === "one-time";

@@ -113,12 +113,17 @@ function listAddedClusters(plan: Plan, highestCounts: Map<string, number>): Unda
 
 const kindsWithoutLeadTime: readonly OrderItemKind[] = ["management-cluster", "node", "recurring", "one-time"];
 
+export function hasLeadTime(item: UndatedItem): boolean {
+  const isOnSite = item.cloudRegion === undefined && !isVmOnServer(item);
+  return item.quantity > 0 && isOnSite && !kindsWithoutLeadTime.includes(item.kind);
+}
+
 /** Dates an item that is needed in a forecast month. */
 export function addDates(item: UndatedItem, month: number, growth: GrowthForecastInputs): OrderItem {
   const date = addMonths(growth.start, month);
-  const isOnSite = item.cloudRegion === undefined && !isVmOnServer(item);
-  const hasLeadTime = item.quantity > 0 && isOnSite && !kindsWithoutLeadTime.includes(item.kind);
-  const {orderBy, late} = hasLeadTime ? computePurchaseDeadline({month, date}, growth) : {orderBy: date, late: false};
+  const {orderBy, late} = hasLeadTime(item)
+    ? computePurchaseDeadline({month, date}, growth)
+    : {orderBy: date, late: false};
 
   return {
     ...item,

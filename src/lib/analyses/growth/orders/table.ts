@@ -1,6 +1,6 @@
 // Arranges a forecast with one row per product and one column per purchase period, and as a list for procurement.
 
-import {mean, pairs, rollup, sort, sum} from "d3-array";
+import {max, mean, pairs, rollup, sort, sum} from "d3-array";
 import {MONTHS_PER_YEAR} from "../../../common/engine/common-formulas.js";
 import {addMonths, formatShortMonth} from "../../../model/base/forecast-dates.js";
 import type {GrowthForecastInputs} from "../../../model/fleet/projection.js";
@@ -16,6 +16,7 @@ import {listExtraHostsToBuy, listServersAndCloudCommitments, roundToNearestCent}
 import {
   getProductKey,
   type Holding,
+  isUsedUp,
   isVmOnServer,
   type OrderItem,
   type Product,
@@ -24,6 +25,7 @@ import {
 } from "./item.js";
 import {addDates, listHoldings} from "./ledger.js";
 import {addHeldLicense} from "./licenses.js";
+import {isItemOf, listPendingItems} from "./pending.js";
 import {listLotHoldings} from "./prepaid-items.js";
 import {type Ledger, listHeld, listOrders} from "./schedule.js";
 
@@ -53,6 +55,8 @@ export interface OrderRow {
   readonly product: Product;
   /** The quantity in the first column. */
   readonly opening: number;
+  /** The part of `opening` that is approved but not delivered. */
+  readonly approved?: number;
   /** The quantity in each period. For something that expires or is used up, it is what the period buys. */
   readonly held: readonly number[];
   /** The quantity that each period orders or, if negative, releases. */
@@ -62,15 +66,20 @@ export interface OrderRow {
 export interface OrderTable {
   /** What the user has, or else what is required today. */
   readonly opening: OrderColumn & {readonly isOwned: boolean};
+  /** The approved orders that `opening` includes, until the last one is delivered. */
+  readonly approved?: {readonly delivery: string; readonly upfront: number};
   readonly periods: readonly PeriodColumn[];
   readonly rows: readonly OrderRow[];
 }
 
 export function buildOrderTable(forecast: GrowthForecast): OrderTable {
+  const pending = listPendingItems(forecast);
+  const delivery = max(pending, ({approval}) => approval?.delivery);
   return {
+    ...(delivery && {approved: {delivery, upfront: sum(pending, ({upfront}) => upfront)}}),
     opening: describeOpening(forecast),
     periods: forecast.periods.map((period) => describePeriod(period, forecast)),
-    rows: [...listClusterRows(forecast), ...listProductRows(forecast)]
+    rows: [...listClusterRows(forecast), ...markApproved(listProductRows(forecast), pending, forecast)]
   };
 }
 
@@ -167,9 +176,21 @@ function listProductRows(forecast: GrowthForecast): OrderRow[] {
   });
 }
 
-/** Returns whether a product is paid for once or for a term, so that no quantity of it is held. */
-export const isUsedUp = ({kind}: Product): boolean =>
-  kind === "commitment" || kind === "renewal" || kind === "one-time";
+/** Assigns the approved items to their rows. An item that the plan does not hold gets its own row. */
+function markApproved(productRows: readonly OrderRow[], items: readonly OrderItem[], {periods}: Ledger): OrderRow[] {
+  const rows = productRows.map((row) => ({...row, approved: 0}));
+  const none = periods.map(() => 0);
+  for (const item of items) {
+    let left = item.quantity;
+    for (const row of rows.filter(({product}) => isItemOf(item, product))) {
+      const quantity = Math.min(left, row.opening - row.approved);
+      row.approved += quantity;
+      left = roundQuantity(left - quantity);
+    }
+    if (left) rows.push({product: item, opening: Math.max(0, left), approved: left, held: none, added: none});
+  }
+  return rows;
+}
 
 function listRequiredToday({current, catalog}: GrowthForecast): Holding[] {
   const assets = [
@@ -183,14 +204,14 @@ function listRequiredToday({current, catalog}: GrowthForecast): Holding[] {
 }
 
 /**
- * Returns the order schedule. Each period ends with a row for the recurring costs that belong to no item, so that the
- * monthly amounts add up to those of the table.
+ * Returns the order schedule, starting with what is approved but not delivered. Each period ends with a row for the
+ * recurring costs that belong to no item, so that the monthly amounts add up to those of the table.
  */
 export function buildOrderSchedule(ledger: Ledger): OrderItem[] {
   const opening = describeOpening(ledger);
   let listedUsd = opening.isOwned ? opening.monthly : 0;
 
-  return ledger.periods.flatMap((period) => {
+  const planned = ledger.periods.flatMap((period) => {
     const items = listItems(period, ledger);
     listedUsd += sum(items, (item) => item.monthly);
     const monthly = roundToNearestCent(describePeriod(period, ledger).monthly - listedUsd);
@@ -210,4 +231,5 @@ export function buildOrderSchedule(ledger: Ledger): OrderItem[] {
     };
     return sort([...items, addDates(rest, period.start, ledger.growth)], ({month}) => month);
   });
+  return [...listPendingItems(ledger), ...planned];
 }

@@ -1,0 +1,123 @@
+// Lists the approved orders that have not arrived yet. The forecast counts their hardware as owned, so they are shown
+// next to the ledger and are never part of it.
+
+import {max, sum} from "d3-array";
+import {memoize} from "../../../common/engine/memoize.js";
+import {
+  type Approval,
+  type ApprovedItem,
+  type ApprovedOrder,
+  getOwnedHardware,
+  hasRunningPools
+} from "../../../inputs/scenario/approval.js";
+import {computeDeliveryDate} from "../../../model/fleet/projection.js";
+import type {Plan} from "../../../model/plan/plan.js";
+import {roundToNearestCent} from "../prepayments.js";
+import {locateInCloud} from "./cloud-resources.js";
+import {isUsedUp, type OrderItem, type OrderItemKind, type Product, roundQuantity, type UndatedItem} from "./item.js";
+import {addDates, hasLeadTime} from "./ledger.js";
+import type {Ledger} from "./schedule.js";
+
+export interface PendingOrder extends Omit<ApprovedOrder, "order"> {
+  /** The start of the approved plan, or the end of the lead time if that is later. */
+  readonly delivery: string;
+  readonly items: readonly OrderItem[];
+}
+
+/** Lists the approved orders whose delivery date has not passed, oldest first. */
+export const listPendingOrders = memoize((ledger: Ledger): PendingOrder[] => {
+  const {scenario, today} = ledger.growth;
+  const {approved} = scenario;
+  if (!approved) return [];
+
+  const isCorrected = getOwnedHardware(scenario) !== approved.design;
+  return [...(approved.undelivered ?? []), approved].flatMap(({date, start, order, licenses, isFirst}) => {
+    const restored = order.map((item) => restoreItem(item, approved, ledger.current));
+    const arrival = restored.some(hasLeadTime) ? computeDeliveryDate({...scenario, priceBook: "onprem"}, date) : date;
+    const delivery = max([arrival, start]) ?? start;
+    const items = (isCorrected ? restored.flatMap((item) => applyCorrection(item, ledger)) : restored).map(
+      (item): OrderItem => ({...addDates(item, 0, {...ledger.growth, start, today: date}), approval: {date, delivery}})
+    );
+    if (today > delivery || !items.some(({quantity}) => quantity > 0)) return [];
+    return {
+      date,
+      start,
+      delivery,
+      items,
+      isFirst: isFirst ?? startsEmpty(approved, restored),
+      ...(licenses && {licenses})
+    };
+  });
+});
+
+export const listPendingItems = (ledger: Ledger): OrderItem[] => listPendingOrders(ledger).flatMap(({items}) => items);
+
+/** Returns whether an item is a product. An item from before 0.6.0 has no node pool, and a shorter specification. */
+export function isItemOf(item: Product, product: Product): boolean {
+  return (
+    item.kind === product.kind &&
+    item.name === product.name &&
+    item.region === product.region &&
+    (!item.role || item.role === product.role) &&
+    `, ${product.specification},`.includes(`, ${item.specification},`)
+  );
+}
+
+/** Leaves out what the user removed from the approved hardware, because the ledger orders that again. */
+function applyCorrection(item: UndatedItem, {installed}: Ledger): UndatedItem | [] {
+  if (isUsedUp(item)) return item;
+
+  const held = sum(installed, ({product, quantity}) => (isItemOf(item, product) ? quantity : 0));
+  if (item.quantity < 0) return held > (item.total ?? 0) ? [] : item;
+
+  const missing = (item.total ?? item.quantity) - held;
+  if (missing <= 0) return item;
+
+  const quantity = roundQuantity(item.quantity - missing);
+  const scale = (usd: number) => roundToNearestCent((usd * quantity) / item.quantity);
+  return quantity > 0
+    ? {...item, quantity, total: held, upfront: scale(item.upfront), monthly: scale(item.monthly)}
+    : [];
+}
+
+/** Completes a recorded item. One from before 0.6.0 has only its name, quantity and upfront price. */
+function restoreItem(item: ApprovedItem, {design}: Approval, plan: Plan): UndatedItem {
+  const [, vcpu, memoryGiB] = /([\d.]+) vCPU ([\d.]+) GiB RAM/.exec(item.specification.replaceAll(",", "")) ?? [];
+  const kind = item.kind ?? inferKind(item);
+  const restored = {
+    total: undefined,
+    monthly: 0,
+    ...item,
+    kind,
+    ...(vcpu && {size: {vcpu: Number(vcpu), memoryGiB: Number(memoryGiB)}})
+  };
+  if (item.kind) return restored;
+
+  if (kind === "server") return {...restored, total: design.hosts.find(({region}) => region === item.region)?.count};
+  const isInCloud = ["instance", "volume", "service", "commitment"].includes(kind);
+  return isInCloud ? {...restored, ...locateInCloud(item.region, plan)} : restored;
+}
+
+const kindsByUnit = new Map<string, OrderItemKind>([
+  ["servers", "server"],
+  ["hosts", "server"],
+  ["sets", "drives"],
+  ["cores", "license"],
+  ["instances", "instance"],
+  ["VMs", "vm"],
+  ["nodes", "node"],
+  ["TB", "objectTB"]
+]);
+
+function inferKind({name, specification, unit}: ApprovedItem): OrderItemKind {
+  if (specification === "Cost that you entered") return "one-time";
+  if (unit === "vCPU") return name === "CPU" ? "vcpu" : "commitment";
+  if (unit === "GiB") return name === "RAM" ? "memoryGiB" : name === "Disk" ? "diskGiB" : "volume";
+  return kindsByUnit.get(unit) ?? "service";
+}
+
+function startsEmpty({ownedBefore, design}: Approval, items: readonly UndatedItem[]): boolean {
+  return (
+    !ownedBefore && !design.clusters.some(hasRunningPools) && items.every(({quantity, total = 0}) => total <= quantity)
+  );
+}

@@ -1,0 +1,233 @@
+// Turns cost lines into specified and priced rows, which the items of an order draw on.
+
+import {group, max, sum} from "d3-array";
+import {getBomTierNameForRole} from "../analyses/bom/bom.js";
+import {getEtcdDiskTargets} from "../analyses/bom/prerequisites.js";
+import {type HardwarePurchase, isHardwarePurchase, listPurchases} from "../analyses/bom/purchases.js";
+import {getServiceUsage, locateInCloud} from "../analyses/growth/orders/cloud-resources.js";
+import {formatScheduleRegion, type OrderItem} from "../analyses/growth/orders/item.js";
+import {roundToNearestCent} from "../analyses/growth/prepayments.js";
+import {exactCostSumFormula, HOURS_PER_MONTH} from "../common/engine/common-formulas.js";
+import type {MessageParams} from "../common/text/message-template.js";
+import type {PriceBook} from "../inputs/catalog/price-books.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import {usesBareMetalNodes} from "../inputs/scenario/scenario.js";
+import {getHostRegion} from "../model/base/host-region.js";
+import {findMachines, indexMonthlyPayments, nameExpense} from "../model/cost/bom-costs.js";
+import {type CostLineItem, getCostLineTermMonths} from "../model/cost/cost.js";
+import {roundUpToOrderableDiskGiB} from "../model/cost/disk-size.js";
+import {getHypervisorName} from "../model/cost/licenses.js";
+import {type CostCategory, createPricingContext, getCostItemLabel, getRegionCatalog} from "../model/cost/pricing.js";
+import type {VmsProvisionedForBomLine} from "../model/cost/purchase-summary.js";
+import {findNumericPerformanceTarget} from "../model/demand/targets.js";
+import {isOwnedPool} from "../model/design/design.js";
+import type {Plan} from "../model/plan/plan.js";
+import {type OrderableItem, type OrderTexts, renderItemText} from "./order-row.js";
+
+export interface CostRow {
+  readonly line: CostLineItem;
+  readonly row: OrderableItem;
+  /** The fraction of the row that no order item has claimed. */
+  unclaimed: number;
+}
+
+/** Lists a row for each of some cost lines of a plan. The ledger has the upfront payments, so these rows have none. */
+export function listCostRows(
+  plan: Plan,
+  isListed: (line: CostLineItem) => boolean,
+  catalog: Catalog,
+  texts: OrderTexts
+): CostRow[] {
+  const {cost, scenario} = plan;
+  const {prices} = catalog;
+  const pricing = createPricingContext(scenario, catalog);
+  if (!cost || !prices || !pricing) return [];
+
+  const payments = indexMonthlyPayments(cost, pricing);
+  const hardware = listPurchases(plan, catalog).filter(isHardwarePurchase);
+  const billed = cost.lines.filter(
+    (line) => isListed(line) && line.quantity.plan > 0 && (line.kind !== "support" || line.unitPrice.plan > 0)
+  );
+
+  return Array.from(group(billed, getItemKey).values(), (lines) => {
+    const line = lines[0] as CostLineItem;
+    const book = getRegionCatalog(line.region, scenario, catalog).prices ?? prices;
+    const purchase = hardware.find(({costLines}) => costLines.includes(line));
+    const params = {
+      specification: purchase?.specification,
+      ...(purchase?.kind === "server" && buildServerParams(purchase, plan, catalog))
+    };
+    const row: OrderableItem = {
+      list: "other",
+      ...describeItem(line, plan, book, texts, params),
+      tier: line.role ? getBomTierNameForRole(line.role) : undefined,
+      latencyMs: findLatencyTargetMs(line, plan),
+      unroundedMonth: sum(lines, ({unitPrice, quantity}) => unitPrice.plan * quantity.plan),
+      month: exactCostSumFormula.apply(...lines.map(({month}) => month.plan)),
+      upfront: 0,
+      eachMonth: exactCostSumFormula.apply(...lines.map((each) => payments.get(each) ?? 0)),
+      place: line.kind === "own" ? "" : formatScheduleRegion(locateInCloud(line.region, plan))
+    };
+    return {line, row, unclaimed: 1};
+  });
+}
+
+/** Takes a fraction of a row, or all that is left of it. The amounts of all its parts add up to the cent. */
+export function claimShare(cost: CostRow, fraction = 1): OrderableItem {
+  const {row, unclaimed: before} = cost;
+  const after = before - fraction < 1e-9 ? 0 : before - fraction;
+  cost.unclaimed = after;
+
+  const split = (usd: number) => roundToNearestCent(roundToNearestCent(usd * before) - roundToNearestCent(usd * after));
+  return {
+    ...row,
+    quantity: Number((row.quantity * (before - after)).toPrecision(12)),
+    unroundedMonth: row.unroundedMonth * (before - after),
+    month: split(row.month),
+    eachMonth: split(row.eachMonth)
+  };
+}
+
+/** Returns whether a row specifies and prices the product of an order item. */
+export function describesItem({line, row}: CostRow, item: OrderItem, plan: Plan): boolean {
+  if (getHostRegion(line.region, plan.scenario) !== item.region) return false;
+  if (item.kind === "drives") return line.kind === "drives";
+  if (item.kind === "server") return line.kind === "server" && Boolean(row.specification?.includes(item.specification));
+  if (item.kind === "service") return line.unit === "h" && getServiceUsage(line, plan).product.name === item.name;
+
+  const pool = findBomLine(line, plan);
+  if (item.kind === "objectTB") return Boolean(pool?.objectTB) && ["hosts", "object"].includes(line.kind);
+
+  const machines = findMachines(plan, line.lineId);
+  if (!pool || !machines || !["compute", "hosts"].includes(line.kind)) return false;
+
+  const {vcpu, memoryGiB} = item.kind === "node" ? pool : machines;
+  return (
+    isOwnedPool(pool) === (item.kind === "node") &&
+    (!item.role || item.role === pool.role) &&
+    item.size?.vcpu === vcpu.plan &&
+    item.size.memoryGiB === memoryGiB.plan &&
+    (item.kind !== "instance" || item.name === machines.item)
+  );
+}
+
+/** Returns whether a cost comes with another one, as a disk does with its instance and support with its server. */
+export function comesWith(line: CostLineItem, main: CostLineItem): boolean {
+  if (line.kind === "block") return main.kind === "compute" && line.lineId === main.lineId;
+  return (
+    line.kind === "support" &&
+    line.region === main.region &&
+    main.kind === (line.id.includes("drives") ? "drives" : "server")
+  );
+}
+
+/** Returns how much of an item for host or volume capacity one VM or disk of a cost line provides. */
+export function measureCapacity({kind, name, region}: OrderItem, line: CostLineItem, plan: Plan): number {
+  const machines = findMachines(plan, line.lineId);
+  if (!machines || getHostRegion(line.region, plan.scenario) !== region) return 0;
+
+  const {disk, systemDisk} = machines;
+  const dataGiB = roundUpToOrderableDiskGiB(disk?.sizeGiB.plan ?? 0);
+  const systemGiB = roundUpToOrderableDiskGiB(systemDisk?.sizeGiB ?? 0);
+  if (line.kind === "block") {
+    const [type, sizeGiB] = isSystemDisk(line) ? [systemDisk?.item, systemGiB] : [disk?.item, dataGiB];
+    return name === `${type} volumes` ? sizeGiB : 0;
+  }
+  if (line.kind !== "hosts") return 0;
+  if (kind === "diskGiB") return dataGiB + systemGiB;
+  return kind === "vcpu" || kind === "memoryGiB" ? machines[kind].plan : 0;
+}
+
+/**
+ * Returns a grouping key that combines a disk's capacity, IOPS and throughput charges into one order item. Other cost
+ * lines stay separate, so each is its own key.
+ */
+function getItemKey(line: CostLineItem): CostLineItem | string {
+  return line.kind === "block" ? `${line.lineId}/${isSystemDisk(line) ? "system" : "data"}` : line;
+}
+
+const isSystemDisk = ({id, lineId}: CostLineItem) => id.startsWith(`${lineId}/system`);
+
+/** Returns the name, specification, unit and order quantity of the item that a cost line pays for. */
+function describeItem(line: CostLineItem, plan: Plan, prices: PriceBook, texts: OrderTexts, hardware: MessageParams) {
+  const pool = findBomLine(line, plan);
+  const {kind, item, unit, quantity} = line;
+  const machine = findMachines(plan, line.lineId);
+  const objects = kind === "hosts" ? pool?.objectTB?.plan : undefined;
+  const id = objects ? "line/objects" : (texts.find((row) => row.id === item)?.id ?? `line/${kind}`);
+
+  const params = {
+    item: getCostItemLabel(item),
+    unit,
+    [prices.id]: true,
+    tier: plan.scenario.controlPlaneTier.toUpperCase(),
+    term: getCostLineTermMonths(line, plan.scenario, prices),
+    own: plan.cost && !pool ? nameExpense(line, plan.cost) : item,
+    ...(machine && buildMachineParams(line, machine, prices)),
+    ...(pool && providesDataDisk(line, plan) && getEtcdDiskTargets([pool], plan)),
+    ...hardware
+  };
+
+  const isByMachine = kind === "block" || kind === "hosts";
+  const count = isByMachine ? (machine?.count.plan ?? 0) : quantity.plan / (unit === "h" ? HOURS_PER_MONTH : 1);
+  return {...renderItemText(texts, id, params), quantity: objects ?? count};
+}
+
+/**
+ * Returns the p99 write latency target in ms of an item that provides a data disk: a volume, a VM or a server. Returns
+ * `undefined` for other items, or if there is no target.
+ */
+function findLatencyTargetMs(line: CostLineItem, plan: Plan): number | undefined {
+  if (line.kind === "server") return findNumericPerformanceTarget(plan.targets, "fsync-p99");
+
+  return (providesDataDisk(line, plan) && findBomLine(line, plan)?.latencyMs) || undefined;
+}
+
+const findBomLine = ({lineId}: CostLineItem, {bill}: Plan) => bill.find(({id}) => id === lineId);
+
+function providesDataDisk(line: CostLineItem, plan: Plan): boolean {
+  return (
+    line.kind === "hosts" ||
+    (line.kind === "block" && !isSystemDisk(line)) ||
+    (line.kind === "compute" && findMachines(plan, line.lineId)?.disk?.item === "local")
+  );
+}
+
+/** Returns the message parameters that describe a VM or cloud instance and either its data disk or its boot disk. */
+function buildMachineParams(
+  line: CostLineItem,
+  {vcpu, memoryGiB, disk, systemDisk}: VmsProvisionedForBomLine,
+  {id, volumes}: PriceBook
+) {
+  const isSystem = line.kind === "block" ? isSystemDisk(line) : !disk;
+  const volume = volumes.find((candidate) => candidate.id === `${id}/${(isSystem ? systemDisk : disk)?.item}`);
+  const diskIops = isSystem ? undefined : disk?.iops;
+  return {
+    vcpu: vcpu.plan,
+    memoryGiB: memoryGiB.plan,
+    diskGiB: roundUpToOrderableDiskGiB((isSystem ? systemDisk?.sizeGiB : disk?.sizeGiB.plan) ?? 0),
+    diskIops,
+    volume: volume?.label ?? line.item.replace("/", ", "),
+    provisionedIops: volume?.iopsBy === "provisioned" && (diskIops ?? volume.includedIops)
+  };
+}
+
+/** Returns the message parameters that describe a server: its size, platform, power draw, support and disk targets. */
+function buildServerParams({region, servers}: HardwarePurchase, plan: Plan, catalog: Catalog): MessageParams {
+  const {cost, scenario} = plan;
+  const findLine = (kind: CostCategory) =>
+    cost?.lines.find((line) => line.kind === kind && line.region === servers.region && !line.id.includes("drives"));
+  const isBareMetal = usesBareMetalNodes(scenario);
+
+  return {
+    hypervisor: !isBareMetal && getHypervisorName(region, scenario, catalog),
+    hasSupport: !findLine("support")?.unitPrice.plan,
+    watts: Math.round((1_000 * (findLine("space")?.quantity.plan ?? 0)) / (findLine("server")?.quantity.plan ?? 1)),
+    ...getEtcdDiskTargets(plan.bill, plan),
+    // A disk that etcd shares with other pods needs more than etcd alone.
+    iops:
+      max(plan.bill, (line) => (line.hostsEtcd ? line.iops : undefined)) ??
+      findNumericPerformanceTarget(plan.targets, "iops"),
+    ms: findNumericPerformanceTarget(plan.targets, "fsync-p99")
+  };
+}

@@ -1,0 +1,273 @@
+// Lists the first order and the approved orders with full specifications. The ledger gives every quantity and upfront
+// price, and the cost lines give the specifications and monthly prices.
+
+import {group, groups, min, sum} from "d3-array";
+import {getBomTierNameForRole} from "../analyses/bom/bom.js";
+import {
+  countNetworkEquipment,
+  isHardwarePurchase,
+  type LicensePurchase,
+  listPurchases,
+  SWITCHES_PER_SERVER
+} from "../analyses/bom/purchases.js";
+import type {GrowthForecast} from "../analyses/growth/forecast.js";
+import {isMetered} from "../analyses/growth/monthly-cost.js";
+import {sumQuantity} from "../analyses/growth/orders/describe.js";
+import {formatScheduleRegion, isVmOnServer, type OrderItem, roundQuantity} from "../analyses/growth/orders/item.js";
+import {isItemOf, listPendingOrders, type PendingOrder} from "../analyses/growth/orders/pending.js";
+import {getOrder} from "../analyses/growth/orders/schedule.js";
+import {roundToNearestCent} from "../analyses/growth/prepayments.js";
+import {lazy} from "../common/engine/value.js";
+import {lowerFirst} from "../common/text/format.js";
+import {formatMessage} from "../inputs/catalog/messages.js";
+import type {Catalog} from "../inputs/catalog/tables.js";
+import type {ApprovedItem} from "../inputs/scenario/approval.js";
+import {getRegionProvider} from "../inputs/scenario/region-providers.js";
+import {type CostLineItem, sumObjectStorageOnHostsTB} from "../model/cost/cost.js";
+import {HYPERVISOR_LICENSE_NAME} from "../model/cost/licenses.js";
+import {type GrowthForecastInputs, subtractLeadTime} from "../model/fleet/projection.js";
+import {planInstalledNodes} from "../model/plan/existing-design.js";
+import type {Plan} from "../model/plan/plan.js";
+import {type CostRow, claimShare, comesWith, describesItem, listCostRows, measureCapacity} from "./order-costs.js";
+import {mergeItems, type OrderableItem, type OrderTexts, type PurchaseOrderRow, renderItemText} from "./order-row.js";
+
+/** A plan, and the cost rows that describe its hardware. */
+interface Source {
+  readonly plan: Plan;
+  readonly costs: readonly CostRow[];
+}
+
+type Dates = Pick<PurchaseOrderRow, "orderBy" | "neededBy">;
+
+/** Lists what is approved, what to order now, and the running costs that belong to neither. */
+export function buildFirstOrderRows(
+  forecast: GrowthForecast,
+  texts: OrderTexts,
+  neededBy?: string
+): PurchaseOrderRow[] {
+  const {current, catalog, periods, growth} = forecast;
+  const toSource = (plan: Plan): Source => ({plan, costs: listCostRows(plan, isHardwareCost, catalog, texts)});
+  const first = toSource(periods[0].plan);
+  const order = getOrder(forecast, 0);
+  const licenses = listPurchases(current, catalog, order).flatMap((purchase) =>
+    isHardwarePurchase(purchase) ? [] : purchase
+  );
+  const toLicenseRow = (license: License) => buildLicenseRow(license, licenses, growth.settings.horizon, texts);
+  const describe = (items: readonly OrderItem[], bought: readonly License[], source: Source, date?: string) => {
+    const getDates = (isOnPremises: boolean) => findOrderDates(items, isOnPremises, growth, date);
+    const extras = [...bought.map(toLicenseRow), ...items.flatMap((item) => listAccessories(item, forecast, texts))];
+    return [
+      ...describeItems(items, source, getDates),
+      ...extras.map((row) => ({...row, ...getDates(growth.scenario.priceBook === "onprem")}))
+    ];
+  };
+
+  const orderRows = describe(
+    order,
+    licenses.filter(({quantity}) => quantity > 0),
+    first,
+    neededBy
+  );
+
+  // Approved items keep the disks that were approved, even if the plan now enlarges them.
+  const installed = lazy(() => toSource(planInstalledNodes(first.plan) ?? first.plan));
+  const approvedRows = listPendingOrders(forecast).flatMap((pending) => {
+    const {items, date, delivery} = pending;
+    if (order.length) for (const item of items) claimItem(item, first);
+    return describe(items, listApprovedLicenses(pending, licenses, catalog), order.length ? installed() : first).map(
+      ({list, upfront, ...row}): PurchaseOrderRow => ({
+        ...row,
+        list: list === "order" ? "approved" : list,
+        approval: {date, delivery},
+        approvedUpfront: upfront
+      })
+    );
+  });
+
+  const ownedLicenses = licenses.flatMap((license) => {
+    const approved = sum(approvedRows, ({item, unit, quantity}) =>
+      item === license.name && unit === license.unit ? quantity : 0
+    );
+    const quantity = Math.min(license.owned, license.required) - approved;
+    return quantity > 0 ? markInUse(toLicenseRow({...license, quantity})) : [];
+  });
+  const isUsage = (line: CostLineItem) =>
+    !isHardwareCost(line) && !line.upfront && !licenses.some(({costLines}) => costLines.includes(line));
+  const running = [...first.costs, ...listCostRows(current, isUsage, catalog, texts)]
+    .filter(({unclaimed}) => unclaimed > 0)
+    .map((cost) =>
+      isHardwareCost(cost.line) && !["power", "space"].includes(cost.line.kind) ? markInUse(claimShare(cost)) : cost.row
+    );
+  return [...approvedRows, ...orderRows, ...ownedLicenses, ...mergeIdentical(running)];
+}
+
+/** Returns whether a cost follows from the hardware. Any other cost is listed for today's fleet. */
+function isHardwareCost(line: CostLineItem): boolean {
+  return line.unit === "TB-month" || !(isMetered(line) || line.kind === "own" || line.kind === "licence");
+}
+
+const markInUse = <Row extends PurchaseOrderRow>(row: Row): Row => ({
+  ...row,
+  list: "other",
+  item: `In use: ${row.item}`
+});
+
+function mergeIdentical(rows: readonly OrderableItem[]): PurchaseOrderRow[] {
+  const identical = group(rows, ({item, specification, unit, place, tier, latencyMs}) =>
+    JSON.stringify([item, specification, unit, place, tier, latencyMs])
+  );
+  return Array.from(identical.values(), mergeItems);
+}
+
+function describeItems(
+  items: readonly OrderItem[],
+  source: Source,
+  getDates: (isOnPremises: boolean) => Dates
+): PurchaseOrderRow[] {
+  const listed = items.filter(
+    (item) => item.kind !== "license" && item.kind !== "management-cluster" && !isVmOnServer(item)
+  );
+  const claims = listed.flatMap((item) => claimItem(item, source));
+  const toOrder = ({cloudRegion}: OrderItem) => ({list: "order", ...getDates(cloudRegion === undefined)}) as const;
+
+  const unspecified = listed.flatMap((item): PurchaseOrderRow | [] => {
+    if (claims.some((claim) => claim.item === item)) return [];
+
+    const {kind, name, specification, unit, upfront} = item;
+    const common = {
+      item: name,
+      specification,
+      unit,
+      tier: item.role && getBomTierNameForRole(item.role),
+      place: formatScheduleRegion(item)
+    };
+    if (item.quantity < 0) return {...common, list: "other", item: `Release: ${name}`, quantity: -item.quantity};
+
+    // VMs and disks already state their capacity.
+    const quantity = roundQuantity(
+      item.quantity - sum(claims, ({line, row}) => row.quantity * measureCapacity(item, line, source.plan))
+    );
+    const row = {...common, quantity, ...(upfront > 0 && {unitUpfront: upfront / quantity, upfront})};
+    if (kind === "one-time")
+      return {...row, list: "other", specification: lowerFirst(specification), unit: "once", eachMonth: 0};
+    return quantity > 0 ? {...row, ...toOrder(item)} : [];
+  });
+  return [...mergeIdentical(claims.map(({item, row}) => ({...row, ...toOrder(item)}))), ...unspecified];
+}
+
+/** The part of a cost row that an order item accounts for. */
+interface Claim extends Pick<CostRow, "line" | "row"> {
+  readonly item: OrderItem;
+}
+
+/** Divides an item among the rows that describe it. The newest management cluster comes first, since it has no nodes yet. */
+function claimItem(item: OrderItem, {plan, costs}: Source): Claim[] {
+  const matches = costs.filter((cost) => cost.unclaimed > 0 && describesItem(cost, item, plan));
+  const claims: Claim[] = [];
+  let left = item.quantity;
+
+  for (const cost of matches.toReversed()) {
+    if (left <= 0) break;
+    const quantity = cost === matches[0] ? left : Math.min(left, roundQuantity(cost.unclaimed * cost.row.quantity));
+    if (!quantity) continue;
+
+    const fraction = quantity / cost.row.quantity;
+    const upfront = roundToNearestCent((item.upfront * quantity) / item.quantity);
+    const name = item.kind === "vm" && item.name !== "VM" ? item.name : cost.row.item;
+    const attached = costs.filter(({line, unclaimed}) => unclaimed > 0 && comesWith(line, cost.line));
+    claims.unshift(
+      {item, line: cost.line, row: {...claimShare(cost, fraction), item: name, quantity, upfront}},
+      ...attached.map((other) => ({item, line: other.line, row: claimShare(other, fraction)}))
+    );
+    left = roundQuantity(left - quantity);
+  }
+  return claims;
+}
+
+/** Lists the unpriced network equipment and object storage software for an order of servers. */
+function listAccessories(item: OrderItem, {periods, installed}: GrowthForecast, texts: OrderTexts): PurchaseOrderRow[] {
+  const {unit, region, quantity, total = quantity} = item;
+  if (unit !== "servers" || quantity <= 0) return [];
+
+  const [{plan}] = periods;
+  const otherModels = installed.filter(
+    ({product}) => product.unit === unit && product.region === region && !isItemOf(item, product)
+  );
+  const owned = total - quantity + sum(otherModels, (held) => held.quantity);
+  const objectTB = owned ? 0 : Math.ceil(sumObjectStorageOnHostsTB(region, plan));
+  const params = {servers: quantity, paths: SWITCHES_PER_SERVER, [getRegionProvider(region, plan.scenario)]: true};
+  return Object.entries({"object-store": objectTB, ...countNetworkEquipment({owned, quantity})})
+    .filter(([, count]) => count > 0)
+    .map(([id, count]) => ({
+      list: "order",
+      ...renderItemText(texts, `list/${id}`, params),
+      quantity: count,
+      place: region
+    }));
+}
+
+type License = Pick<ApprovedItem, "name" | "specification" | "unit" | "quantity">;
+
+function listApprovedLicenses(
+  pending: PendingOrder,
+  licenses: readonly LicensePurchase[],
+  catalog: Catalog
+): License[] {
+  const {items, isFirst} = pending;
+  const hypervisors = groups(
+    items.filter(({kind}) => kind === "license"),
+    ({specification}) => specification
+  ).map(([product, same]) => {
+    const servers = sumQuantity(
+      items.filter(({region}) => same.some((license) => license.region === region)),
+      "server"
+    );
+    const specification = formatMessage(catalog, "purchase/hypervisor-license", {product, servers});
+    return {name: HYPERVISOR_LICENSE_NAME, specification, unit: "cores", quantity: sumQuantity(same, "license")};
+  });
+
+  // An approval from before 0.6.0 records no other licenses. If it is the first, it bought all that the user has.
+  const others = licenses.filter(
+    ({name, owned}) => isFirst && owned && hypervisors.every((other) => other.name !== name)
+  );
+  return [...hypervisors, ...(pending.licenses ?? others.map((license) => ({...license, quantity: license.owned})))];
+}
+
+/** Builds a license's row. It has a price only if the management plane's cost includes it. */
+function buildLicenseRow(
+  license: License,
+  licenses: readonly LicensePurchase[],
+  termMonths: number,
+  texts: OrderTexts
+): PurchaseOrderRow {
+  const {name, specification, unit, quantity} = license;
+  const priced = licenses.find((other) => other.name === name && other.unit === unit);
+  const owned = licenses.find((other) => other === license)?.owned;
+  const params = {name, specification, unit, termMonths, owned, isHypervisor: priced?.kind === "hypervisor-license"};
+  const row = {
+    list: "order",
+    ...renderItemText(texts, owned ? "list/added-licenses" : "list/license", params),
+    quantity
+  } as const;
+  if (!priced?.costLines.length || priced.kind === "workload-license") return row;
+
+  const unroundedMonth = (priced.monthly * quantity) / priced.required;
+  const month = roundToNearestCent(unroundedMonth);
+  return mergeItems([{...row, unroundedMonth, month, eachMonth: month, upfront: 0}]);
+}
+
+/** Returns the dates of an order, on premises or in a cloud, unless the user gave a delivery date. */
+function findOrderDates(
+  order: readonly OrderItem[],
+  isOnPremises: boolean,
+  {start, settings}: GrowthForecastInputs,
+  neededBy: string | undefined
+): Dates {
+  const items = order.filter(({cloudRegion}) => (cloudRegion === undefined) === isOnPremises);
+  if (!neededBy) return {orderBy: min(items, ({orderBy}) => orderBy) ?? start, neededBy: order[0]?.neededBy ?? start};
+
+  // Only servers have a lead time.
+  const buysServers = items.some(({kind}) => kind === "server");
+  const lead = buysServers ? {months: settings.leadMonths, days: settings.leadDays} : {months: 0, days: 0};
+  return {orderBy: subtractLeadTime(neededBy, lead), neededBy};
+}

@@ -1,0 +1,26 @@
+import {range} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {formatAddress, parseAddress} from "../../../../src/lib/inputs/scenario/address.js";
+
+const long = `?name=Zürich&d.reason=${range(2_000).join("+")}`;
+const toUrl = (address: string) => new URL(`https://example.org/${address}`);
+
+describe("an address", () => {
+  test("keeps a short query readable", () => {
+    expect(formatAddress("?clusters=5", "#have")).toBe("?clusters=5#have");
+  });
+
+  test.each(["", "#limits:etcd-db"])("keeps a long query out of the request, with anchor %j", (anchor) => {
+    const url = toUrl(formatAddress(long, anchor));
+    expect(url.search.length).toBeLessThan(30);
+    expect(parseAddress(url)).toEqual({query: long, anchor});
+  });
+
+  test("accepts an appended anchor", () => {
+    expect(parseAddress(toUrl(`${formatAddress(long)}#have`))).toEqual({query: long, anchor: "#have"});
+  });
+
+  test.each([15, 40, -20])("has no query if it is cut off at %i", (end) => {
+    expect(parseAddress(toUrl(formatAddress(long).slice(0, end))).query).toBeUndefined();
+  });
+});

@@ -1,0 +1,185 @@
+// Checks that an approved order stays in procurement's files until it is delivered, and is never ordered again.
+
+import {readFileSync} from "node:fs";
+import {sum} from "d3-array";
+import {csvParse} from "d3-dsv";
+import {describe, expect, test} from "vitest";
+import {approvePlan} from "../../../src/lib/analyses/growth/approve.js";
+import {forecastGrowth} from "../../../src/lib/analyses/growth/forecast.js";
+import {describeOrders} from "../../../src/lib/analyses/growth/next-order.js";
+import {sumQuantity} from "../../../src/lib/analyses/growth/orders/describe.js";
+import {getOrder} from "../../../src/lib/analyses/growth/orders/schedule.js";
+import {buildOrderSchedule, buildOrderTable} from "../../../src/lib/analyses/growth/orders/table.js";
+import {describeChangeSinceApproval} from "../../../src/lib/analyses/growth/since-approval.js";
+import {buildOrdersForecast} from "../../../src/lib/analyses/queries/orders.js";
+import {USD} from "../../../src/lib/common/text/currency.js";
+import type {Approval} from "../../../src/lib/inputs/scenario/approval.js";
+import type {ScenarioInput} from "../../../src/lib/inputs/scenario/fields.js";
+import {validateScenario} from "../../../src/lib/inputs/scenario/file.js";
+import {formatPurchaseOrderCsv} from "../../../src/lib/outputs/order.js";
+import type {PurchaseOrderRow} from "../../../src/lib/outputs/order-row.js";
+import {buildQuoteRequestRows} from "../../../src/lib/outputs/quote-request.js";
+import {formatScheduleCsv} from "../../../src/lib/outputs/schedule.js";
+import {getCatalog} from "../../sizing-properties/fleets.js";
+import {cliFiles} from "../../support/cli-files.js";
+
+const texts = cliFiles().loadOperationsTables().orders;
+const forecast = (input: ScenarioInput, today = "2026-12-29") => forecastGrowth(input, getCatalog(input), today);
+const approve = (input: ScenarioInput, today?: string): ScenarioInput =>
+  validateScenario(JSON.parse(JSON.stringify({...input, ...approvePlan(forecast(input, today))})));
+
+function listFiles(input: ScenarioInput, today?: string) {
+  const result = forecast(input, today);
+  const args = [result.current, result.catalog, texts, result] as const;
+  return {
+    result,
+    order: csvParse(formatPurchaseOrderCsv(...args).slice(1)),
+    quote: buildQuoteRequestRows(...args),
+    schedule: csvParse(formatScheduleCsv(buildOrderSchedule(result), USD).slice(1))
+  };
+}
+
+const total = (rows: readonly Record<string, string>[], column: string) =>
+  Math.round(sum(rows, (row) => (row.List === "total" ? 0 : Number(row[column]))));
+const countQuoted = (input: ScenarioInput, today?: string) =>
+  sum(listFiles(input, today).quote, ({item, quantity}) => (item === "Server" ? quantity : 0));
+
+const fleet = {clusters: 450, growthPercent: 40, horizon: 14} as const;
+const servers: ScenarioInput = {...fleet, hosts: "new", server: ["32x256:7.68TB@10000"]};
+const ownNodes = {controlPlanes: 3, controlPlaneVcpu: 4, controlPlaneGiB: 16, workers: 3, workerVcpu: 8, workerGiB: 32};
+const resized: ScenarioInput = {...fleet, provider: "azure", ownNodes};
+
+describe.each<[string, ScenarioInput]>([
+  ["servers", {...servers, centraliseMetrics: true, licences: {managementVcpu: 10}, oneTimeCosts: {network: 5_000}}],
+  ["VMs", {...fleet, centraliseMetrics: true}],
+  ["hosts", {...fleet, ownHosts: {hosts: 2, cores: 32, memoryGiB: 256}}],
+  ["committed instances", {...fleet, provider: "aws", commitment: "1yr"}],
+  ["larger nodes", resized]
+])("approving %s", (_, input) => {
+  const before = listFiles(input);
+  const after = listFiles(approve(input));
+
+  test("only marks the request for quote", () => {
+    const unmark = ({list, approval, ...row}: PurchaseOrderRow) => row;
+    expect(after.quote.map(unmark)).toEqual(before.quote.map(unmark));
+    expect(after.quote[0]?.approval?.date).toBe("2026-12-29");
+    expect(after.order.filter(({List}) => List === "order")).toEqual([]);
+  });
+
+  test("counts the upfront payment once in each file", () => {
+    const usd = Math.round(Number(before.result.money?.atStart));
+    expect([total(after.order, "Approved upfront (USD)"), total(after.order, "Paid at the start (USD)")]).toEqual([
+      usd,
+      0
+    ]);
+    expect(total(after.schedule, "Approved upfront (USD)")).toBe(usd);
+    expect(total(after.schedule, "Upfront (USD)")).toBe(Math.round(Number(before.result.money?.later)));
+    expect(buildOrderTable(after.result).approved?.upfront).toBeCloseTo(usd, 0);
+  });
+
+  test("needs no adjustment row without growth", () => {
+    const flat = {...input, growthPercent: 0};
+    for (const {order} of [listFiles(flat), listFiles(approve(flat))])
+      expect(order.filter(({Item}) => Item?.startsWith("Adjustment"))).toEqual([]);
+  });
+});
+
+describe("approved servers", () => {
+  const count = countQuoted(servers);
+  const approved = approve(servers);
+
+  test("stay listed for the three months of their lead time", () => {
+    expect(describeOrders(forecast(approved))).toMatch(`${count} servers approved for delivery by March 29, 2027.`);
+    expect(["2027-03-29", "2027-03-30"].map((today) => countQuoted(approved, today))).toEqual([count, 0]);
+  });
+
+  test("stay listed when an addition is approved", () => {
+    const grown = {...approved, clusters: 2_400};
+    const added = sumQuantity(getOrder(forecast(grown, "2027-02-10"), 0), "server");
+    const again = approve(grown, "2027-02-10");
+    expect(added).toBeGreaterThan(0);
+    expect(["2027-02-10", "2027-04-01"].map((today) => countQuoted(again, today))).toEqual([count + added, added]);
+  });
+
+  test("are not listed twice if the user has fewer", () => {
+    const {design} = approved.approved as Approval;
+    expect(
+      countQuoted({...approved, owned: {...design, hosts: design.hosts.map((hosts) => ({...hosts, count: 2}))}})
+    ).toBe(count);
+  });
+});
+
+// Release 0.5.0 approved servers, VMs, committed instances and larger nodes on 2026-12-29.
+const released = readFileSync("test/released/approvals-0.5.0.jsonl", "utf8")
+  .trim()
+  .split("\n")
+  .map((line) => validateScenario(JSON.parse(line)));
+
+test.each(released)("approval %# from 0.5.0 stays in the files", (input) => {
+  const {order: items} = input.approved as Approval;
+  const {order, quote, schedule} = listFiles(input);
+  const countMachines = (rows: readonly {unit?: string; quantity?: number}[]) =>
+    sum(rows, ({unit = "", quantity = 0}) =>
+      /servers|VMs|instances|nodes|machines/.test(unit) ? Math.max(0, quantity) : 0
+    );
+
+  expect(schedule.filter(({Status}) => Status).map((row) => Number(row["Added quantity"]))).toEqual(
+    items.map(({quantity}) => quantity)
+  );
+  expect(total(order, "Approved upfront (USD)")).toBe(Math.round(sum(items, ({upfront}) => upfront)));
+  expect(countMachines(quote.filter(({approval}) => approval))).toBe(countMachines(items));
+});
+
+describe.each([
+  ["today", approve(resized)],
+  ["by 0.5.0", released[3] as ScenarioInput]
+])("a resize that was approved %s", (_, approved) => {
+  test("is not ordered again", () => {
+    expect(getOrder(forecast(approved), 0)).toEqual([]);
+    expect(getOrder(forecast(approve(approved)), 0)).toEqual([]);
+  });
+
+  test.each([2, 12])("gives way to %i workers that are entered later", (workers) => {
+    const {installed} = forecast({...approved, ownNodes: {...ownNodes, workers}});
+    expect(installed.find(({product}) => product.name === "Worker node")?.quantity).toBe(workers);
+  });
+});
+
+test.each<[ScenarioInput, RegExp]>([
+  [{serverCount: ["2"]}, /servers including spares, not 2/],
+  [{server: ["16x48"]}, /node needs .* a server has/]
+])("the order files start with a warning for %j", (choice, message) => {
+  const {order, quote} = listFiles({...fleet, hosts: "new", ...choice});
+  expect(order[0]?.Specification).toMatch(message);
+  expect(quote[0]?.specification).toMatch(message);
+});
+
+test("a later review compares TCOs over the same months", () => {
+  // Ten clusters a month make 520 by August.
+  const approved = approve({clusters: 450, mode: "linear", per: "month", clustersNumber: 10, by: "2029-01-01"});
+  const review = (clusters: number) => forecast({...approved, clusters}, "2027-07-29");
+  const usd = Math.round(Number(review(800).money?.tco) - Number(review(520).money?.tco));
+
+  expect(describeChangeSinceApproval(review(800))).toContain(
+    `$${usd.toLocaleString("en-US")} higher than with 520 clusters`
+  );
+  expect(describeOrders(review(450))).toMatch(/^If you still have 450 clusters, /);
+});
+
+test("the review of a fleet that outgrew its forecast does not contradict itself", () => {
+  const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
+  const growth = {
+    mode: "linear",
+    per: "quarter",
+    clustersNumber: 300,
+    by: "2029-04-01",
+    startsOnDelivery: true
+  } as const;
+  const approved = approve({clusters: 2_500, machines: 2_500, provider: "metal3", regions, ...growth});
+  const {warnings, capacities, capacity} = buildOrdersForecast(
+    forecast({...approved, clusters: 3_335, machines: 3_335}, "2027-07-29")
+  );
+
+  expect(warnings).toEqual([]);
+  expect(capacities["hosts@a"] ?? capacities["hosts@b"]).toBe(`Full at ${capacity.enough?.toLocaleString("en-US")}`);
+});
