@@ -116,7 +116,7 @@ export function comesWith(line: CostLineItem, main: CostLineItem): boolean {
   if (line.kind === "block") return main.kind === "compute" && line.lineId === main.lineId;
   return (
     line.kind === "support" &&
-    line.region === main.region &&
+    line.id.split("/")[0] === main.id.split("/")[0] &&
     main.kind === (line.id.includes("drives") ? "drives" : "server")
   );
 }
